@@ -215,4 +215,14 @@ class ExaminerPortsTest extends ExaminerCase {
         assertEquals(0, knocksUntil(99));
         assertEquals(1, knocksUntil(200));
     }
+
+    /** Many are checked and no port answers, so each check would try again at every step. */
+    @Test
+    void shouldMakeAHundredConnectionAttemptsASecondWhenMoreAreWanted() {
+        for (int n = 1; n <= 99; n++) {
+            accuse(parts.member(n));
+        }
+        assertEquals(150, knocksUntil(500), "100 were saved up");
+        assertEquals(100, knocksUntil(1_500));
+    }
 }

@@ -25,6 +25,10 @@ class SweepTest {
     }
 
     private int checked(final long nowNs) {
+        return checked(sweep, nowNs);
+    }
+
+    private static int checked(final Sweep sweep, final long nowNs) {
         int checked = 0;
         while (sweep.nextOrNull(nowNs) != null) {
             checked++;
@@ -70,5 +74,33 @@ class SweepTest {
             silence(1, i * INTERVAL_NS);
         }
         assertEquals(0, checked(2 * TENTH * INTERVAL_NS));
+    }
+
+    /** A tenth of twenty would be two. */
+    @Test
+    void shouldCheckAllOnlyWhenThreeAtLeastAreSilent() {
+        final Parts few = new Parts().withMembers(19);
+        final Sweep ofFew = new Sweep(few.table, few.identity.hash(), INTERVAL_NS);
+        for (int n = 1; n <= 3; n++) {
+            assertEquals(0, checked(ofFew, 0), "before " + n);
+            ofFew.onSilent(few.member(n), 0);
+            few.membership.suspect(few.member(n), 0);
+        }
+        assertEquals(19, checked(ofFew, 0));
+    }
+
+    @Test
+    void shouldCheckAllAgainOnlyWhenTheLastRoundFoundMore() {
+        for (int n = 1; n <= TENTH; n++) {
+            silence(n, 0);
+        }
+        assertEquals(99, checked(0));
+        for (int round = 1; round <= 3; round++) {
+            final long dueNs = round * INTERVAL_NS;
+            silence(TENTH + round, dueNs - INTERVAL_NS / 2);
+            assertEquals(0, checked(dueNs - 1), "one round in an interval");
+            assertEquals(99, checked(dueNs), "round " + round);
+        }
+        assertEquals(0, checked(10 * INTERVAL_NS), "the last round found nobody");
     }
 }
