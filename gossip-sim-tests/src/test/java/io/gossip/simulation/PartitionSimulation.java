@@ -16,6 +16,7 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,25 +121,29 @@ class PartitionSimulation {
     /** Names come and go where pods do. All addresses that failed are looked for, but those of late first. */
     @Test
     void shouldHealAsFastWhereManyHaveFailedLongBefore() {
-        final VirtualCluster cluster = settled(cluster(5, MembershipMode.OPEN, 2)
-                .seedNodes(1)
-                .forgetFailedAfter(Duration.ofMinutes(1))
-                .configure(config -> config.retention(SHORT)));
-        for (int i = 0; i < 60; i++) {
-            cluster.add("pod" + i);
+        for (final long seed : Seeds.few(1)) {
+            final VirtualCluster cluster = settled(cluster(5, MembershipMode.OPEN, seed)
+                    .seedNodes(1)
+                    .forgetFailedAfter(Duration.ofMinutes(1))
+                    .configure(config -> config.retention(SHORT)));
+            for (int first = 0; first < 300; first += 20) {
+                final List<String> pods = IntStream.range(first, first + 20)
+                        .mapToObj(i -> "pod" + i)
+                        .toList();
+                pods.forEach(cluster::add);
+                cluster.run(Duration.ofSeconds(3));
+                pods.forEach(cluster::crash);
+                cluster.run(Duration.ofSeconds(8));
+            }
+            cluster.crash("n0"); // the seed
+            cluster.run(Duration.ofMinutes(12));
+            cluster.partition("n1", "n2");
+            cluster.run(Duration.ofMinutes(2));
+            cluster.heal();
+            final Duration healed = cluster.runUntil(cluster.views()::allSeeTheLive, Duration.ofMinutes(10))
+                    .orElseThrow();
+            assertTrue(healed.toSeconds() < 3, "healed after " + healed + ", seed " + seed);
         }
-        cluster.run(Duration.ofSeconds(3));
-        for (int i = 0; i < 60; i++) {
-            cluster.crash("pod" + i);
-        }
-        cluster.crash("n0"); // the seed
-        cluster.run(Duration.ofMinutes(12));
-        cluster.partition("n1", "n2");
-        cluster.run(Duration.ofMinutes(2));
-        cluster.heal();
-        final Duration healed = cluster.runUntil(cluster.views()::allSeeTheLive, Duration.ofMinutes(10))
-                .orElseThrow();
-        assertTrue(healed.toSeconds() < 3, "healed after " + healed);
     }
 
     /** Death makes an open cluster no smaller, until even the tombstones of the dead are forgotten. */

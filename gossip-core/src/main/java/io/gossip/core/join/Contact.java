@@ -99,6 +99,11 @@ final class Contact implements Comparable<Contact> {
         return grounds.isEmpty();
     }
 
+    /** @return whether a member was there, and has failed at {@link #lostNs} */
+    boolean hasFailed() {
+        return takenBy != 0 && grounds.contains(Ground.LEARNT);
+    }
+
     /** @return whether nobody asked for it: it may give way */
     boolean isOnlyLearnt() {
         return grounds.size() == 1 && grounds.contains(Ground.LEARNT);

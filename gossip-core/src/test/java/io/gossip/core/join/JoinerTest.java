@@ -23,8 +23,11 @@ import io.gossip.core.wire.MemberState;
 import io.gossip.spi.Lane;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -287,6 +290,31 @@ class JoinerTest {
         joiner.run(joiner.deadlineNs());
         assertEquals(List.of(), parts.transport.take());
         assertEquals(TimedTask.NEVER, joiner.deadlineNs());
+    }
+
+    @Test
+    void shouldWaitAQuarterOfTheTimeSinceAFailureAtMost() {
+        parts.withMembers(MAX_CONTACTS);
+        joiner.addSeed(Cluster.address(1), 0);
+        joiner.run(0);
+        final Map<NodeAddress, Long> triedNs = new HashMap<>();
+        for (int n = 1; n <= 8; n++) {
+            joiner.onFailed(parts.member(n), 0);
+            parts.kill(n, Cluster.inc(1_000, 0), 0);
+            triedNs.put(Cluster.address(n), 0L);
+        }
+        for (long nowNs = 0; nowNs < TimeUnit.MINUTES.toNanos(10); nowNs = joiner.deadlineNs()) {
+            sought.addAll(joinedAt(nowNs));
+            for (final long lastNs : triedNs.values()) {
+                // Contacts have their turns once a tick.
+                assertTrue(nowNs - lastNs <= Math.max(5 * TICK_NS, lastNs / 4) + TICK_NS, lastNs + " to " + nowNs);
+            }
+            for (final NodeAddress address : sought) {
+                triedNs.put(address, nowNs);
+            }
+            sought.clear();
+        }
+        assertTrue(Collections.min(triedNs.values()) > TimeUnit.MINUTES.toNanos(9));
     }
 
     @Test
