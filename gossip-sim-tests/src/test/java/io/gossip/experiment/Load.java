@@ -174,8 +174,8 @@ public final class Load {
                     run(Plan.usual(40, 1_000).fixed(64_000).upTo(64_000), 9, seed));
             print("the same, links take 130 kB/s", run(Plan.usual(40, 1_000).over(130_000), 9, seed));
             print(
-                    "10,000 a second, maxByteBudget 4 MB",
-                    run(Plan.usual(40, 10_000).upTo(4_000_000), 6, seed));
+                    "10,000 a second, 4 MB, links of 23 MB/s",
+                    run(Plan.usual(40, 10_000).upTo(4_000_000).over(23_000_000), 6, seed));
         }
     }
 

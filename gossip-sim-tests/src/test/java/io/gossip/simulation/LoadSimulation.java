@@ -23,9 +23,11 @@ class LoadSimulation {
 
     @Test
     void shouldKeepUpWithAThousandWritesASecond() {
-        final Load.Result result = Load.run(Load.Plan.usual(40, 1_000), 6, 1);
-        assertLate(1, 30, result);
-        assertEquals(Optional.empty(), result.worstFinding());
+        for (final long seed : Seeds.few(1)) {
+            final Load.Result result = Load.run(Load.Plan.usual(40, 1_000), 6, seed);
+            assertLate(1, 30, result);
+            assertEquals(Optional.empty(), result.worstFinding());
+        }
     }
 
     @Test
@@ -33,6 +35,12 @@ class LoadSimulation {
         final Load.Result result = Load.run(Load.Plan.usual(20, 1_000).fixed(20_000), 25, 1);
         assertTrue(result.worstFinding().orElse("").contains("byteBudget=20000"), result.toString());
         assertTrue(result.medianMs() > 50, result.toString());
+    }
+
+    @Test
+    void shouldBlameNoSettingWhereLinksAreFull() {
+        final Load.Result result = Load.run(Load.Plan.usual(10, 1_000).over(130_000), 21, 1);
+        assertTrue(result.worstFinding().orElse("").contains("maxByteBudget does not help"), result.toString());
     }
 
     /** Each member's link takes half of what it needs. Checks of all members would keep it full: with the last two seeds they begin. */
@@ -48,9 +56,15 @@ class LoadSimulation {
 
     @Test
     void shouldSpreadInFiveMillisecondsWhatAllWriteAtOnce() {
+        for (final long seed : Seeds.few(1)) {
+            assertAllWriteAtOnce(seed);
+        }
+    }
+
+    private static void assertAllWriteAtOnce(final long seed) {
         final int nodes = 100;
         final VirtualCluster cluster =
-                settled(VirtualCluster.builder().nodes(nodes).seed(1).keepsEvents(false));
+                settled(VirtualCluster.builder().nodes(nodes).seed(seed).keepsEvents(false));
         cluster.run(Duration.ofSeconds(5));
         final long repeatedBefore = repeated(cluster);
         for (int i = 0; i < nodes; i++) {
@@ -58,7 +72,7 @@ class LoadSimulation {
         }
         cluster.run(Duration.ofMillis(5));
         for (int i = 0; i < nodes; i++) {
-            assertTrue(cluster.views().allHold("n" + i, KEY, "x".repeat(64)), "n" + i);
+            assertTrue(cluster.views().allHold("n" + i, KEY, "x".repeat(64)), "n" + i + ", seed " + seed);
         }
         cluster.run(Duration.ofSeconds(1));
         assertEquals(repeatedBefore, repeated(cluster), "answers are there before anybody sends a write again");

@@ -269,6 +269,27 @@ class MessageSimulation {
         assertTrue(published > 600, "published " + published + " in 10 s, of which one member was there for 3");
     }
 
+    /** For longer than the saved budget lasts, or for {@code -Dseconds}. A publisher that is refused fails the test. */
+    @Test
+    void shouldCarryAThousandEventsASecondToTwentyMembers() {
+        final int events = 1_000 * Integer.getInteger("seconds", 3);
+        for (final long seed : Seeds.few(1)) {
+            final VirtualCluster cluster = Clusters.settled(
+                    VirtualCluster.builder().nodes(20).seed(seed).keepsEvents(false));
+            final List<Ear> ears = cluster.nodes().stream()
+                    .map(node -> listen(cluster, node.id().value()))
+                    .toList();
+            for (long i = 1; i <= events; i++) {
+                cluster.node("n0").messenger().publish(TOPIC, i);
+                cluster.run(Duration.ofMillis(1));
+            }
+            cluster.run(Duration.ofMillis(30));
+            for (final Ear ear : ears) {
+                assertEquals(upTo(events), ear.of("n0"), "seed " + seed);
+            }
+        }
+    }
+
     @Test
     void shouldRefuseMoreThanMembersCanBeToldOf() {
         final VirtualCluster cluster = cluster(3, 0);

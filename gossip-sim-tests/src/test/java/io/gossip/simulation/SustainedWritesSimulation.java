@@ -3,6 +3,8 @@ package io.gossip.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.StoreKey;
+import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.experiment.Experiment;
 import io.gossip.sim.experiment.ExperimentResult;
 import io.gossip.sim.experiment.ExperimentSettings;
@@ -10,6 +12,8 @@ import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.scenario.SustainedWrites;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes that never cease are everywhere as soon as single ones, and cost each node little more than a copy of each. */
 class SustainedWritesSimulation {
@@ -37,5 +41,25 @@ class SustainedWritesSimulation {
                 / (result.outgoings().span().toMillis() / 1e3);
         assertTrue(meanMs <= MEAN_MS, "mean=" + meanMs + " ms");
         assertTrue(perNode <= BYTES_PER_SECOND, "bytes per node and second: " + perNode);
+    }
+
+    /** Writes of different keys do not replace each other, so each has to arrive, and a gap holds up all later ones. */
+    @ParameterizedTest(name = "loss {0}")
+    @CsvSource({"0, 10", "0.02, 50"})
+    void shouldKeepUpWithOneOwnerThatWritesAThousandKeysASecond(final double loss, final int withinMs) {
+        final String value = "x".repeat(64);
+        for (final long seed : Seeds.few(1)) {
+            final VirtualCluster cluster = Clusters.settled(
+                    VirtualCluster.builder().nodes(20).seed(seed).keepsEvents(false));
+            cluster.link(LinkModel.lan().withLoss(loss));
+            for (int ms = 0; ms < 2_000; ms++) {
+                cluster.write("n0", StoreKey.utf8("k" + ms % 200), value + ms);
+                cluster.run(Duration.ofMillis(1));
+                final int due = ms + 1 - withinMs;
+                assertTrue(
+                        due < 0 || cluster.views().allHold("n0", StoreKey.utf8("k" + due % 200), value + due),
+                        "write " + due + ", seed " + seed);
+            }
+        }
     }
 }

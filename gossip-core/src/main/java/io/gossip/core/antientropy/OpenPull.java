@@ -9,6 +9,8 @@ final class OpenPull {
     private long askedNs = NEVER;
     private long rumorNs = NEVER;
     private int timesAsked;
+    /** Of these, how often sooner than a tick after the last time. */
+    private int timesEarly;
 
     OpenPull(final long ownerHash) {
         this.ownerHash = ownerHash;
@@ -33,6 +35,7 @@ final class OpenPull {
     void onPublish() {
         heardNs = NEVER;
         timesAsked = 0;
+        timesEarly = 0;
     }
 
     /** What is asked for is the write behind a rumor. */
@@ -56,8 +59,18 @@ final class OpenPull {
         timesAsked--;
     }
 
-    /** @return how often it was asked for since something came */
+    /** The next question comes sooner than a tick after the last one. */
+    void onEarly() {
+        timesEarly++;
+    }
+
+    /** @return how often it was asked for since something came, without the early questions */
     int timesAsked() {
+        return Math.max(0, timesAsked - timesEarly);
+    }
+
+    /** @return the same with them */
+    int allTimesAsked() {
         return timesAsked;
     }
 

@@ -422,6 +422,10 @@ final class PacketReceiver implements MessageHandler {
             parts.reactions.way(Way.OTHER);
         }
         if (isShared) {
+            if (parts.store.replica().visible(chunk.ownerHash(), visible)
+                    && chunk.fromVersionExclusive() < visible.frontier()) {
+                parts.shares.onShared(chunk.ownerHash(), chunk.fromVersionExclusive());
+            }
             final int lifeTag = parts.store.hash().ofLife(chunk.counter(), chunk.nonce());
             parts.sharedWrites.onWrite(
                     chunk.ownerHash(), lifeTag, (int) chunk.targetVersion(), false, senderHash, nowNs);
@@ -435,7 +439,7 @@ final class PacketReceiver implements MessageHandler {
         switch (outcome) {
             case PULL -> {
                 onNews(chunk.ownerHash());
-                parts.pulls.wantRumor(chunk.ownerHash(), nowNs);
+                pull(chunk.ownerHash(), isShared);
             }
             case SELF_OUTBID ->
                 parts.defence.onData(new Generation(chunk.counter(), chunk.nonce()), chunk.targetVersion(), nowNs);
@@ -450,6 +454,14 @@ final class PacketReceiver implements MessageHandler {
             }
             case NOT_HELD -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_NOT_HELD);
             default -> {}
+        }
+    }
+
+    private void pull(final long owner, final boolean isShared) {
+        if (isShared && parts.shares.writesOften(owner)) {
+            parts.pulls.wantSoon(owner, parts.table.find(senderHash), nowNs);
+        } else {
+            parts.pulls.wantRumor(owner, nowNs);
         }
     }
 
@@ -478,7 +490,7 @@ final class PacketReceiver implements MessageHandler {
                 if (!isSeen || (int) id.generationTag() == visible.lifeTag()) {
                     onNews(id.owner());
                 }
-                parts.pulls.wantRumor(id.owner(), nowNs);
+                pull(id.owner(), isAnnounced);
             }
         }
     }

@@ -5,6 +5,8 @@ import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
+import io.gossip.core.spread.Bottleneck;
+import io.gossip.core.spread.Outbox;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -17,9 +19,9 @@ final class Backlog {
     private static final int ALL = 100;
     private static final int STEP = 4;
 
+    private final Outbox outbox;
     private final NodeCounters counters;
     private final Findings findings;
-    private final Limit limit;
     private long beganNs;
     private int looks;
     private int fullLooks;
@@ -27,17 +29,9 @@ final class Backlog {
     private long lateCount;
     private long lateNs;
 
-    /**
-     * What bounds the bytes that this node sends.
-     *
-     * @param setting its name
-     * @param bytesPerSecond its value
-     */
-    record Limit(String setting, long bytesPerSecond) {}
-
-    Backlog(final NodeCounters counters, final Limit limit, final Findings findings, final long nowNs) {
-        this.counters = counters;
-        this.limit = limit;
+    Backlog(final Outbox outbox, final Findings findings, final long nowNs) {
+        this.outbox = outbox;
+        this.counters = outbox.counters();
         this.findings = findings;
         begin(nowNs);
     }
@@ -70,14 +64,33 @@ final class Backlog {
     private void report(final long nowNs) {
         final long count = counters.value(NodeCounter.LATE_PUBLISHES) - lateCount;
         final long lateMs = count == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis((counters.latePublishNs() - lateNs) / count);
-        findings.replace(
+        findings.replace(describe(outbox.bottleneck(), lateMs), nowNs);
+    }
+
+    private static Finding describe(final Bottleneck limit, final long lateMs) {
+        final String late = ", and values of others come " + lateMs + " ms late on average";
+        return switch (limit.cause()) {
+            case BYTE_BUDGET -> ofSetting("byteBudget", limit, late, "");
+            case MAX_BYTE_BUDGET -> ofSetting("maxByteBudget", limit, late, "");
+            case OLDER_MEMBERS ->
+                ofSetting(
+                        "byteBudget", limit, " while members of an older release are present" + late, "upgrade them, ");
+            case ANSWERS ->
                 new Finding(
                         FindingCode.FALLING_BEHIND,
-                        limit.setting(),
-                        "more is written than " + limit.setting() + "=" + limit.bytesPerSecond()
-                                + " lets this node send, and values of others come " + lateMs + " ms late on average",
-                        "write less, or set " + limit.setting() + " to " + STEP * limit.bytesPerSecond()
-                                + " on all nodes, if the network carries it"),
-                nowNs);
+                        "network",
+                        "more is written than the network or the members' processors carry: answers are late" + late,
+                        "write less; a higher maxByteBudget does not help");
+        };
+    }
+
+    private static Finding ofSetting(
+            final String setting, final Bottleneck limit, final String rest, final String first) {
+        return new Finding(
+                FindingCode.FALLING_BEHIND,
+                setting,
+                "more is written than " + setting + "=" + limit.bytesPerSecond() + " lets this node send" + rest,
+                first + "write less, or set " + setting + " to " + STEP * limit.bytesPerSecond()
+                        + " on all nodes, if the network carries it");
     }
 }

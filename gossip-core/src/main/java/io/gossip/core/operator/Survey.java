@@ -4,13 +4,13 @@ import io.gossip.ContactState;
 import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
 import io.gossip.NodeConfig;
-import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.join.Joiner;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
+import io.gossip.core.spread.Outbox;
 import io.gossip.core.view.Snapshots;
 import io.gossip.spi.Transport;
 import io.gossip.spi.address.BindAddress;
@@ -71,8 +71,7 @@ public final class Survey {
      * @param joiner how reaching seeds stands
      * @param snapshots who is declared
      * @param transport tells what this node is bound to, and which address others are told
-     * @param counters of this node
-     * @param maxBytesPerSecond that it may send, as packets
+     * @param outbox tells what is withheld, and why
      * @param findings told of what is found
      * @param nowNs the present
      */
@@ -82,8 +81,7 @@ public final class Survey {
             final Joiner joiner,
             final Snapshots snapshots,
             final Transport transport,
-            final NodeCounters counters,
-            final long maxBytesPerSecond,
+            final Outbox outbox,
             final Findings findings,
             final long nowNs) {
         this.nameless = namelessOrNull(
@@ -92,9 +90,7 @@ public final class Survey {
         this.joiner = joiner;
         this.snapshots = snapshots;
         this.findings = findings;
-        final boolean isFixed = maxBytesPerSecond == config.byteBudget();
-        final Backlog.Limit limit = new Backlog.Limit(isFixed ? "byteBudget" : "maxByteBudget", maxBytesPerSecond);
-        this.backlog = new Backlog(counters, limit, findings, nowNs);
+        this.backlog = new Backlog(outbox, findings, nowNs);
         this.contacts = new Contacts(transport);
         this.toContacts = contacts::add;
         this.isManaged = config.membershipMode() == MembershipMode.MANAGED;

@@ -12,6 +12,7 @@ final class Pace {
     /** More than an answer waits for a process that is only busy now and then. */
     private static final long LATE_NS = 50_000_000;
 
+    private static final double NS_PER_SECOND = 1e9;
     private static final int ALL = 100;
     private static final int MAX_LATE_PERCENT = 10;
     private static final int MAX_LOST_PERCENT = 40;
@@ -37,6 +38,10 @@ final class Pace {
 
     private long crowdedNs;
     private boolean isWithheld;
+    /** Whether a series lives on what was saved up, and the bytes of all packets since the last change. */
+    private boolean isDraining;
+
+    private long spent;
     private int answered;
     private int late;
     private int lost;
@@ -58,6 +63,16 @@ final class Pace {
     /** Something waits for the budget. */
     void onWithheld() {
         isWithheld = true;
+    }
+
+    /** A series takes more than the rate, out of what was saved up. It cannot wait: what has piled up fits no packet. */
+    void onDraining() {
+        isDraining = true;
+    }
+
+    /** So many bytes have left. */
+    void onSent(final int length) {
+        spent += length;
     }
 
     /**
@@ -97,6 +112,8 @@ final class Pace {
             change();
         }
         isWithheld = false;
+        isDraining = false;
+        spent = 0;
         answered = 0;
         late = 0;
         lost = 0;
@@ -108,10 +125,12 @@ final class Pace {
         final int all = answered + lost;
         final boolean isFull =
                 all >= FEWEST && (late * ALL > all * MAX_LATE_PERCENT || lost * ALL > all * MAX_LOST_PERCENT);
+        // Where older members hold the rate down, a series keeps what is saved up until something really waits.
+        final boolean isMoreNeeded = isWithheld || (isDraining && mayGrow.getAsBoolean());
         if (isFull) {
             careful = Math.max(least, rate / 2);
             rate = Math.max(least, rate / 2 - rate / CAREFUL_STEP);
-        } else if (isWithheld && (answered > 0 || !isAnySilent)) {
+        } else if (isMoreNeeded && (answered > 0 || !isAnySilent)) {
             grow();
         } else {
             rate = Math.max(least, rate - rate / ALL);
@@ -134,7 +153,10 @@ final class Pace {
     }
 
     private long grown() {
-        return rate < careful ? Math.min(2 * rate, careful) : rate + rate / CAREFUL_STEP;
+        // Links have just carried what a series has spent, and answers came in time.
+        final long shown =
+                isDraining && answered >= FEWEST ? Math.max(rate, (long) (spent * NS_PER_SECOND / tickNs)) : rate;
+        return rate < careful ? Math.min(2 * shown, careful) : rate + rate / CAREFUL_STEP;
     }
 
     /** @return whether links were full, or more was to be sent than it allows, and there has not been calm for long since */
@@ -145,6 +167,18 @@ final class Pace {
     /** @return whether most answers are late: links are full, or all machines busy */
     boolean isCrowded() {
         return isCrowded;
+    }
+
+    /** @return what keeps the rate from growing while something waits */
+    Bottleneck.Cause cause() {
+        if (most == least) {
+            return Bottleneck.Cause.BYTE_BUDGET;
+        }
+        if (!mayGrow.getAsBoolean()) {
+            return Bottleneck.Cause.OLDER_MEMBERS;
+        }
+        // It sinks a little in each tick in which nothing waits.
+        return rate > most / 4 * 3 ? Bottleneck.Cause.MAX_BYTE_BUDGET : Bottleneck.Cause.ANSWERS;
     }
 
     /** @return bytes a second */

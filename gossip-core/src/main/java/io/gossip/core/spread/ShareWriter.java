@@ -10,6 +10,11 @@ import io.gossip.store.Replica;
 
 /** Puts the newest writes of an owner into a packet, or their id where they are too long for one. Protocol thread only. */
 final class ShareWriter {
+    /** Of a packet with all writes of the last moment, half of it for the earlier ones: leaving less out would save little. */
+    private static final int SERIES_LENGTH = 200;
+
+    private static final int NO_ROOM = Integer.MAX_VALUE;
+
     private final Outbox outbox;
     private final Replica replica;
     private final RecentVersions recent;
@@ -37,13 +42,42 @@ final class ShareWriter {
         if (!isAnnounced) {
             return CutOutcome.NO_ROOM;
         }
-        final CutOutcome outcome = isAlone
-                ? cut(share.owner, packet, packet.chunkSink())
-                : replica.cutRumor(share.owner, recent.before(share.owner), packet.chunkSink());
+        final long fromVersionExclusive = share.isOfSeries ? share.fromVersionExclusive : recent.before(share.owner);
+        CutOutcome outcome = replica.cutRumor(share.owner, fromVersionExclusive, packet.chunkSink());
+        if (outcome == CutOutcome.NO_ROOM && isAlone) {
+            outcome = share.isOfSeries ? addId(share.owner, packet) : cutLast(share.owner, packet, packet.chunkSink());
+        }
         if (outcome != CutOutcome.COMPLETE) {
             packet.cutBack(position);
         }
         return outcome;
+    }
+
+    /**
+     * A series is many writes in a moment that do not replace each other, such as events. If each went with those before it, as other writes
+     * do, the copies would take many times the bytes of the writes.
+     *
+     * @return whether the owner's last writes are one
+     */
+    boolean isSeries(final long owner) {
+        if (!recent.writesOften(owner)) {
+            return false;
+        }
+        final int length = lengthAfter(owner, recent.before(owner));
+        return length > SERIES_LENGTH
+                && (length == NO_ROOM || length - lengthAfter(owner, recent.last(owner)) > SERIES_LENGTH / 2);
+    }
+
+    /** @return whether the newest writes of an owner leave room for as many again in their packet */
+    boolean hasRoomForMore(final long owner) {
+        return lengthAfter(owner, recent.last(owner)) <= outbox.packetMost() / 2;
+    }
+
+    /** @return length of a packet with the writes after that version, {@link #NO_ROOM} where they fit none */
+    private int lengthAfter(final long owner, final long fromVersionExclusive) {
+        final PacketEncoder packet = outbox.packet();
+        final CutOutcome outcome = replica.cutRumor(owner, fromVersionExclusive, packet.chunkSink());
+        return outcome == CutOutcome.NO_ROOM ? NO_ROOM : packet.position();
     }
 
     /** @return length of a packet with the writes of an owner, 0 without any */
@@ -60,10 +94,12 @@ final class ShareWriter {
     }
 
     private CutOutcome cut(final long owner, final PacketEncoder packet, final ChunkSink sink) {
-        CutOutcome outcome = replica.cutRumor(owner, recent.before(owner), sink);
-        if (outcome == CutOutcome.NO_ROOM) {
-            outcome = replica.cutRumor(owner, recent.last(owner), sink);
-        }
+        final CutOutcome outcome = replica.cutRumor(owner, recent.before(owner), sink);
+        return outcome == CutOutcome.NO_ROOM ? cutLast(owner, packet, sink) : outcome;
+    }
+
+    private CutOutcome cutLast(final long owner, final PacketEncoder packet, final ChunkSink sink) {
+        final CutOutcome outcome = replica.cutRumor(owner, recent.last(owner), sink);
         return outcome == CutOutcome.NO_ROOM ? addId(owner, packet) : outcome;
     }
 

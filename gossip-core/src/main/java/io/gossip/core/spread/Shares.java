@@ -34,6 +34,7 @@ public final class Shares implements TimedTask {
     /** Who has just come may be missing in the tables of others: for so long writes are told by ids, too. */
     private static final long UNSETTLED_NS = 1_000_000_000;
 
+    private final long own;
     private final Outbox outbox;
     private final Rumors rumors;
     private final MemberTable table;
@@ -41,10 +42,14 @@ public final class Shares implements TimedTask {
     private final Ring zones;
     private final RecentVersions recent = new RecentVersions();
     private final HandedOn handedOn = new HandedOn();
+    private final Batch batch = new Batch();
     private final ShareWriter writer;
     private final OpenShares shares;
     private final ArrayDeque<Duty> duties = new ArrayDeque<>();
     private final ArrayDeque<Duty> spares = new ArrayDeque<>();
+    /** The newest of the duties that is a write of this node, null for none. */
+    private Duty ownDuty;
+
     private long dutiesNs = NEVER;
     private boolean isWaiting;
     private long crowdedUntilNs = Long.MIN_VALUE;
@@ -67,6 +72,7 @@ public final class Shares implements TimedTask {
             final Rumors rumors,
             final RandomGenerator random,
             final long ceilingNs) {
+        this.own = own;
         this.outbox = outbox;
         this.rumors = rumors;
         this.table = table;
@@ -94,7 +100,22 @@ public final class Shares implements TimedTask {
     /** Writes of an owner became visible here, own ones or others'. */
     public void onPublish(
             final long owner, final long fromVersionExclusive, final boolean isNewLife, final long nowNs) {
-        recent.onPublish(owner, fromVersionExclusive, isNewLife, nowNs);
+        // The writes of a batch count as one.
+        if (owner != own || isNewLife || !batch.isOpen()) {
+            recent.onPublish(owner, fromVersionExclusive, isNewLife, nowNs);
+        }
+    }
+
+    /** A share has brought the writes after that version. This node may have had some of them, which those in its range lack. */
+    public void onShared(final long owner, final long fromVersionExclusive) {
+        if (owner != own) {
+            recent.onShared(owner, fromVersionExclusive);
+        }
+    }
+
+    /** @return whether several writes of an owner came within a moment, when its last one came */
+    public boolean writesOften(final long owner) {
+        return recent.writesOften(owner);
     }
 
     /** An owner is not held any more. */
@@ -102,9 +123,28 @@ public final class Shares implements TimedTask {
         recent.remove(owner);
     }
 
-    /** This node has written: everybody shall have it, beginning with the next {@link #run}. */
+    /** This node has written: everybody shall have it, beginning with the next {@link #run}, or with the next {@link Batch}. */
     public void spread(final long owner, final long nowNs) {
-        add(owner, table.isZoned() ? zones : ring, 0, -1, 0, nowNs);
+        if (batch.isEarly(nowNs) && writer.hasRoomForMore(owner)) {
+            batch.open();
+            return;
+        }
+        batch.close();
+        // One that waits for the budget will take these writes along.
+        if (ownDuty == null || !writer.isSeries(owner)) {
+            final int before = duties.size();
+            add(owner, table.isZoned() ? zones : ring, 0, -1, 0, nowNs);
+            ownDuty = duties.size() > before ? duties.peekLast() : ownDuty;
+        }
+    }
+
+    /** Sends the writes that wait for their batch: members hand on nothing of a node that has said good-bye. */
+    public void flush(final long nowNs) {
+        if (batch.isOpen()) {
+            batch.hurry();
+            spread(own, nowNs);
+            run(nowNs);
+        }
     }
 
     /**
@@ -153,6 +193,7 @@ public final class Shares implements TimedTask {
         duty.from = from;
         duty.to = to;
         duty.tries = tries;
+        duty.fromVersionExclusive = recent.last(owner);
         duty.sinceNs = nowNs;
         duties.addLast(duty);
         dutiesNs = isWaiting ? dutiesNs : nowNs;
@@ -179,11 +220,15 @@ public final class Shares implements TimedTask {
 
     @Override
     public long deadlineNs() {
-        return Math.min(dutiesNs, Math.min(shares.deadlineNs(), shares.bundler().deadlineNs()));
+        final long freshNs = Math.min(dutiesNs, batch.deadlineNs());
+        return Math.min(freshNs, Math.min(shares.deadlineNs(), shares.bundler().deadlineNs()));
     }
 
     @Override
     public void run(final long nowNs) {
+        if (batch.deadlineNs() <= nowNs) {
+            spread(own, nowNs);
+        }
         if (dutiesNs <= nowNs) {
             handOnAll(nowNs);
         }
@@ -199,10 +244,15 @@ public final class Shares implements TimedTask {
             }
             final Duty duty = duties.pollFirst();
             handOn(duty, nowNs);
-            spares.addLast(duty);
+            recycle(duty);
         }
         isWaiting = false;
         dutiesNs = NEVER;
+    }
+
+    private void recycle(final Duty duty) {
+        ownDuty = duty == ownDuty ? null : ownDuty;
+        spares.addLast(duty);
     }
 
     private void await(final long nowNs) {
@@ -220,7 +270,7 @@ public final class Shares implements TimedTask {
             final Duty late = duties.pollFirst();
             crowdedUntilNs = nowNs + CROWD_NS;
             tellById(late.owner);
-            spares.addLast(late);
+            recycle(late);
         }
         dutiesNs = nowNs + OpenShares.FLOOR_NS;
     }
@@ -231,6 +281,13 @@ public final class Shares implements TimedTask {
 
     private void handOn(final Duty duty, final long nowNs) {
         final Ring order = duty.ring;
+        duty.isOfSeries = writer.isSeries(duty.owner);
+        if (duty.isOfSeries && duty.owner == own) {
+            batch.onSent(nowNs);
+        }
+        if (duty.isOfSeries && !outbox.hasPlenty()) {
+            outbox.pace().onDraining();
+        }
         if (duty.tries >= OpenShares.FIRST_DETOUR) {
             final Member anybody = order.drawIn(0, -1, order.drawIn(duty.from, duty.to, null));
             if (anybody != null) {
@@ -238,12 +295,17 @@ public final class Shares implements TimedTask {
             }
             return;
         }
-        final int count = order.cut(duty.from, duty.to, ways(duty.owner));
+        final int count = order.cut(duty.from, duty.to, duty.isOfSeries ? waysOfSeries() : ways(duty.owner));
         for (int i = 0; i < count; i++) {
             final Ring.Part part = order.part(i);
             shares.send(duty, part.from, part.to, order.draw(part), nowNs);
         }
         tellLeftOut(duty.owner, order, nowNs);
+    }
+
+    /** A series goes on for long, so its owner shall not pay for eight copies. With one way more than the fewest, a lost packet holds fewer up. */
+    private int waysOfSeries() {
+        return outbox.hasPlenty() ? MIN_WAYS + 1 : MIN_WAYS;
     }
 
     private int ways(final long owner) {

@@ -47,6 +47,30 @@ class PaceTest {
     }
 
     @Test
+    void shouldGrowToTwiceWhatASeriesHasSpent() {
+        afterATick(10, 0, 0);
+        pace.onSent(500);
+        assertEquals(2_000, whileSomethingWaits(10, 0, 0), "a burst may be over");
+        pace.onSent(500);
+        pace.onDraining();
+        assertEquals(5_000, afterATick(10, 0, 0));
+        pace.onSent(5_000);
+        pace.onDraining();
+        assertEquals(2_344, afterATick(10, 2, 0), "but not when answers are late");
+    }
+
+    @Test
+    void shouldGrowForASeriesOnlyAsFarAsAnswersAndOlderMembersAllow() {
+        pace.onSent(5_000);
+        pace.onDraining();
+        assertEquals(2_000, afterATick(0, 0, 0), "no answer has come yet");
+        mayGrow = false;
+        pace.onDraining();
+        afterATick(10, 0, 0);
+        assertFalse(pace.isCareful(), "what is saved up stays");
+    }
+
+    @Test
     void shouldSinkWhenAnswersAreLateOrMostlyLost() {
         whileSomethingWaits(10, 0, 0);
         assertEquals(4_000, whileSomethingWaits(10, 1, 0));

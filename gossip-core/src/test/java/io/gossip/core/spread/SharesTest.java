@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
 import io.gossip.NodeStatus;
-import io.gossip.StoreKey;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
@@ -26,74 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SharesTest {
-    private static final StoreKey<String> KEY = StoreKey.utf8("k");
-    private static final long NOW_NS = -3;
+class SharesTest extends SharesCase {
     private static final long US = Cluster.MS / 1_000;
-    private static final int MEMBERS = 20;
-    private static final long CEILING_NS = 250 * Cluster.MS;
-
-    private Parts parts;
-    private RumorQueue rumorQueue;
-    private Shares shares;
-
-    private void begin(final int members, final Budgets budgets) {
-        parts = new Parts(0, 42, budgets).withMembers(members);
-        rumorQueue = new RumorQueue(parts.table::presentCount);
-        final Rumors rumors = new Rumors(
-                Cluster.intervals(),
-                true,
-                rumorQueue,
-                parts.news,
-                parts.sampler,
-                parts.outbox,
-                parts.store.replica(),
-                parts.identity.hash());
-        shares = new Shares(
-                parts.table,
-                parts.identity.hash(),
-                parts.outbox,
-                parts.store.replica(),
-                rumors,
-                parts.random,
-                CEILING_NS);
-    }
-
-    private List<Sent> write(final String value, final long nowNs) {
-        final long before = parts.store.self().version();
-        parts.store.self().put(KEY, value);
-        parts.outbox.at(nowNs);
-        shares.onPublish(parts.identity.hash(), before, false, nowNs);
-        shares.spread(parts.identity.hash(), nowNs);
-        shares.run(nowNs);
-        return parts.transport.take();
-    }
-
-    private static Heard.Share share(final Sent packet) {
-        return Packets.all(List.of(packet), Heard.Share.class).get(0);
-    }
-
-    private Member target(final Sent packet) {
-        return parts.table.peers().stream()
-                .filter(member -> member.address().equals(packet.destination()))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    /** The member that was handed a share answers. */
-    private void take(final Sent packet, final long nowNs) {
-        shares.onTaken(target(packet), Lane.BEST_EFFORT, share(packet).token(), nowNs);
-    }
-
-    /** Lets time pass until the relay wants to run, and returns what it sends. */
-    private List<Sent> next() {
-        final long nowNs = shares.deadlineNs();
-        assertNotEquals(TimedTask.NEVER, nowNs);
-        parts.outbox.at(nowNs);
-        shares.run(nowNs);
-        assertTrue(shares.deadlineNs() > nowNs);
-        return parts.transport.take();
-    }
 
     @Test
     void shouldHandAWriteToEightMembersWhoseRangesHoldAllOthers() {
