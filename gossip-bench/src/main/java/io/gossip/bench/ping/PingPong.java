@@ -43,11 +43,15 @@ final class PingPong implements PingEnd.Handler {
         return PingResult.of(roundTrips, lost, howMany());
     }
 
+    /** And until one is answered: the other end may be late, and no round trip at all would read as one of no time. */
     private void pingFor(final long spanMs) {
         final long spanNs = TimeUnit.MILLISECONDS.toNanos(spanMs);
         final long beginNs = System.nanoTime();
         long sentNs = beginNs;
-        while (sentNs - beginNs < spanNs) {
+        while (sentNs - beginNs < spanNs || roundTrips.getTotalCount() == 0) {
+            if (sentNs - beginNs > spanNs + PATIENCE_NS) {
+                throw new IllegalStateException("the other end answers no ping, lost=" + lost);
+            }
             final long answeredNs = exchange(Packets.PING, sentNs);
             if (isAnswered) {
                 roundTrips.recordValue(answeredNs - sentNs);
@@ -90,8 +94,12 @@ final class PingPong implements PingEnd.Handler {
     private void floodFor(final long spanMs) {
         final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(spanMs);
         packet.putInt(Packets.KIND_OFFSET, Packets.FLOOD);
-        while (System.nanoTime() - endNs < 0) {
-            if (!end.trySend(packet, 0, Packets.LENGTH)) {
+        long sent = 0;
+        // A rate takes two packets, also where this thread did not run for the whole span.
+        while (System.nanoTime() - endNs < (sent < 2 ? PATIENCE_NS : 0)) {
+            if (end.trySend(packet, 0, Packets.LENGTH)) {
+                sent++;
+            } else {
                 // For all the same: whoever waits for a packet would wait for too long.
                 end.poll(this);
                 LockSupport.parkNanos(PAUSE_NS);

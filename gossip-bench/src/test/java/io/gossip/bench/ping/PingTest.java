@@ -31,6 +31,14 @@ class PingTest {
         assertTrue(result.packetsPerSecond() > 0, result::toString);
     }
 
+    /** As on a busy machine, where a span may be over before anything has happened. */
+    @Test
+    void shouldMeasureSomethingWhenThereIsNoTime() throws IOException {
+        final PingResult result = PingPongCommand.once(PingVariant.CHANNEL_SELECTOR, new PingTimes(0, 0, 0));
+        assertEquals(1, result.count(), result::toString);
+        assertTrue(result.packetsPerSecond() > 0, result::toString);
+    }
+
     @Test
     void shouldReadWhatItWrites() {
         assertEquals(MOMENT, PingTimes.parse(MOMENT.format()));
