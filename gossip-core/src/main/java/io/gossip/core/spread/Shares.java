@@ -42,7 +42,7 @@ public final class Shares implements TimedTask {
     private final Ring zones;
     private final RecentVersions recent = new RecentVersions();
     private final HandedOn handedOn = new HandedOn();
-    private final Batch batch = new Batch();
+    private final OwnBatch batch = new OwnBatch();
     private final ShareWriter writer;
     private final OpenShares shares;
     private final ArrayDeque<Duty> duties = new ArrayDeque<>();
@@ -123,7 +123,7 @@ public final class Shares implements TimedTask {
         recent.remove(owner);
     }
 
-    /** This node has written: everybody shall have it, beginning with the next {@link #run}, or with the next {@link Batch}. */
+    /** This node has written: everybody shall have it, beginning with the next {@link #run}, or with the next {@link OwnBatch}. */
     public void spread(final long owner, final long nowNs) {
         if (batch.isEarly(nowNs) && writer.hasRoomForMore(owner)) {
             batch.open();

@@ -6,7 +6,7 @@ import io.gossip.core.task.TimedTask;
  * When this node's own writes leave while they are a {@linkplain ShareWriter#isSeries series}: those that follow a batch closely wait, and
  * share the next one's packets. Protocol thread only.
  */
-final class Batch {
+final class OwnBatch {
     /** Far below the time in which a thousand events a second take all their places. */
     static final long SPACING_NS = 5_000_000;
 
