@@ -10,6 +10,7 @@ import io.gossip.StoreKey;
 import io.gossip.Topic;
 import io.gossip.released.MixedCluster.Node;
 import io.gossip.released.MixedCluster.Plan;
+import io.gossip.sim.network.Bandwidth;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Much is written: where half of the members are of a release, it is no later anywhere than among nodes of the release alone. */
 class ReleasedLoadTest {
@@ -26,6 +29,8 @@ class ReleasedLoadTest {
     private static final int VALUE_LENGTH = 64;
     /** By then all that was saved up is spent. */
     private static final int SETTLED_MS = 3_000;
+
+    private static final long QUEUE_NS = 200_000_000;
 
     private ReleasedCore released;
 
@@ -40,16 +45,24 @@ class ReleasedLoadTest {
         return value;
     }
 
-    @Test
-    void shouldBeNoLaterWithAThousandWritesASecond() {
-        final Comparison late = new Comparison("ms by which values are late with 1,000 writes a second");
+    /** Links of 130 kB/s take half of what a thousand writes a second need. */
+    @ParameterizedTest(name = "{0} a ms, links of {1} B/s")
+    @CsvSource({"1, 0", "10, 0", "1, 130000"})
+    void shouldBeNoLaterWithThousandsOfWritesASecond(final int perMs, final long linkBytesPerSecond) {
+        final Comparison late = new Comparison("ms by which values are late with " + perMs + ",000 writes a second");
         Comparison.forEachSeed(1, (isMixed, seed) -> {
             final MixedCluster cluster = new MixedCluster(released, isMixed, Plan.open(40, seed));
+            if (linkBytesPerSecond > 0) {
+                final Bandwidth link = new Bandwidth(linkBytesPerSecond, QUEUE_NS, 0);
+                cluster.nodes.forEach(node -> cluster.network.network().faults().bandwidth(node.address(), link));
+            }
             for (int ms = 0; ms < 6_000; ms++) {
-                cluster.nodes.get(ms % cluster.nodes.size()).store().updateSelf(KEY, value(ms));
+                for (int i = ms * perMs; i < (ms + 1) * perMs; i++) {
+                    cluster.nodes.get(i % cluster.nodes.size()).store().updateSelf(KEY, value(i));
+                }
                 cluster.network.run(Duration.ofMillis(1));
                 if (ms >= SETTLED_MS && ms % 50 == 0) {
-                    sample(cluster.nodes, ms, isMixed, late);
+                    sample(cluster.nodes, ms, perMs, isMixed, late);
                 }
             }
         });
@@ -57,7 +70,8 @@ class ReleasedLoadTest {
     }
 
     /** The owner of write number i is node i modulo all, so the first write that a value lacks is known by the value. */
-    private static void sample(final List<Node> nodes, final int nowMs, final boolean isMixed, final Comparison late) {
+    private static void sample(
+            final List<Node> nodes, final int nowMs, final int perMs, final boolean isMixed, final Comparison late) {
         for (int owner = 0; owner < nodes.size(); owner++) {
             final NodeId id = nodes.get(owner).id();
             for (int observer = owner + 1; observer < owner + nodes.size(); observer += 3) {
@@ -65,7 +79,7 @@ class ReleasedLoadTest {
                         nodes.get(observer % nodes.size()).store().value(id, KEY);
                 final long next =
                         value.isEmpty() ? owner : ByteBuffer.wrap(value.get()).getLong() + nodes.size();
-                late.add(isMixed, (double) Math.max(0, nowMs - next));
+                late.add(isMixed, Math.max(0, nowMs - (double) next / perMs));
             }
         }
     }
