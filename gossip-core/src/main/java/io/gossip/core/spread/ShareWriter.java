@@ -10,7 +10,7 @@ import io.gossip.store.Replica;
 
 /** Puts the newest writes of an owner into a packet, or their id where they are too long for one. Protocol thread only. */
 final class ShareWriter {
-    /** Of a packet with all writes of the last moment, half of it for the earlier ones: leaving less out would save little. */
+    /** The writes of a series take more bytes than that, and those before the newest more than half of it. Below, little is saved. */
     private static final int SERIES_LENGTH = 200;
 
     private static final int NO_ROOM = Integer.MAX_VALUE;

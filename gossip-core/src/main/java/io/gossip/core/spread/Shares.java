@@ -113,7 +113,7 @@ public final class Shares implements TimedTask {
         }
     }
 
-    /** @return whether several writes of an owner came within a moment, when its last one came */
+    /** @return whether an owner writes often, see {@link RecentVersions#writesOften} */
     public boolean writesOften(final long owner) {
         return recent.writesOften(owner);
     }
@@ -130,7 +130,7 @@ public final class Shares implements TimedTask {
             return;
         }
         batch.close();
-        // One that waits for the budget will take these writes along.
+        // An own duty that waits for the budget will take these writes along.
         if (ownDuty == null || !writer.isSeries(owner)) {
             final int before = duties.size();
             add(owner, table.isZoned() ? zones : ring, 0, -1, 0, nowNs);
