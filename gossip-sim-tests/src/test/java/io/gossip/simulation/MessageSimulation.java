@@ -77,6 +77,12 @@ class MessageSimulation {
         return ear;
     }
 
+    private static List<Ear> listenAll(final VirtualCluster cluster) {
+        return cluster.nodes().stream()
+                .map(node -> listen(cluster, node.id().value()))
+                .toList();
+    }
+
     private static List<Long> upTo(final long last) {
         final List<Long> all = new ArrayList<>();
         for (long i = 1; i <= last; i++) {
@@ -90,9 +96,7 @@ class MessageSimulation {
     @ValueSource(doubles = {0, 0.2})
     void shouldBeHeardByAllInOrderAndOnceM1M2(final double loss) {
         final VirtualCluster cluster = cluster(12, loss);
-        final List<Ear> ears = cluster.nodes().stream()
-                .map(node -> listen(cluster, node.id().value()))
-                .toList();
+        final List<Ear> ears = listenAll(cluster);
         for (long i = 1; i <= 200; i++) {
             cluster.node("n3").messenger().publish(TOPIC, i);
             cluster.run(Duration.ofMillis(50));
@@ -245,6 +249,22 @@ class MessageSimulation {
         }
     }
 
+    /** The last events of a series wait for their batch, and members hand on nothing of a node that has said good-bye. */
+    @Test
+    void shouldSendTheEndOfASeriesBeforeTheGoodbye() {
+        final VirtualCluster cluster = cluster(20, 0);
+        final List<Ear> ears = listenAll(cluster);
+        for (long i = 1; i <= 55; i++) {
+            cluster.run(Duration.ofMillis(1));
+            cluster.node("n0").messenger().publish(TOPIC, i);
+        }
+        cluster.leave("n0");
+        cluster.run(Duration.ofMillis(10));
+        for (final Ear ear : ears.subList(1, ears.size())) {
+            assertEquals(upTo(55), ear.of("n0"));
+        }
+    }
+
     /** A place is free as soon as all have the event, the dead not counted. */
     @ParameterizedTest(name = "{0} frozen")
     @ValueSource(ints = {0, 1})
@@ -269,6 +289,28 @@ class MessageSimulation {
         assertTrue(published > 600, "published " + published + " in 10 s, of which one member was there for 3");
     }
 
+    /** Each burst needs all 64 places. */
+    @ParameterizedTest(name = "{0} before")
+    @ValueSource(ints = {1, 32, 64})
+    void shouldFreeEveryPlaceAsSoonAsAllHaveItsEvent(final int before) {
+        final VirtualCluster cluster = cluster(5, 0);
+        final List<Ear> ears = listenAll(cluster);
+        long published = 0;
+        for (final int burst : List.of(before, 64)) {
+            for (int i = 0; i < burst; i++) {
+                cluster.node("n0").messenger().publish(TOPIC, ++published);
+            }
+            final long last = published;
+            final Duration took = cluster.await(
+                    "all have them",
+                    () -> ears.stream().allMatch(ear -> ear.of("n0").size() == last),
+                    Duration.ofSeconds(2));
+            // Members are asked after 10 ms, and again with pauses that double.
+            cluster.run(took.plusMillis(20));
+        }
+        assertEquals(upTo(before + 64), ears.get(1).of("n0"));
+    }
+
     /** For longer than the saved budget lasts, or for {@code -Dseconds}. A publisher that is refused fails the test. */
     @Test
     void shouldCarryAThousandEventsASecondToTwentyMembers() {
@@ -276,9 +318,7 @@ class MessageSimulation {
         for (final long seed : Seeds.few(1)) {
             final VirtualCluster cluster = Clusters.settled(
                     VirtualCluster.builder().nodes(20).seed(seed).keepsEvents(false));
-            final List<Ear> ears = cluster.nodes().stream()
-                    .map(node -> listen(cluster, node.id().value()))
-                    .toList();
+            final List<Ear> ears = listenAll(cluster);
             for (long i = 1; i <= events; i++) {
                 cluster.node("n0").messenger().publish(TOPIC, i);
                 cluster.run(Duration.ofMillis(1));

@@ -7,14 +7,16 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * Gives the places of this node's events free: when everybody had the time to hear of them, or as soon as everybody holds them, which is
- * asked once they take more than half of the room. Cleans them up when there was none for long. Protocol thread only.
+ * Frees the places of this node's events: as soon as all members say that they hold them, or when all had the time to get them. Cleans
+ * the events up when there was none for long. Protocol thread only.
  */
 public final class EventUpkeep implements TimedTask {
     /** Ticks that an event keeps its place at the most. */
     public static final int HELD_TICKS = 15;
 
     private static final long RETRY_NS = 1_000_000;
+    /** Between two censuses, for each member that was asked, unless half of the room is taken. Questions cost as much as the events. */
+    private static final long PAUSE_NS_EACH = 10_000_000;
 
     private final SelfWriter self;
     private final EventLog events;
@@ -25,6 +27,10 @@ public final class EventUpkeep implements TimedTask {
     /** While an answer to the last question may come. */
     private long askingUntilNs = Long.MIN_VALUE;
 
+    private long earliestAskNs = Long.MIN_VALUE;
+    /** Number of the last event that members were asked for, or whose time is over. */
+    private long asked;
+
     private long seen;
     private long cleanNs = NEVER;
 
@@ -34,8 +40,9 @@ public final class EventUpkeep implements TimedTask {
         /**
          * @param limitNs longest wait
          * @param end called once: with true as soon as all hold it, the failed not counted; else with false
+         * @return how many members are asked
          */
-        void begin(long limitNs, Consumer<Boolean> end);
+        int begin(long limitNs, Consumer<Boolean> end);
     }
 
     /** Events up to a number were there at that time. */
@@ -62,11 +69,22 @@ public final class EventUpkeep implements TimedTask {
             seen = last;
             steps.addLast(new Step(last, nowNs));
             cleanNs = nowNs + keepNs;
-            if (nowNs >= askingUntilNs && events.isCrowded()) {
-                askingUntilNs = nowNs + heldNs;
-                census.begin(heldNs, areHeld -> onCounted(areHeld, last));
+            if (nowNs >= askingUntilNs && (nowNs >= earliestAskNs || events.isCrowded())) {
+                ask(nowNs);
             }
         }
+    }
+
+    private void ask(final long nowNs) {
+        final long upToNumber = seen;
+        asked = upToNumber;
+        askingUntilNs = nowNs + heldNs;
+        final int members = census.begin(heldNs, areHeld -> onCounted(areHeld, upToNumber));
+        earliestAskNs = nowNs + members * PAUSE_NS_EACH;
+    }
+
+    private long nextAskNs() {
+        return asked == seen ? NEVER : Math.max(askingUntilNs, earliestAskNs);
     }
 
     private void onCounted(final boolean areHeld, final long upToNumber) {
@@ -78,13 +96,19 @@ public final class EventUpkeep implements TimedTask {
 
     @Override
     public long deadlineNs() {
-        return steps.isEmpty() ? cleanNs : Math.min(cleanNs, steps.peekFirst().atNs() + heldNs);
+        final long releaseNs = steps.isEmpty() ? NEVER : steps.peekFirst().atNs() + heldNs;
+        return Math.min(nextAskNs(), Math.min(releaseNs, cleanNs));
     }
 
     @Override
     public void run(final long nowNs) {
         while (!steps.isEmpty() && steps.peekFirst().atNs() + heldNs <= nowNs) {
-            events.release(steps.pollFirst().upToNumber());
+            final long upToNumber = steps.pollFirst().upToNumber();
+            events.release(upToNumber);
+            asked = Math.max(asked, upToNumber);
+        }
+        if (nextAskNs() <= nowNs) {
+            ask(nowNs);
         }
         if (cleanNs <= nowNs) {
             cleanNs = self.tryCleanEvents() ? NEVER : nowNs + RETRY_NS;

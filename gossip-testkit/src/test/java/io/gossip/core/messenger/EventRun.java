@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * One random run: a node publishes, begins new lives and cleans up; others hear of it by chunks that are cut short, lost, late, repeated
@@ -49,7 +50,7 @@ final class EventRun {
         publisher = mutation.open(PUBLISHER, life, HASH);
         publisher.self().events().open(SLOTS, MAX_BYTES, Duration.ofSeconds(1));
         publisher.self().put(KEY, 0L);
-        upkeep = new EventUpkeep(publisher.self(), (limitNs, end) -> end.accept(isHeldByAll()), TICK_NS, KEEP_NS);
+        upkeep = new EventUpkeep(publisher.self(), this::count, TICK_NS, KEEP_NS);
     }
 
     /**
@@ -77,10 +78,10 @@ final class EventRun {
         return publisher.self().events().last();
     }
 
-    private boolean isHeldByAll() {
-        return hearers.stream()
-                .allMatch(
-                        hearer -> hearer.digest().frontier() == publisher.self().version());
+    private int count(final long limitNs, final Consumer<Boolean> end) {
+        final long version = publisher.self().version();
+        end.accept(hearers.stream().allMatch(hearer -> hearer.digest().frontier() == version));
+        return hearers.size();
     }
 
     private boolean happens(final double share) {
