@@ -13,6 +13,7 @@ import io.gossip.core.membership.Evidence;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.Successors;
 import io.gossip.core.wire.MemberState;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -222,7 +223,13 @@ class ExaminerPortsTest extends ExaminerCase {
         for (int n = 1; n <= 99; n++) {
             accuse(parts.member(n));
         }
-        assertEquals(150, knocksUntil(500), "100 were saved up");
-        assertEquals(100, knocksUntil(1_500));
+        final List<Integer> steps = new ArrayList<>();
+        for (int ms = 0; ms <= 1_500; ms += 50) {
+            steps.add(knocksUntil(ms));
+        }
+        for (int first = 0; first + 20 <= steps.size(); first++) {
+            final List<Integer> second = steps.subList(first, first + 20);
+            assertEquals(100, second.stream().mapToInt(count -> count).sum(), "from step " + first + " of " + steps);
+        }
     }
 }

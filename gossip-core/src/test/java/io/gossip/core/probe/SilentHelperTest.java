@@ -31,6 +31,13 @@ class SilentHelperTest extends ExaminerCase {
     }
 
     @Test
+    void shouldNotCountAgainstThisNodeWhenNobodyAnswers() {
+        examiner.onHelpMissing(helper, 0);
+        runUntil(2_000);
+        assertEquals(0, parts.health.score());
+    }
+
+    @Test
     void shouldNotCountAgainstThisNodeWhenAMemberAnswersThatOwedNoHelp() {
         examiner.onUnanswered(helper, 0);
         runUntil(0);
