@@ -11,6 +11,7 @@ import io.gossip.Incarnation;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.core.membership.SuspicionTimeouts;
 import io.gossip.core.wire.PacketDescriptor;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.core.wire.sbe.AckDecoder;
@@ -93,9 +94,8 @@ class DenialSimulation {
         cluster.nodes().forEach(node -> filter[0].shutOut.add(node.address().host()));
         cluster.network().faults().interfaceUp(address);
         cluster.await("it hears all", () -> one.node().store().selfStatus() == NodeStatus.UP, LIMIT);
-        final Duration knownAfter = cluster.await(
-                "it knows", () -> one.node().store().selfStatus() != NodeStatus.UP, Duration.ofSeconds(15));
-        System.out.println(nodes + " nodes: quorum given up after " + knownAfter);
+        final Duration suspicion = Duration.ofNanos(new SuspicionTimeouts(GossipIntervals.lan()).minNs(nodes));
+        cluster.await("it knows", () -> one.node().store().selfStatus() != NodeStatus.UP, suspicion.plusMillis(500));
         cluster.run(Duration.ofMinutes(1));
         assertEquals(NodeStatus.NOT_IN_QUORUM, one.node().store().selfStatus(), "seed " + seed);
         assertEquals(nodes - 1, one.upCount(), "it sees them all the same, seed " + seed);
@@ -119,7 +119,7 @@ class DenialSimulation {
     @Test
     void shouldCountEachOtherWhereAllReachEachOtherWhateverIsLostForgedOrRepeated() {
         long failures = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : Seeds.few(SEEDS)) {
             failures += watchPauses(VirtualCluster.builder().nodes(7).seed(seed), seed, cluster -> {});
         }
         assertTrue(failures > 30, "it was taken for dead: " + failures);
@@ -130,7 +130,7 @@ class DenialSimulation {
     void shouldCountEachOtherWhereSuspicionsAreAsShortAsTheyCanBe() {
         final GossipIntervals shortest =
                 GossipIntervals.lan().withSuspicionAlpha(1).withProbeTimeout(Duration.ofMillis(500));
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : Seeds.few(SEEDS)) {
             watchPauses(VirtualCluster.builder().nodes(5).seed(seed).intervals(shortest), seed, cluster -> {});
         }
     }
@@ -151,10 +151,10 @@ class DenialSimulation {
 
     /** @return how often a member was taken for dead */
     private static long watchPauses(
-            final VirtualClusterBuilder builder, final int seed, final Consumer<VirtualCluster> fault) {
+            final VirtualClusterBuilder builder, final long seed, final Consumer<VirtualCluster> fault) {
         final VirtualCluster cluster = settled(builder);
         final Forger forger = new Forger(cluster, seed);
-        cluster.link(LinkModel.lan().withLoss(0.15 * seed));
+        cluster.link(LinkModel.lan().withLoss(0.15 * (seed % 4)));
         fault.accept(cluster);
         for (int i = 0; i < 7; i++) {
             cluster.pause("n1");

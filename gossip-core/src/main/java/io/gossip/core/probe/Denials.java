@@ -27,8 +27,10 @@ import java.util.stream.Collectors;
  * <p>Where one holds this node for DOWN, others may, too: each that is found is a reason to ask some more. Protocol thread only.
  */
 public final class Denials implements TimedTask {
-    /** In a row, one for each of the shortest suspicions: by then a refutation would have helped. */
+    /** In a row. The last comes one suspicion after the first: by then a refutation would have helped. */
     private static final int ANSWERS = 4;
+    /** Between two of them at least. A member pings one that has to prove that it stays only every four probe timeouts. */
+    private static final int FEWEST_TIMEOUTS = 2;
 
     private static final int ASKED_BESIDES = 8;
     /** For each that is denying: a thousand are asked as often as a few are, since one that lets this node in tells the others. */
@@ -49,6 +51,7 @@ public final class Denials implements TimedTask {
 
     private final ProbeParts parts;
     private final SuspicionTimeouts timeouts;
+    private final long shortestPauseNs;
     private final RandomGenerator random;
     private final BiConsumer<PacketEncoder, Member> introduction;
     private final Map<Long, Question> questions = new LinkedHashMap<>();
@@ -57,16 +60,19 @@ public final class Denials implements TimedTask {
     /**
      * @param parts the rest of the node this works with
      * @param timeouts how long a refutation takes
+     * @param probeTimeoutNs the longest wait for an answer to a probe
      * @param random draws the numbers of questions
      * @param introduction adds to a packet that this node wants to be let in
      */
     public Denials(
             final ProbeParts parts,
             final SuspicionTimeouts timeouts,
+            final long probeTimeoutNs,
             final RandomGenerator random,
             final BiConsumer<PacketEncoder, Member> introduction) {
         this.parts = parts;
         this.timeouts = timeouts;
+        this.shortestPauseNs = FEWEST_TIMEOUTS * probeTimeoutNs;
         this.random = random;
         this.introduction = introduction;
     }
@@ -120,7 +126,7 @@ public final class Denials implements TimedTask {
     }
 
     private void ask(final Question question, final long nowNs) {
-        question.nextNs = nowNs + Math.max(timeouts.minNs(parts.table().presentCount()), denying.size() * TURN_NS);
+        question.nextNs = nowNs + pauseNs(question);
         if (parts.outbox().allowsChecks()) {
             question.number = PingKind.REQUEST.number(random.nextInt());
             final PacketEncoder packet = parts.outbox().packet();
@@ -130,6 +136,13 @@ public final class Denials implements TimedTask {
             parts.ownWord().tryPing(packet, question.number, question.member.hash());
             parts.outbox().sendCheck(question.member);
         }
+    }
+
+    private long pauseNs(final Question question) {
+        final long suspicionNs = timeouts.minNs(parts.table().presentCount());
+        return question.denials < ANSWERS
+                ? Math.max(shortestPauseNs, suspicionNs / (ANSWERS - 1))
+                : Math.max(suspicionNs, denying.size() * TURN_NS);
     }
 
     /** A member has pinged this node: it can reach it, and will know. */
