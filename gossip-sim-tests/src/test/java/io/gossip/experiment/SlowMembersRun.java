@@ -19,11 +19,11 @@ record SlowMembersRun(Detector detector, int slow, Duration anomaly, long seed) 
     static final Duration SPAN = Duration.ofMinutes(2);
 
     SlowMembersResult run() {
-        return run(SPAN);
+        return run(NODES, SPAN);
     }
 
-    SlowMembersResult run(final Duration span) {
-        final ExperimentSettings settings = ExperimentSettings.of(new SlowMembers(anomaly), NODES)
+    SlowMembersResult run(final int nodes, final Duration span) {
+        final ExperimentSettings settings = ExperimentSettings.of(new SlowMembers(anomaly), nodes)
                 .withAffected(slow)
                 .withDuration(span)
                 .withIntervals(detector.intervals())

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** A part of the Lifeguard experiment; {@link SlowMembers} runs all of it. */
 class SlowMembersSimulation {
+    private static final int NODES = 100;
     /** Slow nodes, and the length of their anomalies: here plain SWIM takes thousands of healthy nodes for dead. */
     private static final int SLOW = 4;
 
@@ -32,7 +33,7 @@ class SlowMembersSimulation {
     private static SlowMembersResult sum(final Detector detector) {
         SlowMembersResult sum = SlowMembersResult.NONE;
         for (final long seed : Seeds.few(1)) {
-            sum = sum.plus(new SlowMembersRun(detector, SLOW, ANOMALY, seed).run(SPAN));
+            sum = sum.plus(new SlowMembersRun(detector, SLOW, ANOMALY, seed).run(NODES, SPAN));
         }
         return sum;
     }

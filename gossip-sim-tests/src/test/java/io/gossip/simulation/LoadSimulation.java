@@ -30,6 +30,15 @@ class LoadSimulation {
         }
     }
 
+    /** Each member's link takes ten times what it needs. */
+    @Test
+    void shouldKeepUpWithTenThousandWritesASecond() {
+        for (final long seed : Seeds.few(1)) {
+            final Load.Plan plan = Load.Plan.usual(40, 10_000).upTo(4_000_000).over(23_000_000);
+            assertLate(5, 50, Load.run(plan, 3, seed));
+        }
+    }
+
     @Test
     void shouldSayWhatToSetWhereTheBudgetIsFixed() {
         final Load.Result result = Load.run(Load.Plan.usual(20, 1_000).fixed(20_000), 25, 1);

@@ -19,6 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster in which nothing happens sends probes and nothing else; the budget is that of the LAN preset. */
 class QuietSimulation {
+    /** Two pings and two acks. */
+    private static final int PROBE_BYTES_PER_SECOND = 324;
+
     private static final int BYTES_PER_SECOND = 340;
     /** Where a packet in five gets lost. */
     private static final int LOSSY_BYTES_PER_SECOND = 800;
@@ -43,7 +46,7 @@ class QuietSimulation {
     void shouldStayWithinTheIdleBudgetWhateverTheSeed(final long seed) {
         final double perNode =
                 bytesPerSecond(settled(VirtualCluster.builder().nodes(100).seed(seed)), Duration.ofSeconds(SECONDS));
-        assertTrue(perNode <= BYTES_PER_SECOND, "bytes per node and second: " + perNode);
+        assertEquals(PROBE_BYTES_PER_SECOND, perNode, 0.5, "bytes per node and second");
     }
 
     /** 40 bytes a packet more, once each has probed each other: until then there is a question to answer. */
@@ -62,7 +65,7 @@ class QuietSimulation {
     @Test
     void shouldCostANodeTheSameInALargerCluster() {
         final double[] perNode = new double[2];
-        final int[] sizes = {32, 128};
+        final int[] sizes = {25, 100};
         for (int i = 0; i < sizes.length; i++) {
             final VirtualCluster cluster =
                     settled(VirtualCluster.builder().nodes(sizes[i]).seed(1));
