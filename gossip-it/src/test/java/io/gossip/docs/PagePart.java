@@ -11,6 +11,7 @@ enum PagePart {
     AERON_COUNTERS,
     AERON_OPTIONS,
     BOUNDS,
+    COMMAND_OPTIONS,
     COMMANDS,
     COUNTERS,
     FINDINGS,
@@ -38,6 +39,7 @@ enum PagePart {
                     case AERON_COUNTERS -> CounterTable.make(AeronCounter.class, "");
                     case AERON_OPTIONS -> OptionTable.aeron();
                     case BOUNDS -> SettingTables.bounds();
+                    case COMMAND_OPTIONS -> CommandTables.options();
                     case COMMANDS -> CommandTables.commands();
                     case COUNTERS -> CounterTable.make(NodeCounter.class, "");
                     case FINDINGS -> FindingTable.make();
