@@ -3,12 +3,14 @@ package io.gossip.experiment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Topic;
 import io.gossip.sim.experiment.Layout;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.simulation.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +48,15 @@ class FarSimulation {
         assertTrue(FarCluster.median(times) < 100, () -> "median=" + FarCluster.median(times));
         assertTrue(FarCluster.longest(times) < 1_000, () -> "longest=" + FarCluster.longest(times));
         assertEquals(0, far.deaths());
+    }
+
+    /** Each of the 20 far members is asked once whether it has the event, and answers. */
+    @Test
+    void shouldAskNoFarMemberForAnEventAgainBeforeItsAnswerCanBeThere() {
+        final FarCluster far = start(80, NARROW, 1);
+        far.cluster.node(far.ids.get(0)).messenger().publish(Topic.utf8("far"), "event");
+        final double bytes = far.rateAcross(Duration.ofSeconds(1));
+        assertTrue(bytes < 10_000, "bytes between regions, 4,000 of them as at rest: " + bytes);
     }
 
     /** These writes need half of the link. Whatever looks for missing ones must leave them that. */

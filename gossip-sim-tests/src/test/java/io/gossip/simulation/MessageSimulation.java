@@ -9,6 +9,7 @@ import io.gossip.BackPressureException;
 import io.gossip.Message;
 import io.gossip.MessageListener;
 import io.gossip.Messenger;
+import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.Topic;
@@ -311,11 +312,26 @@ class MessageSimulation {
         assertEquals(upTo(before + 64), ears.get(1).of("n0"));
     }
 
+    /** The first event is asked for alone. The pause after that, 0.4 s with 40 members, must not hold for the others. */
+    @Test
+    void shouldFreeThePlacesOfEventsThatCameWhileMembersWereAsked() {
+        final VirtualCluster cluster = cluster(41, 0);
+        final Messenger publisher = cluster.node("n0").messenger();
+        final Ear ear = listen(cluster, "n1");
+        for (long i = 1; i <= 128; i++) {
+            publisher.publish(TOPIC, i);
+            cluster.run(i == 64 ? Duration.ofMillis(100) : Duration.ofNanos(100_000));
+        }
+        cluster.run(Duration.ofSeconds(2));
+        assertEquals(upTo(128), ear.of("n0"));
+        assertEquals(0, cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED));
+    }
+
     /** For longer than the saved budget lasts, or for {@code -Dseconds}. A publisher that is refused fails the test. */
     @Test
     void shouldCarryAThousandEventsASecondToTwentyMembers() {
         final int events = 1_000 * Integer.getInteger("seconds", 3);
-        for (final long seed : Seeds.few(1)) {
+        for (final long seed : Seeds.few(3)) {
             final VirtualCluster cluster = Clusters.settled(
                     VirtualCluster.builder().nodes(20).seed(seed).keepsEvents(false));
             final List<Ear> ears = listenAll(cluster);

@@ -98,7 +98,7 @@ final class AskedQuestions implements TimedTask {
             if (obstacle == null) {
                 open(inquiry, id, member.hash(), parts.lifeOf(member), nowNs);
             } else {
-                counters.incrementRelease(NodeCounter.QUESTIONS_UNANSWERED);
+                count(inquiry, NodeCounter.QUESTIONS_UNANSWERED);
                 inquiry.hearer.onNone(id, obstacle, "");
             }
         }
@@ -118,17 +118,26 @@ final class AskedQuestions implements TimedTask {
         final AskedQuestion question =
                 new AskedQuestion(inquiry, id, target, letters.nextNumber(), life, nowNs + inquiry.limitNs);
         byNumber.put(question.number, question);
+        count(inquiry, NodeCounter.QUESTIONS_ASKED);
+        final Member member = parts.table().find(target);
+        question.waitNs = member == null ? MAX_WAIT_NS : member.link().timeoutNs(MIN_WAIT_NS, parts.ceilingNs());
         if (inquiry.kind == LetterKind.HELD) {
             heldCount++;
-            question.waitNs = MIN_WAIT_NS;
+            // A near member that is silent lacks the version, and may have it in a moment.
+            final boolean isNear = member == null || member.link().isNear();
+            question.waitNs = isNear ? MIN_WAIT_NS : parts.outbox().waitNs(member, question.waitNs);
             question.nextNs = Math.min(question.endNs, nowNs + SPREAD_NS);
             byTime.add(question);
             return;
         }
-        final Member member = parts.table().find(target);
-        question.waitNs = member == null ? MAX_WAIT_NS : member.link().timeoutNs(MIN_WAIT_NS, parts.ceilingNs());
-        counters.incrementRelease(NodeCounter.QUESTIONS_ASKED);
         send(question, nowNs);
+    }
+
+    /** The counters are about the application's questions. Silence is a usual reply to the others. */
+    private void count(final Inquiry inquiry, final NodeCounter counter) {
+        if (inquiry.kind != LetterKind.HELD) {
+            counters.incrementRelease(counter);
+        }
     }
 
     /** Puts it back among those that wait. */
@@ -148,7 +157,7 @@ final class AskedQuestions implements TimedTask {
         }
         question.sentCount += isKnown ? 1 : 0;
         if (question.sentCount > 1) {
-            counters.incrementRelease(NodeCounter.QUESTIONS_REPEATED);
+            count(question.inquiry, NodeCounter.QUESTIONS_REPEATED);
             sendByDetour(question, nowNs);
         }
         question.nextNs = Math.min(question.endNs, nowNs + question.waitNs);
@@ -209,7 +218,7 @@ final class AskedQuestions implements TimedTask {
 
     private void fail(final AskedQuestion question, final NoAnswer reason, final String words) {
         question.inquiry.hearer.onNone(question.id, reason, words);
-        counters.incrementRelease(NodeCounter.QUESTIONS_UNANSWERED);
+        count(question.inquiry, NodeCounter.QUESTIONS_UNANSWERED);
         close(question);
     }
 

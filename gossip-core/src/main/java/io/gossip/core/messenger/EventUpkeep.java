@@ -27,6 +27,7 @@ public final class EventUpkeep implements TimedTask {
     /** While an answer to the last question may come. */
     private long askingUntilNs = Long.MIN_VALUE;
 
+    private long askedNs;
     private long earliestAskNs = Long.MIN_VALUE;
     /** Number of the last event that members were asked for, or whose time is over. */
     private long asked;
@@ -78,6 +79,7 @@ public final class EventUpkeep implements TimedTask {
     private void ask(final long nowNs) {
         final long upToNumber = seen;
         asked = upToNumber;
+        askedNs = nowNs;
         askingUntilNs = nowNs + heldNs;
         final int members = census.begin(heldNs, areHeld -> onCounted(areHeld, upToNumber));
         earliestAskNs = nowNs + members * PAUSE_NS_EACH;
@@ -91,6 +93,9 @@ public final class EventUpkeep implements TimedTask {
         askingUntilNs = Long.MIN_VALUE;
         if (areHeld) {
             events.release(upToNumber);
+        }
+        if (events.isCrowded()) {
+            earliestAskNs = askedNs;
         }
     }
 

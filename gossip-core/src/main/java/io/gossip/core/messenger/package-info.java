@@ -4,8 +4,8 @@
  * end in one run of the node.
  *
  * <p>Event <i>n</i> is an entry in slot <i>n</i> modulo {@code eventSlots} of the publisher's record, so every replica has the last events of
- * everybody, and they are repaired as all writes are. A replica reads each once for all its listeners, and notes how far it has read each owner. Once
- * more than half of the room is taken, a publisher asks everybody whether they have its events. A journal keeps none, since each would cost a write
+ * everybody, and they are repaired as all writes are. A replica reads each once for all its listeners, and notes how far it has read each owner. A
+ * publisher asks everybody whether they have its events, to free their places. A journal keeps none, since each would cost a write
  * to the disk: a new process begins with number 1. Nodes of the first release pass events on without knowing them.
  *
  * <p>A question is a letter straight to its member. Without a reply it goes again, ever more seldom, and from the second time on by way of another
