@@ -21,6 +21,7 @@ import io.gossip.core.wire.sbe.PingDecoder;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.LatencyShape;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
@@ -77,7 +78,8 @@ class DenialSimulation {
         }
     }
 
-    private static void assertAfter(final int nodes, final int seed) {
+    /** @return how long after it has heard all again the node gives up the quorum */
+    private static Duration giveUp(final int nodes, final int seed, final LinkModel link) {
         final VirtualCluster cluster =
                 settled(VirtualCluster.builder().nodes(nodes - 1).seed(seed));
         final Filter[] filter = new Filter[1];
@@ -94,22 +96,38 @@ class DenialSimulation {
         cluster.nodes().forEach(node -> filter[0].shutOut.add(node.address().host()));
         cluster.network().faults().interfaceUp(address);
         cluster.await("it hears all", () -> one.node().store().selfStatus() == NodeStatus.UP, LIMIT);
-        final Duration suspicion = Duration.ofNanos(new SuspicionTimeouts(GossipIntervals.lan()).minNs(nodes));
-        cluster.await("it knows", () -> one.node().store().selfStatus() != NodeStatus.UP, suspicion.plusMillis(500));
-        cluster.run(Duration.ofMinutes(1));
-        assertEquals(NodeStatus.NOT_IN_QUORUM, one.node().store().selfStatus(), "seed " + seed);
+        cluster.link(link);
+        final Duration timeout = GossipIntervals.lan().quorumTimeout();
+        final Duration took = cluster.await(
+                        "it has been without quorum for the whole timeout",
+                        () -> one.node().store().selfStatus() == NodeStatus.NOT_IN_QUORUM,
+                        timeout.plusSeconds(15))
+                .minus(timeout);
         assertEquals(nodes - 1, one.upCount(), "it sees them all the same, seed " + seed);
 
         filter[0].shutOut.clear();
         cluster.await("it is back", () -> one.node().store().selfStatus() == NodeStatus.UP, LIMIT);
+        return took;
+    }
+
+    private static void assertAfterASuspicion(final int nodes, final int seed) {
+        final double suspicionMs = new SuspicionTimeouts(GossipIntervals.lan()).minNs(nodes) / 1e6;
+        assertEquals(suspicionMs, (double) giveUp(nodes, seed, LinkModel.lan()).toMillis(), 100, "seed " + seed);
     }
 
     @Test
     void shouldGiveUpTheQuorumWhenMostMembersTakeItForDead() {
         for (int seed = 0; seed < SEEDS; seed++) {
-            assertAfter(5, seed);
+            assertAfterASuspicion(5, seed);
         }
-        assertAfter(60, 1);
+        assertAfterASuspicion(60, 1);
+    }
+
+    @Test
+    void shouldGiveUpTheQuorumWhereAnAnswerTakesLongerThanThePauseBetweenQuestions() {
+        final Duration oneWay = Duration.ofMillis(300);
+        final Duration took = giveUp(5, 1, LinkModel.of(oneWay, oneWay, LatencyShape.UNIFORM));
+        assertTrue(took.toSeconds() < 5, "after " + took);
     }
 
     /**

@@ -42,6 +42,7 @@ public final class Denials implements TimedTask {
         private final Member member;
         private int number = NO_NUMBER;
         private int denials;
+        private long askedNs;
         private long nextNs;
 
         Question(final Member member) {
@@ -104,10 +105,21 @@ public final class Denials implements TimedTask {
             question.number = NO_NUMBER;
             if (!isDenied) {
                 questions.remove(sender);
-            } else if (question.denials++ == 0) {
-                askOthers(nowNs);
+            } else {
+                onDenied(question, nowNs);
             }
             judge();
+        }
+    }
+
+    /** Only an answer brings the next question forward, which replaces the number: the answer of a far member would never count. */
+    private void onDenied(final Question question, final long nowNs) {
+        if (++question.denials < ANSWERS) {
+            final long pauseNs = Math.max(shortestPauseNs, suspicionNs() / (ANSWERS - 1));
+            question.nextNs = Math.max(nowNs, question.askedNs + pauseNs);
+        }
+        if (question.denials == 1) {
+            askOthers(nowNs);
         }
     }
 
@@ -126,7 +138,8 @@ public final class Denials implements TimedTask {
     }
 
     private void ask(final Question question, final long nowNs) {
-        question.nextNs = nowNs + pauseNs(question);
+        question.askedNs = nowNs;
+        question.nextNs = nowNs + Math.max(suspicionNs(), denying.size() * TURN_NS);
         if (parts.outbox().allowsChecks()) {
             question.number = PingKind.REQUEST.number(random.nextInt());
             final PacketEncoder packet = parts.outbox().packet();
@@ -138,11 +151,8 @@ public final class Denials implements TimedTask {
         }
     }
 
-    private long pauseNs(final Question question) {
-        final long suspicionNs = timeouts.minNs(parts.table().presentCount());
-        return question.denials < ANSWERS
-                ? Math.max(shortestPauseNs, suspicionNs / (ANSWERS - 1))
-                : Math.max(suspicionNs, denying.size() * TURN_NS);
+    private long suspicionNs() {
+        return timeouts.minNs(parts.table().presentCount());
     }
 
     /** A member has pinged this node: it can reach it, and will know. */
