@@ -31,10 +31,10 @@ class SilentHelperTest extends ExaminerCase {
     }
 
     @Test
-    void shouldNotCountAgainstThisNodeWhenNobodyAnswers() {
+    void shouldCountAgainstThisNodeWhenNobodyAtAllAnswers() {
         examiner.onHelpMissing(helper, 0);
         runUntil(2_000);
-        assertEquals(0, parts.health.score());
+        assertEquals(1, parts.health.score());
     }
 
     @Test
