@@ -33,6 +33,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class JoinerTest {
     private static final long TICK_NS = 200 * Cluster.MS;
@@ -58,6 +60,10 @@ class JoinerTest {
     }
 
     private List<NodeAddress> joinedAt(final long nowNs) {
+        return joinedAt(joiner, nowNs);
+    }
+
+    private List<NodeAddress> joinedAt(final Joiner joiner, final long nowNs) {
         joiner.run(nowNs);
         return parts.transport.take().stream().map(Sent::destination).toList();
     }
@@ -292,19 +298,22 @@ class JoinerTest {
         assertEquals(TimedTask.NEVER, joiner.deadlineNs());
     }
 
-    @Test
-    void shouldWaitAQuarterOfTheTimeSinceAFailureAtMost() {
-        parts.withMembers(MAX_CONTACTS);
-        joiner.addSeed(Cluster.address(1), 0);
-        joiner.run(0);
+    @ParameterizedTest
+    @CsvSource({"8, 600, 540", "300, 60, 45"})
+    void shouldWaitAQuarterOfTheTimeSinceAFailureAtMost(
+            final int failed, final long seconds, final long allTriedAfter) {
+        final Joiner large = new Joiner(parts.joinParts(), "orders", "v1", TICK_NS, this::seek, () -> true, 400);
+        parts.withMembers(failed + 12);
+        large.addSeed(Cluster.address(1), 0);
+        large.run(0);
         final Map<NodeAddress, Long> triedNs = new HashMap<>();
-        for (int n = 1; n <= 8; n++) {
-            joiner.onFailed(parts.member(n), 0);
+        for (int n = 1; n <= failed; n++) {
+            large.onFailed(parts.member(n), 0);
             parts.kill(n, Cluster.inc(1_000, 0), 0);
             triedNs.put(Cluster.address(n), 0L);
         }
-        for (long nowNs = 0; nowNs < TimeUnit.MINUTES.toNanos(10); nowNs = joiner.deadlineNs()) {
-            sought.addAll(joinedAt(nowNs));
+        for (long nowNs = 0; nowNs < TimeUnit.SECONDS.toNanos(seconds); nowNs = large.deadlineNs()) {
+            sought.addAll(joinedAt(large, nowNs));
             for (final long lastNs : triedNs.values()) {
                 // Contacts have their turns once a tick.
                 assertTrue(nowNs - lastNs <= Math.max(5 * TICK_NS, lastNs / 4) + TICK_NS, lastNs + " to " + nowNs);
@@ -314,7 +323,7 @@ class JoinerTest {
             }
             sought.clear();
         }
-        assertTrue(Collections.min(triedNs.values()) > TimeUnit.MINUTES.toNanos(9));
+        assertTrue(Collections.min(triedNs.values()) > TimeUnit.SECONDS.toNanos(allTriedAfter));
     }
 
     @Test
