@@ -23,7 +23,7 @@ class LoadSimulation {
 
     @Test
     void shouldKeepUpWithAThousandWritesASecond() {
-        for (final long seed : Seeds.few(1)) {
+        for (final long seed : Seeds.few(3)) {
             final Load.Result result = Load.run(Load.Plan.usual(40, 1_000), 6, seed);
             assertLate(1, 30, result);
             assertEquals(Optional.empty(), result.worstFinding());
@@ -33,7 +33,7 @@ class LoadSimulation {
     /** Each member's link takes ten times what it needs. */
     @Test
     void shouldKeepUpWithTenThousandWritesASecond() {
-        for (final long seed : Seeds.few(1)) {
+        for (final long seed : Seeds.few(3)) {
             final Load.Plan plan = Load.Plan.usual(40, 10_000).upTo(4_000_000).over(23_000_000);
             assertLate(5, 50, Load.run(plan, 3, seed));
         }
@@ -65,7 +65,7 @@ class LoadSimulation {
 
     @Test
     void shouldSpreadInFiveMillisecondsWhatAllWriteAtOnce() {
-        for (final long seed : Seeds.few(1)) {
+        for (final long seed : Seeds.few(3)) {
             assertAllWriteAtOnce(seed);
         }
     }
