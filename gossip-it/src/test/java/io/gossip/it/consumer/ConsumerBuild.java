@@ -126,6 +126,8 @@ final class ConsumerBuild {
                         "-Dmaven.repo.local=" + REPOSITORY,
                         "-Dmaven.repo.local.tail=" + System.getProperty("gossip.localRepository"),
                         "-DargLine=" + SHORT_LIVED,
+                        // Properties draw the same values in every build, here too.
+                        "-Dmaven.test.additionalClasspath=" + ROOT.resolve("gossip-jqwik/target/classes"),
                         "package")
                 .directory(DIRECTORY.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
