@@ -25,10 +25,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Whoever types what a page says to type gets no error: each line that calls the command is run in the page's order, in a folder of its own. Of
  * lines that take long, {@link PagesTest} checks the options.
  */
-@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Execution(ExecutionMode.CONCURRENT)
 class PageCommandsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     /** Ask an agent. Where a page has some, its agents are started, too. */
     private static final Set<String> QUESTIONS =

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Pods of one service, set up from outside as a manifest does it, with the variables of that service in their environment. What the
  * operator is promised to see.
  */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class PodsIT {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes that must not get together are told why, and the cluster goes on without them. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RefusalIT {
     @ParameterizedTest
     @EnumSource

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three processes find each other and exchange values; one ends, the others notice; it returns, and all agree. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ThreeProcessesIT {
     /** Longer than any packet, so that it needs the reliable lane. */
     private static final String LARGE = "0123456789".repeat(5_000);

@@ -31,7 +31,7 @@ final class ConsumerBuild {
     private static final String SHORT_LIVED = String.join(" ", JavaInstallation.SHORT_LIVED);
 
     /** With downloads, where nothing of Maven is there yet. */
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static FinishedProcess build;
 

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A user adds one dependency and pastes the README's example: it compiles, runs and is silent, on any Java, in any way. Others
  * pick one of two transports, or write one, which passes the contract in its own build.
  */
-@Timeout(value = 420, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class ConsumersIT {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example does what its README says: three processes that share a cache lose no request, whatever happens to one of them. */
-@Timeout(value = 420, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 class ExampleIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

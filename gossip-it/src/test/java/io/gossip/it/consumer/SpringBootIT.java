@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A web application that adds the starter is a member, whichever Spring Boot it has, and brings its own Spring. */
-@Timeout(value = 420, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 class SpringBootIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The image of the documentation has all that a node needs, with duties and services, and all that other pages advise to do in it. */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ImageIT {
     private static final Map<String, String> SETTINGS = Map.of(
             "GOSSIP_NODE_ID", "shop-0",

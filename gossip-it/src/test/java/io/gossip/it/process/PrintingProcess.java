@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 /** A process that tells by its output what it does. Every line is kept with the time at which it came. From any thread. */
 public final class PrintingProcess {
-    /** Only failures wait that long. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    /** Only failures wait that long. Spring Boot needs 20 s of processor time to start, and may get a tenth of a core. */
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
 
     private final String name;
     private final Process process;

@@ -24,7 +24,7 @@ import java.util.function.Function;
  */
 public final class CloudOrders implements ServiceProcesses.Launcher, Callable<String>, AutoCloseable {
     private static final String ORDERS = "orders";
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
     private static final int OK = 200;
 
     private final Gossiper node =

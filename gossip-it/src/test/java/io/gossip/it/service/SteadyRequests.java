@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
 /** Sends requests at a steady pace, whether or not earlier ones have been answered, and keeps those that fail. Any thread. */
 public final class SteadyRequests implements AutoCloseable {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(2);
+    private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(6);
     /** On a machine that is too busy for the pace, requests wait for earlier ones. */
     private static final int MOST_OPEN = 150;
 
