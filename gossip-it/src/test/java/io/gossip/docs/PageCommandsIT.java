@@ -8,7 +8,6 @@ import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.PrintingProcess;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Execution(ExecutionMode.CONCURRENT)
 class PageCommandsIT {
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     /** Ask an agent. Where a page has some, its agents are started, too. */
     private static final Set<String> QUESTIONS =
@@ -72,7 +70,7 @@ class PageCommandsIT {
         try {
             for (final Call call : calls) {
                 if (endsSoon(call)) {
-                    final FinishedProcess run = FinishedProcess.run(process(call), PATIENCE);
+                    final FinishedProcess run = FinishedProcess.run(process(call));
                     assertEquals(0, run.exitCode(), () -> call + "\n" + run.output() + run.errors());
                 } else if (call.name().equals("agent") && needsAgents) {
                     final PrintingProcess agent = new PrintingProcess(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two processes of {@link Registry}, started as docs/getting-started.md says, see each other come and go. */
-@Timeout(120)
+@Timeout(600)
 class RegistryIT {
     private static final String ORDERS = "orders=http://127.0.0.1:8001";
     private static final String BOTH = "{billing=http://127.0.0.1:8002, " + ORDERS + "}";

@@ -7,7 +7,6 @@ import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import java.io.File;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -19,11 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The flag that the error names is the one that is needed, and all that is needed, on the JDKs that are there. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AeronFlagIT {
     private static final Pattern MISSING = Pattern.compile("a JVM flag is missing, flag='([^']+)'\\R");
     private static final Pattern MODULES = Pattern.compile("gossip-api|gossip-transport-aeron|agrona|aeron-.*");
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private static Stream<JavaInstallation> jdks() {
         return JavaInstallation.installed(List.of(17, 25)).stream();
@@ -48,7 +46,7 @@ class AeronFlagIT {
         final List<String> command = new ArrayList<>(List.of(java.launcher()));
         command.addAll(arguments);
         command.add(AeronProcess.class.getName());
-        return FinishedProcess.run(new ProcessBuilder(command), PATIENCE);
+        return FinishedProcess.run(new ProcessBuilder(command));
     }
 
     private static void assertNamesWhatIsNeeded(final JavaInstallation java, final List<String> paths) {

@@ -7,7 +7,6 @@ import io.gossip.it.namespace.Namespaces;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
@@ -15,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node that must be shown by its seeds which address of its machine to tell others. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FoundAddressIT {
     private static final String HOST = "lone";
 
@@ -42,7 +41,7 @@ class FoundAddressIT {
                     "-cp",
                     UserClassPath.bothTransports(),
                     FoundAddressProcess.class.getName()));
-            final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command), Duration.ofMinutes(2));
+            final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command));
             assertEquals(
                     List.of("asked []", "problem seeds-not-found", "met 2 at 127.0.0.1", "said good-bye true"),
                     finished.output().lines().toList(),

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process ends in the time that its nodes have to leave, whatever code of the application holds their threads. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HeldThreadIT {
     /** Not closely: waiting for each such thread once more would take 5 s longer, and that twice. */
     private static final Duration BOUND = HeldThreadProcess.LEAVE.plusSeconds(7);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** About UDP and the TCP beside it: strangers that send garbage to both ports, or nothing, harm nobody. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class HostileTrafficIT {
     private static final int WRITES = 10;
     private static final String LARGE = "0123456789".repeat(5_000);

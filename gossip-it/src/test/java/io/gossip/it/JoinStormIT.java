@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Once; often, and with 32 nodes over either transport, it is a measurement (docs/results.md). */
 @Isolated
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JoinStormIT {
     @ParameterizedTest
     @CsvSource({"UDP, 32", "AERON, 16"})

@@ -10,7 +10,6 @@ import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -31,11 +30,8 @@ class KnockIT {
                 "-cp",
                 UserClassPath.udp(),
                 KnockProcess.class.getName());
-        final FinishedProcess process = FinishedProcess.run(
-                new ProcessBuilder(Stream.of(prefix, java, Stream.of(words))
-                        .flatMap(part -> part)
-                        .toList()),
-                Duration.ofMinutes(1));
+        final FinishedProcess process = FinishedProcess.run(new ProcessBuilder(
+                Stream.of(prefix, java, Stream.of(words)).flatMap(part -> part).toList()));
         assertEquals(0, process.exitCode(), process::errors);
         return process.output().lines().toList();
     }

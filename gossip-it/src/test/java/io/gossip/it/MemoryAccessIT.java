@@ -8,7 +8,6 @@ import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,10 +15,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes where the JVM denies {@code sun.misc.Unsafe}, as JDKs after 25 will unless told otherwise. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MemoryAccessIT {
     private static final int FIRST_WITH_FLAG = 24;
-    private static final Duration PATIENCE = Duration.ofSeconds(80);
 
     @TempDir
     private Path folder;
@@ -41,7 +39,7 @@ class MemoryAccessIT {
                 DurableProcess.class.getName(),
                 folder.toString()));
         command.addAll(List.of(more));
-        return FinishedProcess.run(new ProcessBuilder(command), PATIENCE);
+        return FinishedProcess.run(new ProcessBuilder(command));
     }
 
     /** Chronicle is not even on this class path. */

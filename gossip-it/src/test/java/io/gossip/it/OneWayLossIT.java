@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * split.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 class OneWayLossIT {
     /** More than a round of probes and the longest suspicion in a cluster of five. */

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -13,19 +12,16 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Whoever sees the network can call a node at its own port, and nowhere else. */
 class OpenPortsIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
     @EnabledOnOs(OS.LINUX)
     void shouldOpenNoPortForJmx() {
-        final FinishedProcess finished = FinishedProcess.run(
-                new ProcessBuilder(
-                        JavaInstallation.current().launcher(),
-                        JavaInstallation.errorsOnly(),
-                        "-cp",
-                        UserClassPath.udp(),
-                        ShownNodeProcess.class.getName()),
-                PATIENCE);
+        final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(
+                JavaInstallation.current().launcher(),
+                JavaInstallation.errorsOnly(),
+                "-cp",
+                UserClassPath.udp(),
+                ShownNodeProcess.class.getName()));
         final List<String> lines = finished.output().lines().toList();
         assertEquals(2, lines.size(), finished::toString);
         final String port = lines.get(0).substring("node ".length());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the operator of a managed node is told that nobody has declared anything to, by the log of the JDK and by {@code health()}. */
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OperatorIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -85,13 +85,11 @@ class OperatorIT {
     /** The JDK's logger has closed its handlers by then. */
     @Test
     void shouldLogTheGoodByeOfANodeWhoseProcessEnds() {
-        final FinishedProcess ended = FinishedProcess.run(
-                new ProcessBuilder(
-                        JavaInstallation.current().launcher(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LeavingProcess.class.getName()),
-                PATIENCE);
+        final FinishedProcess ended = FinishedProcess.run(new ProcessBuilder(
+                JavaInstallation.current().launcher(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                LeavingProcess.class.getName()));
         assertTrue(ended.errors().contains("INFO: left, node=leaving address=127.0.0.1:"), ended::errors);
     }
 

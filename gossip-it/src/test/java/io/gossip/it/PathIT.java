@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Processes on two hosts with a network between them that has its ways. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(2)
 class PathIT {
     @BeforeAll

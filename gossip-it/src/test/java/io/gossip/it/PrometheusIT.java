@@ -32,7 +32,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A Prometheus set up as the manual says, whose targets have labels named as ours. */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class PrometheusIT {
     private static final Path DOCS = Path.of("..", "docs").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * of its own, in which its own address comes first: that is the order in which the system sorts them.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SeedNameIT {
     private static final int PORT = 7_946;
     private static final NodeAddress SERVICE = new NodeAddress("pods.service", PORT);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Names are asked for all the time, and nothing hangs on the answers once pods have met. */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(2)
 class SilentNamesIT {
     private static final String TWO_OF_THREE = "view UP shop-0=UP shop-1=UP shop-2=DOWN";

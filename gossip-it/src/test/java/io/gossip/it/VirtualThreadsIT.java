@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,10 +15,9 @@ import org.junit.jupiter.api.Timeout;
  * Who waits for a node in a virtual thread leaves the thread below to others. There is only one here, so a single wait that keeps it is found: one
  * for a monitor on JDK 21 to 23, and one in native code on all.
  */
-@Timeout(value = 240, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class VirtualThreadsIT {
     private static final int FIRST = 21;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
     void shouldLetOthersRunWhileManyWaitOnEachJdkThatIsInstalled() {
@@ -39,7 +37,7 @@ class VirtualThreadsIT {
                     "-cp",
                     UserClassPath.udp(),
                     VirtualThreadsProcess.class.getName()));
-            final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command), PATIENCE);
+            final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command));
             assertEquals(
                     List.of(VirtualThreadsProcess.OTHERS_RAN, VirtualThreadsProcess.ALL_HEARD),
                     finished.output().lines().toList(),

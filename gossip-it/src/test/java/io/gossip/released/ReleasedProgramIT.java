@@ -9,7 +9,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.Attributes;
@@ -21,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs that were compiled against a release run on this build as they are, with what their nodes have stored. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReleasedProgramIT {
     private static final String STORED = "stored/";
 
@@ -37,7 +36,7 @@ class ReleasedProgramIT {
         command.addAll(List.of("-cp", program + File.pathSeparator + UserClassPath.tools()));
         command.add(unpack(program));
         command.add(folder.resolve("journal").toString());
-        final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command), Duration.ofMinutes(2));
+        final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command));
         assertEquals(0, finished.exitCode(), () -> finished.output() + finished.errors());
     }
 

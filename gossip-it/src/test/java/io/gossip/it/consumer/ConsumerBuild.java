@@ -7,7 +7,6 @@ import io.gossip.it.process.JavaInstallation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -29,9 +28,6 @@ final class ConsumerBuild {
 
     /** For Maven, and the JVMs of its tests. */
     private static final String SHORT_LIVED = String.join(" ", JavaInstallation.SHORT_LIVED);
-
-    /** With downloads, where nothing of Maven is there yet. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private static FinishedProcess build;
 
@@ -58,7 +54,7 @@ final class ConsumerBuild {
         copyLaws();
         // Marks the root of a build: otherwise Maven takes the settings of the build around it.
         Files.createDirectories(DIRECTORY.resolve(".mvn"));
-        return FinishedProcess.run(maven(), PATIENCE);
+        return FinishedProcess.run(maven());
     }
 
     /** The type that docs/testing.md shows, with its tests. */

@@ -11,7 +11,6 @@ import io.gossip.testkit.transport.TransportContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class ConsumersIT {
     private static final List<Integer> JAVA_RELEASES = List.of(17, 25);
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Pattern DEPENDENCY =
             Pattern.compile("[+\\\\]- ([^:]+:[^:]+):jar:[^:]+:(?:compile|runtime)", Pattern.MULTILINE);
 
@@ -76,7 +74,7 @@ class ConsumersIT {
         command.add(0, java.launcher());
         command.add(JavaInstallation.errorsOnly());
         command.addAll(consumer.arguments());
-        final FinishedProcess run = FinishedProcess.run(new ProcessBuilder(command), PATIENCE);
+        final FinishedProcess run = FinishedProcess.run(new ProcessBuilder(command));
         assertEquals(new FinishedProcess(command, 0, consumer.output().replace("\n", System.lineSeparator()), ""), run);
     }
 
@@ -98,8 +96,7 @@ class ConsumersIT {
         final List<String> command = new ArrayList<>(Consumer.ADD_ONS.onClassPath("consumer.Main"));
         command.addAll(0, JavaInstallation.SHORT_LIVED);
         command.addAll(0, List.of(JavaInstallation.current().launcher(), "-Xlog:class+load"));
-        final String loaded =
-                FinishedProcess.run(new ProcessBuilder(command), PATIENCE).output();
+        final String loaded = FinishedProcess.run(new ProcessBuilder(command)).output();
         assertTrue(loaded.contains(" io.gossip.core.node."), loaded);
         assertEquals(
                 List.of(),

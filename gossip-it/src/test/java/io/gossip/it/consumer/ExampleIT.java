@@ -36,7 +36,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 class ExampleIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final List<String> NAMES = List.of("node-1", "node-2", "node-3");
     private static final String FOUND_BY = "found by ";
 
@@ -55,16 +54,14 @@ class ExampleIT {
         assertEquals(0, build.exitCode(), () -> build.output() + build.errors());
         final Path keys = ExampleProcess.PROJECT.resolve("keys");
         Files.deleteIfExists(keys);
-        final FinishedProcess keygen = FinishedProcess.run(
-                new ProcessBuilder(
-                        JavaInstallation.current().launcher(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        "io.gossip.cli.GossipCommand",
-                        "keygen",
-                        keys.toString()),
-                PATIENCE);
+        final FinishedProcess keygen = FinishedProcess.run(new ProcessBuilder(
+                JavaInstallation.current().launcher(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                "io.gossip.cli.GossipCommand",
+                "keygen",
+                keys.toString()));
         assertEquals(0, keygen.exitCode(), keygen::toString);
     }
 

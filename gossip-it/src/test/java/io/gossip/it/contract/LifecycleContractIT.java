@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Points 30, 31, 44 to 48 and 50: sockets that are there when they should be, starts, stops and pings. */
 @ParameterizedClass
 @EnumSource
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LifecycleContractIT {
     private static final Duration LEAVE = Duration.ofSeconds(10);
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Points 37 and 38, and 40 to 43: who gets together, who is seen to go and to come back, and that values get round. */
 @ParameterizedClass
 @EnumSource
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MembershipContractIT {
     private static final Duration LEAVE = Duration.ofSeconds(10);
 

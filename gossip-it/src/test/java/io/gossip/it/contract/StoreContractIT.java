@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Points 2, 6, 9, 10, 12, 13, 15 to 17, 19, 25 and 29: store, declaration and quorum. */
 @ParameterizedClass
 @EnumSource
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class StoreContractIT {
     private static final StoreKey<String> OTHER = StoreKey.utf8("other");
 

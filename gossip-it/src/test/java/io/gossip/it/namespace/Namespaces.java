@@ -2,7 +2,6 @@ package io.gossip.it.namespace;
 
 import io.gossip.it.process.FinishedProcess;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
  */
 public final class Namespaces implements AutoCloseable {
     private static final String PREFIX = "gossip-it-";
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final AtomicInteger CREATED = new AtomicInteger();
 
@@ -126,7 +124,7 @@ public final class Namespaces implements AutoCloseable {
     private static String run(final List<String> command) {
         final FinishedProcess finished;
         try {
-            finished = FinishedProcess.run(new ProcessBuilder(command), PATIENCE);
+            finished = FinishedProcess.run(new ProcessBuilder(command));
         } catch (final UncheckedIOException e) {
             throw new IllegalStateException(
                     "cannot be run, command='" + String.join(" ", command) + "' cause='" + e.getMessage() + "'", e);

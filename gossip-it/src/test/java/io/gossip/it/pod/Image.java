@@ -8,7 +8,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -23,7 +22,6 @@ import java.util.zip.ZipOutputStream;
  * @param root stands for that of a container
  */
 record Image(Path root) {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Path JDK = JavaInstallation.current().home();
     private static final String JLINK = "jlink";
     private static final Pattern RUN = Pattern.compile("^RUN (.+)", Pattern.MULTILINE);
@@ -77,7 +75,7 @@ record Image(Path root) {
 
     /** @return what is printed by a command that ends */
     static String run(final List<String> command) {
-        final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command), PATIENCE);
+        final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command));
         assertEquals(0, finished.exitCode(), finished::toString);
         return finished.output();
     }

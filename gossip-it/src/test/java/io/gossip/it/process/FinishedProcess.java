@@ -20,6 +20,14 @@ public record FinishedProcess(List<String> command, int exitCode, String output,
     /** Add to what a JVM is told, and make it say so on the error stream. */
     private static final List<String> JVM_OPTIONS = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
+    /** Only failures wait that long. The slowest is a build with downloads, which may get a tenth of a core. */
+    private static final Duration PATIENCE = Duration.ofMinutes(15);
+
+    /** Runs a command that has to end, however busy the machine is. */
+    public static FinishedProcess run(final ProcessBuilder builder) {
+        return run(builder, PATIENCE);
+    }
+
     /**
      * Runs a command to its end, without input.
      *

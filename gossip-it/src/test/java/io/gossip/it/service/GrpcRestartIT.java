@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Behind Spring Cloud's load balancer {@code SpringCloudIT} does the same. */
-@Timeout(300)
+@Timeout(600)
 @DisabledOnOs(OS.WINDOWS)
 class GrpcRestartIT {
     @Test
