@@ -14,6 +14,8 @@ import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
+import io.gossip.core.spread.Budgets;
+import io.gossip.core.spread.Purpose;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
@@ -324,6 +326,26 @@ class JoinerTest {
             sought.clear();
         }
         assertTrue(Collections.min(triedNs.values()) > TimeUnit.SECONDS.toNanos(allTriedAfter));
+    }
+
+    /** The budget is fixed at the default, so it saves up 12,800 bytes. */
+    @Test
+    void shouldLeaveMostOfTheBudgetToWritesWhenHundredsHaveFailed() {
+        final Parts tight = new Parts(0, 42, new Budgets(64_000, TICK_NS)).withMembers(300);
+        final Joiner.Seeker pinger = (hash, address) -> {
+            tight.outbox.packet().tryPingRequest(1, hash, 0);
+            tight.outbox.send(Lane.BEST_EFFORT, address);
+            return seek(hash, address);
+        };
+        final Joiner large = new Joiner(tight.joinParts(), "orders", "v1", TICK_NS, pinger, () -> true, 400);
+        for (int n = 1; n <= 300; n++) {
+            large.onFailed(tight.member(n), 0);
+            tight.kill(n, Cluster.inc(1_000, 0), 0);
+        }
+        tight.outbox.at(10 * TICK_NS);
+        large.run(10 * TICK_NS);
+        assertTrue(sought.size() > 8, "sought=" + sought.size());
+        assertTrue(tight.outbox.allows(Purpose.IMMEDIATE), "sought=" + sought.size());
     }
 
     @Test
