@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 public final class Denials implements TimedTask {
     /** In a row. The last comes one suspicion after the first: by then a refutation would have helped. */
     private static final int ANSWERS = 4;
-    /** Between two of them at least. A member pings one that has to prove that it stays only every four probe timeouts. */
+    /** Probe timeouts between two answers at least: a member that keeps this node on probation pings it only every fourth. */
     private static final int FEWEST_TIMEOUTS = 2;
 
     private static final int ASKED_BESIDES = 8;
@@ -112,7 +112,7 @@ public final class Denials implements TimedTask {
         }
     }
 
-    /** Only an answer brings the next question forward, which replaces the number: the answer of a far member would never count. */
+    /** The next question comes sooner only after an answer. Each question makes the last one void, so far members need the time. */
     private void onDenied(final Question question, final long nowNs) {
         if (++question.denials < ANSWERS) {
             final long pauseNs = Math.max(shortestPauseNs, suspicionNs() / (ANSWERS - 1));
