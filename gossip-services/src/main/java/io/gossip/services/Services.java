@@ -27,11 +27,12 @@ import java.util.function.Consumer;
  */
 public final class Services {
     private static final Duration ALL_KNOW = Duration.ofSeconds(1);
-    /** For requests that others had sent off, or had chosen this instance for, before they knew. */
-    private static final Duration UNDER_WAY = Duration.ofMillis(250);
+    private static final Duration USUAL_DRAIN_TIME = Duration.ofMillis(250);
+    private static final Duration MAX_DRAIN_TIME = Duration.ofHours(1);
 
     private final ServiceNode node;
     private final String zone;
+    private final Duration drainTime;
     private final Map<Instance, Integer> open;
     /** Whether the node waits for these before it says good-bye. */
     private final AtomicBoolean areOffered;
@@ -41,11 +42,13 @@ public final class Services {
     private Services(
             final ServiceNode node,
             final String zone,
+            final Duration drainTime,
             final Map<Instance, Integer> open,
             final AtomicBoolean areOffered,
             final Map<StoreKey<ServiceRecord>, ServiceRecord> resting) {
         this.node = node;
         this.zone = zone;
+        this.drainTime = drainTime;
         this.open = open;
         this.areOffered = areOffered;
         this.resting = resting;
@@ -76,7 +79,12 @@ public final class Services {
 
     private static Services of(final ServiceNode node) {
         return new Services(
-                node, node.zone(), new ConcurrentHashMap<>(), new AtomicBoolean(), new ConcurrentHashMap<>());
+                node,
+                node.zone(),
+                USUAL_DRAIN_TIME,
+                new ConcurrentHashMap<>(),
+                new AtomicBoolean(),
+                new ConcurrentHashMap<>());
     }
 
     /** What an earlier process has offered would be asked for here, too. */
@@ -102,7 +110,20 @@ public final class Services {
      */
     public Services zone(final String name) {
         Endpoint.at(1).record(name, "");
-        return new Services(node, name, open, areOffered, resting);
+        return new Services(node, name, drainTime, open, areOffered, resting);
+    }
+
+    /**
+     * {@return these services with that time for requests under way}
+     *
+     * @param time how long {@link #drain} waits once the others know, for requests that they had chosen this instance for: 0 to 1 hour, a
+     *     quarter of a second unless set. Callers that have just started, or get little processor time, need seconds. A node that stops drains
+     *     with the time of the object that offered first, and waits no longer than half its leave timeout
+     * @throws InvalidValueException when it is null or out of range
+     */
+    public Services drainTime(final Duration time) {
+        Arguments.inRange(time, Duration.ZERO, MAX_DRAIN_TIME, "drainTime");
+        return new Services(node, zone, time, open, areOffered, resting);
     }
 
     /** As {@link #offer(String, Endpoint)}, by HTTP at this member's address. */
@@ -165,8 +186,8 @@ public final class Services {
      * Says that this process takes no new requests for a service soon: call it before its server stops. Nobody is sent here again, even if
      * nobody else is left.
      *
-     * @return completes when the server may stop: the others know, which is waited for a second, and requests under way have had a quarter of
-     *     a second to arrive. Never fails
+     * @return completes when the server may stop: the others know, which is waited for a second, and requests under way have had the
+     *     {@link #drainTime} to arrive. Never fails
      * @throws InvalidValueException when the name is none
      */
     public CompletableFuture<Void> drain(final String service) {
@@ -184,7 +205,7 @@ public final class Services {
             // It has ended, maybe just now, and others have heard of that.
             known = CompletableFuture.completedFuture(true);
         }
-        return known.thenCompose(all -> node.after(UNDER_WAY));
+        return known.thenCompose(all -> node.after(drainTime));
     }
 
     /**

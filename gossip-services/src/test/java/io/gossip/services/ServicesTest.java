@@ -1,6 +1,7 @@
 package io.gossip.services;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,11 +15,13 @@ import io.gossip.Subscription;
 import io.gossip.sim.VirtualCluster;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -179,6 +182,31 @@ class ServicesTest {
             assertEquals(Set.of(), services.names());
             services.offer("new", 80);
             assertEquals(Set.of("new"), Services.of(node).names());
+        }
+    }
+
+    @Test
+    void shouldGiveRequestsUnderWayTheDrainTime() {
+        assertDrainsIn(Duration.ofMillis(250), at(1));
+        assertDrainsIn(
+                Duration.ofSeconds(5), at(2).drainTime(Duration.ofSeconds(5)).zone("eu-1"));
+    }
+
+    private void assertDrainsIn(final Duration time, final Services services) {
+        services.offer("billing", 80);
+        final CompletableFuture<Void> drained = services.drain("billing");
+        cluster.run(time.minusMillis(1));
+        assertFalse(drained.isDone());
+        cluster.await("the server may stop", drained::isDone, Duration.ofMillis(200));
+    }
+
+    @Test
+    void shouldRefuseADrainTimeOutOfRange() {
+        final Services services = at(0);
+        for (final Duration time : Arrays.asList(null, Duration.ofNanos(-1), Duration.ofMinutes(61))) {
+            final String message = assertThrows(InvalidValueException.class, () -> services.drainTime(time))
+                    .getMessage();
+            assertTrue(message.contains("drainTime=" + time), message);
         }
     }
 

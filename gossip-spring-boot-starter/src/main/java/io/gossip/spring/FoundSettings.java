@@ -27,7 +27,7 @@ final class FoundSettings {
             List.of(PREFIX.append("members"), PREFIX.append("voters"));
 
     private static final List<ConfigurationPropertyName> SECONDS =
-            List.of(PREFIX.append("leave-timeout"), PREFIX.append("tolerated-pause"));
+            List.of(PREFIX.append("leave-timeout"), PREFIX.append("tolerated-pause"), PREFIX.append("drain-time"));
 
     /** The process's own: others put there what they like, and the node itself refuses names that it does not know. */
     private static final Set<String> OF_THE_PROCESS = Set.of(

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * What an application sets under {@code gossip}, null where it does not: whether there is a node at all, and the settings from outside in
- * docs/settings.md. {@code key-file} is the same as {@code keys}. Other names are refused by {@link FoundSettings}: Spring Boot would refuse
+ * What an application sets under {@code gossip}, null where it does not: whether there is a node at all, how long its service drains,
+ * and the settings from outside in docs/settings.md. {@code key-file} is the same as {@code keys}. Other names are refused by {@link FoundSettings}: Spring Boot would refuse
  * empty values, too.
  */
 @ConfigurationProperties("gossip")
@@ -34,7 +34,8 @@ record GossipProperties(
         String http,
         List<String> voters,
         Duration dutyTime,
-        String zone) {
+        String zone,
+        Duration drainTime) {
 
     private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(2);
 

@@ -3,6 +3,7 @@ package io.gossip.spring;
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.services.Services;
+import java.time.Duration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -25,13 +26,21 @@ import org.springframework.core.env.Environment;
 public class ServiceAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
-    Services gossipServices(final Gossiper node, final Environment environment) {
+    Services gossipServices(final Gossiper node, final GossipProperties properties, final Environment environment) {
         final String zone = environment.getProperty("spring.cloud.loadbalancer.zone", "");
-        final Services services = Services.of(node);
+        final Services services = withDrainTime(Services.of(node), properties.drainTime());
         try {
             return zone.isEmpty() ? services : services.zone(zone);
         } catch (final InvalidValueException e) {
             throw new InvalidValueException("change spring.cloud.loadbalancer.zone: " + e.getMessage(), e);
+        }
+    }
+
+    private static Services withDrainTime(final Services services, final Duration time) {
+        try {
+            return time == null ? services : services.drainTime(time);
+        } catch (final InvalidValueException e) {
+            throw new InvalidValueException("change gossip.drain-time: " + e.getMessage(), e);
         }
     }
 

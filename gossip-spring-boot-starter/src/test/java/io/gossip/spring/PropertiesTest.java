@@ -35,9 +35,9 @@ class PropertiesTest {
         return types;
     }
 
-    /** Of an application only: whether there is a node, and the usual name of what is called keys from outside. */
+    /** Of an application only: whether there is a node, how long its service drains, and the usual name of what is called keys from outside. */
     private static Set<String> ofApplications() {
-        return Set.of("gossip.enabled", "gossip.key-file");
+        return Set.of("gossip.enabled", "gossip.drain-time", "gossip.key-file");
     }
 
     @Test

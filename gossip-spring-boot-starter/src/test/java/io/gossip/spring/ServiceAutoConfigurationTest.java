@@ -94,6 +94,17 @@ class ServiceAutoConfigurationTest {
     }
 
     @Test
+    void shouldRefuseADrainTimeOutOfRangeAtTheStart() {
+        final RuntimeException error = assertThrows(
+                RuntimeException.class, () -> run("gossip.drain-time=-1s").close());
+        assertTrue(
+                Stream.iterate(error, cause -> cause != null, Throwable::getCause)
+                        .map(String::valueOf)
+                        .anyMatch(cause -> cause.contains("gossip.drain-time: ") && cause.contains("PT-1S")),
+                error::toString);
+    }
+
+    @Test
     void shouldOfferAnApplicationWithBlanksInItsName() {
         try (ConfigurableApplicationContext context = run(
                 "local.server.port=8123",

@@ -24,6 +24,8 @@ class SpringCloudIT {
                 new ArrayList<>(List.of(JavaInstallation.current().launcher()));
         command.addAll(JavaInstallation.SHORT_LIVED);
         command.addAll(List.of(
+                // Beside other tests a caller may get a tenth of a core, and send a request a second late.
+                "-Dgossip.drain-time=5s",
                 "-jar",
                 ConsumerBuild.DIRECTORY
                         .resolve("spring-boot-4/target/consumer.jar")
@@ -42,7 +44,7 @@ class SpringCloudIT {
             billing.restart(ids.get(0));
             billing.end(ids.get(1));
             billing.requests().close();
-            assertEquals(List.of(), billing.requests().failures());
+            assertEquals(List.of(), billing.requests().failures(), orders::errors);
         }
     }
 }

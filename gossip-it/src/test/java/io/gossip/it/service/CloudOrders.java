@@ -78,6 +78,11 @@ public final class CloudOrders implements ServiceProcesses.Launcher, Callable<St
         return response.body();
     }
 
+    /** {@return why its requests have failed, a line for each} */
+    public String errors() {
+        return String.join("\n", orders.printed("ERROR"));
+    }
+
     @Override
     public void close() {
         orders.kill();
