@@ -10,7 +10,7 @@ import org.HdrHistogram.Histogram;
 
 /**
  * All nodes of a cluster in one process write at once: how long until each has all values, and what that takes. Arguments: nodes (100), runs
- * (20), of which the first quarter is not counted.
+ * (60). The first quarter is not counted: on two slow cores the JIT compiler needs twenty runs.
  */
 public final class AllWrite {
     private static final StoreKey<String> KEY = StoreKey.utf8("write");
@@ -26,7 +26,7 @@ public final class AllWrite {
     public static void main(final String[] args) throws InterruptedException {
         System.out.println(Machine.describe());
         final int size = Arguments.at(args, 0, 100);
-        final int runs = Arguments.at(args, 1, 20);
+        final int runs = Arguments.at(args, 1, 60);
         final Histogram times = new Histogram(3);
         final Histogram cpu = new Histogram(3);
         final Histogram bytes = new Histogram(3);

@@ -103,10 +103,6 @@ class ReleasedDisasterTest {
         assertNoWorse(0.5, 1);
     }
 
-    /**
-     * A few writes of the release's own members take longer than there, up to 2.4 s instead of 1.7. This build finds the dead sooner, so those
-     * members have the same news to tell in less time. They pay for news and writes from one budget, and news takes all of it for a second.
-     */
     @Test
     void shouldKnowNoLaterThatMostAreCutOff() {
         Comparison.forEachSeed(1, (isMixed, seed) -> {
@@ -114,7 +110,7 @@ class ReleasedDisasterTest {
             cutOff(cluster, 60);
             watch(cluster, 60, isMixed);
         });
-        assertNoWorse(0.5);
+        assertNoWorse(0.5, 1);
     }
 
     @ParameterizedTest

@@ -42,7 +42,7 @@ public final class RoundTripEstimator {
     }
 
     /** @return the smoothed round trip, -1 when there was no sample */
-    long meanNs() {
+    public long meanNs() {
         return meanNs;
     }
 

@@ -14,6 +14,9 @@ import io.gossip.NodeConfig;
  * @param tickNs length of a tick
  */
 public record Budgets(long bytesPerSecond, long maxBytesPerSecond, long tickNs) {
+    /** Members of an older schema have a fixed rate, and no budget for checks. */
+    public static final int SCHEMA_VERSION = 2;
+
     private static final int STRANGERS_SHARE = 4;
     /** All members of a cluster of 300 may write at once. */
     private static final int SAVED_SECONDS = 4;
@@ -62,9 +65,12 @@ public record Budgets(long bytesPerSecond, long maxBytesPerSecond, long tickNs) 
      */
     long packetCapacity(final int packetLimit, final long rate, final boolean isFull) {
         final long ofTick = ofTick(packetLimit, rate);
-        return maxBytesPerSecond > bytesPerSecond && !isFull
-                ? Math.max(SAVED_SECONDS * bytesPerSecond, 2 * ofTick)
-                : ofTick;
+        return maxBytesPerSecond > bytesPerSecond && !isFull ? Math.max(savedBytes(), 2 * ofTick) : ofTick;
+    }
+
+    /** @return what is saved up for a burst; nothing with a fixed rate */
+    long savedBytes() {
+        return maxBytesPerSecond > bytesPerSecond ? SAVED_SECONDS * bytesPerSecond : 0;
     }
 
     long bulkCapacity(final int minimum) {

@@ -31,7 +31,8 @@ final class Bundler {
     /** In the packet under construction. */
     private final List<OpenShare> packed = new ArrayList<>();
 
-    private int shareCount;
+    /** Of the shares that have not left, each as if it went alone, and of the news that may go along. */
+    private long bytes;
     /** When something has to leave. */
     private long dueNs = TimedTask.NEVER;
 
@@ -66,15 +67,16 @@ final class Bundler {
         return dueNs;
     }
 
-    /** @return whether the budget has room for so many more shares, each in a packet of its own */
-    boolean hasRoomFor(final int count) {
-        return outbox.affordable(Purpose.IMMEDIATE, outbox.packetMost()) > shareCount + count;
+    /** @return whether the budget has room for so many more bytes of shares */
+    boolean hasRoomFor(final int length) {
+        return outbox.affordable(Purpose.IMMEDIATE, 1) > bytes + length;
     }
 
     /** With a tight budget it leaves at once: before the next one somebody asks what is left. */
     void add(final OpenShare share, final Member target) {
-        of(target).shares.add(share);
-        shareCount++;
+        final List<OpenShare> shares = of(target).shares;
+        bytes += share.length + (shares.isEmpty() ? (outbox.packetMost() - share.length) / Rumors.NEWS_SHARE : 0);
+        shares.add(share);
         if (!hasRoomFor(0)) {
             send();
         }
@@ -123,7 +125,7 @@ final class Bundler {
             }
         }
         dueNs = nextNs;
-        shareCount = 0;
+        bytes = 0;
     }
 
     private void send(final Bundle bundle) {

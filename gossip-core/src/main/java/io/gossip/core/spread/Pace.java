@@ -17,11 +17,14 @@ final class Pace {
     private static final int MAX_LATE_PERCENT = 10;
     private static final int MAX_LOST_PERCENT = 40;
     private static final int CAREFUL_STEP = 32;
+    /** A tick is idle with less than that part of its bytes. */
+    private static final int IDLE_SHARE = 4;
     /** Of fewer answers in a tick no share means anything. */
     private static final int FEWEST = 4;
     /** Longer than full queues keep all answers back. */
     private static final long CROWDED_NS = 1_000_000_000;
 
+    private final Budgets budgets;
     private final long least;
     private final long most;
     private final long tickNs;
@@ -29,6 +32,11 @@ final class Pace {
     private long rate;
     /** Below what was too much last: from there on it grows slowly. */
     private long careful;
+    /**
+     * What may be saved up while it is careful: nothing after late answers, and a tick's worth more with each idle tick. On busy machines
+     * every burst makes answers late, and the next one need not wait for that.
+     */
+    private long saved;
     /** Whether it last stayed at the least for the sake of others. */
     private boolean isHeldBack;
 
@@ -52,12 +60,14 @@ final class Pace {
      * @param mayGrow asked before it allows more than always
      */
     Pace(final Budgets budgets, final BooleanSupplier mayGrow) {
+        this.budgets = budgets;
         this.least = budgets.bytesPerSecond();
         this.most = budgets.maxBytesPerSecond();
         this.tickNs = budgets.tickNs();
         this.mayGrow = mayGrow;
         this.rate = least;
         this.careful = most;
+        this.saved = budgets.savedBytes();
     }
 
     /** Something waits for the budget. */
@@ -94,7 +104,7 @@ final class Pace {
         isAnySilent = true;
     }
 
-    /** @return whether {@link #rate} or {@link #isCareful} is another one from here on */
+    /** @return whether {@link #rate} or {@link #capacity} is another one from here on */
     boolean tryChange(final long nowNs) {
         if (nowNs < nextNs) {
             return false;
@@ -107,6 +117,7 @@ final class Pace {
             isCrowded &= nowNs - crowdedNs < CROWDED_NS;
         }
         final long before = rate;
+        final long savedBefore = saved;
         final boolean wasCareful = isCareful();
         if (most > least) {
             change();
@@ -118,7 +129,7 @@ final class Pace {
         late = 0;
         lost = 0;
         isAnySilent = false;
-        return rate != before || isCareful() != wasCareful;
+        return rate != before || saved != savedBefore || isCareful() != wasCareful;
     }
 
     private void change() {
@@ -128,13 +139,23 @@ final class Pace {
         // Where older members hold the rate down, a series keeps what is saved up until something really waits.
         final boolean isMoreNeeded = isWithheld || (isDraining && mayGrow.getAsBoolean());
         if (isFull) {
+            saved = 0;
             careful = Math.max(least, rate / 2);
             rate = Math.max(least, rate / 2 - rate / CAREFUL_STEP);
         } else if (isMoreNeeded && (answered > 0 || !isAnySilent)) {
             grow();
         } else {
+            saveUp();
             rate = Math.max(least, rate - rate / ALL);
             careful = Math.min(most, careful + careful / CAREFUL_STEP);
+        }
+    }
+
+    /** Not between the waves of a lasting load: a burst on top of that keeps a full link full for seconds. */
+    private void saveUp() {
+        final long ofTick = budgets.ofTick(0, least);
+        if (!isHeldBack && spent < ofTick / IDLE_SHARE) {
+            saved = Math.min(budgets.savedBytes(), saved + ofTick);
         }
     }
 
@@ -148,6 +169,7 @@ final class Pace {
             rate = least;
             // Fresh writes leave half of what is saved up to others, who would take a large half for seconds.
             careful = least;
+            saved = 0;
             isHeldBack = true;
         }
     }
@@ -162,6 +184,11 @@ final class Pace {
     /** @return whether links were full, or more was to be sent than it allows, and there has not been calm for long since */
     boolean isCareful() {
         return careful < most;
+    }
+
+    /** @return how many bytes packets may save up */
+    long capacity(final int packetLimit) {
+        return Math.max(saved, budgets.packetCapacity(packetLimit, rate, isCareful()));
     }
 
     /** @return whether most answers are late: links are full, or all machines busy */

@@ -29,7 +29,7 @@ public final class Rumors implements TimedTask {
     /** Clusters below that size send to all. */
     private static final int SEND_TO_ALL_BELOW = 10;
     /** Of the room left in packets that are about something else. */
-    private static final int NEWS_SHARE = 4;
+    static final int NEWS_SHARE = 4;
 
     /** Time between two immediate rounds, so that bursts of writes share packets. */
     private static final long COALESCE_NS = 5_000_000;

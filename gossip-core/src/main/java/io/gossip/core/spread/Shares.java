@@ -43,6 +43,7 @@ public final class Shares implements TimedTask {
     private final RecentVersions recent = new RecentVersions();
     private final HandedOn handedOn = new HandedOn();
     private final OwnBatch batch = new OwnBatch();
+    private final Relief relief;
     private final ShareWriter writer;
     private final OpenShares shares;
     private final ArrayDeque<Duty> duties = new ArrayDeque<>();
@@ -78,6 +79,7 @@ public final class Shares implements TimedTask {
         this.table = table;
         this.ring = new Ring(table, own, false, random, MAX_WAYS);
         this.zones = new Ring(table, own, true, random, MAX_WAYS);
+        this.relief = new Relief(table);
         this.writer = new ShareWriter(outbox, replica, recent);
         this.shares = new OpenShares(ring, outbox, writer, rumors, random, ceilingNs);
     }
@@ -136,6 +138,24 @@ public final class Shares implements TimedTask {
             add(owner, table.isZoned() ? zones : ring, 0, -1, 0, nowNs);
             ownDuty = duties.size() > before ? duties.peekLast() : ownDuty;
         }
+    }
+
+    /** A write has come as a rumor or by a comparison, so the shares of its owner have not got here. */
+    public void onUnshared(final long owner, final long nowNs) {
+        if (takesOver(owner, nowNs)) {
+            add(owner, ring, 0, -1, 0, nowNs);
+        }
+    }
+
+    /** @return whether this node hands a write of that owner on to all, in its {@linkplain Relief place} */
+    boolean takesOver(final long owner, final long nowNs) {
+        final Member member = table.findPresent(owner);
+        // Writes of the first release are all rumors. Duties that wait are not paid for yet.
+        return relief.isNeededBy(member, nowNs)
+                && member.knowsSchema(SCHEMA_VERSION)
+                && nowNs >= unsettledUntilNs
+                && duties.size() < MANY_WAITING
+                && outbox.hasPlenty();
     }
 
     /** Sends the writes that wait for their batch: members hand on nothing of a node that has said good-bye. */
@@ -288,6 +308,9 @@ public final class Shares implements TimedTask {
         if (duty.isOfSeries && !outbox.hasPlenty()) {
             outbox.pace().onDraining();
         }
+        final int members = order.count(duty.from, duty.to);
+        final int length = duty.isOfSeries || members == 0 ? 0 : writer.length(duty.owner);
+        duty.length = length == 0 ? outbox.packetMost() : length;
         if (duty.tries >= OpenShares.FIRST_DETOUR) {
             final Member anybody = order.drawIn(0, -1, order.drawIn(duty.from, duty.to, null));
             if (anybody != null) {
@@ -295,12 +318,17 @@ public final class Shares implements TimedTask {
             }
             return;
         }
-        final int count = order.cut(duty.from, duty.to, duty.isOfSeries ? waysOfSeries() : ways(duty.owner));
+        final int count = order.cut(duty.from, duty.to, duty.isOfSeries ? waysOfSeries() : ways(members, duty.length));
         for (int i = 0; i < count; i++) {
             final Ring.Part part = order.part(i);
-            shares.send(duty, part.from, part.to, order.draw(part), nowNs);
+            shares.send(duty, part.from, part.to, relay(order, part, nowNs), nowNs);
         }
         tellLeftOut(duty.owner, order, nowNs);
+    }
+
+    private Member relay(final Ring order, final Ring.Part part, final long nowNs) {
+        final Member drawn = order.draw(part);
+        return relief.isNeededBy(drawn, nowNs) ? order.nextOfSchema(part, drawn, Budgets.SCHEMA_VERSION) : drawn;
     }
 
     /** A series goes on for long, so its owner shall not pay for eight copies. With one way more than the fewest, a lost packet holds fewer up. */
@@ -308,15 +336,12 @@ public final class Shares implements TimedTask {
         return outbox.hasPlenty() ? MIN_WAYS + 1 : MIN_WAYS;
     }
 
-    private int ways(final long owner) {
-        if (shares.bundler().hasRoomFor(MAX_WAYS)) {
+    private int ways(final int members, final int length) {
+        if (shares.bundler().hasRoomFor(Math.min(members, MAX_WAYS) * length)) {
             return MAX_WAYS;
         }
         shares.bundler().send();
-        final int length = writer.length(owner);
-        return length == 0
-                ? MIN_WAYS
-                : Math.max(MIN_WAYS, Math.min(MAX_WAYS, outbox.affordable(Purpose.IMMEDIATE, length)));
+        return Math.max(MIN_WAYS, Math.min(MAX_WAYS, outbox.affordable(Purpose.IMMEDIATE, length)));
     }
 
     /** Those who do not know what a share is get one copy, as long as they are few beside those who do. */

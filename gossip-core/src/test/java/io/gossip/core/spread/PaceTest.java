@@ -107,6 +107,22 @@ class PaceTest {
         assertFalse(pace.isCrowded(), "most were in time, and the dead say nothing of links");
     }
 
+    private long capacityAfterATick(final int inTime, final int late) {
+        afterATick(inTime, late, 0);
+        return pace.capacity(1);
+    }
+
+    @Test
+    void shouldSaveUpNothingAfterLateAnswersAndRegainItInIdleTicks() {
+        assertEquals(4_000, capacityAfterATick(10, 0));
+        assertEquals(200, capacityAfterATick(0, 10), "a tick's worth");
+        assertEquals(200, capacityAfterATick(0, 0));
+        assertEquals(400, capacityAfterATick(0, 0));
+        pace.onSent(50);
+        assertEquals(400, capacityAfterATick(10, 0), "not idle");
+        assertEquals(600, capacityAfterATick(0, 0));
+    }
+
     @Test
     void shouldNotGrowWhileNobodyAnswers() {
         assertEquals(1_000, whileSomethingWaits(0, 0, 9));
@@ -120,6 +136,8 @@ class PaceTest {
         mayGrow = false;
         assertEquals(1_000, whileSomethingWaits(10, 0, 0));
         assertTrue(pace.isCareful(), "or ticks and repairs would have all that is saved up");
+        afterATick(0, 0, 0);
+        assertEquals(200, capacityAfterATick(0, 0));
     }
 
     /** After an upgrade under load all that waits would go on waiting for half a minute. */

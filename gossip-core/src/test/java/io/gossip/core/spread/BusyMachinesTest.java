@@ -1,0 +1,86 @@
+package io.gossip.core.spread;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.core.fixture.Cluster;
+import io.gossip.core.fixture.Heard;
+import io.gossip.core.fixture.Packets;
+import io.gossip.core.fixture.Parts;
+import io.gossip.core.fixture.RecordingTransport.Sent;
+import io.gossip.core.membership.LinkTracker;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Many write at once, and the processors do not keep up: all answers are late, though no link is full. */
+class BusyMachinesTest extends SharesCase {
+    private static final long SECOND_NS = 1_000 * Cluster.MS;
+    private static final long LATE_NS = 80 * Cluster.MS;
+
+    /** Member 1 is known to be near, and is answered first. Of member 2 nothing is known. */
+    private LinkTracker beginWithOneNear() {
+        begin(2, Parts.PLENTY);
+        parts.member(1).link().onAnswered(Cluster.MS, NOW_NS);
+        return parts.member(2).link();
+    }
+
+    private void answer(final List<Sent> sent, final int member, final long nowNs) {
+        sent.stream()
+                .filter(packet -> packet.destination().equals(Cluster.address(member)))
+                .forEach(packet -> take(packet, nowNs));
+    }
+
+    @ParameterizedTest(name = "a near one answers in {0} ms")
+    @CsvSource({"1, true", "80, false"})
+    void shouldTakeALateMemberForFarOnlyWhileNearOnesAreQuick(final long nearMs, final boolean isFar) {
+        final LinkTracker late = beginWithOneNear();
+        for (long nowNs = 0; nowNs < 5 * SECOND_NS; nowNs += SECOND_NS) {
+            final List<Sent> sent = write("v" + nowNs, nowNs);
+            answer(sent, 1, nowNs + nearMs * Cluster.MS);
+            answer(sent, 2, nowNs + LATE_NS);
+        }
+        assertEquals(isFar, late.isFar());
+    }
+
+    @ParameterizedTest(name = "a near one answers in {0} ms")
+    @CsvSource({"1, true", "80, false"})
+    void shouldTakeSilenceForAFullLinkOnlyWhileNearOnesAreQuick(final long nearMs, final boolean isFull) {
+        final LinkTracker far = beginWithOneNear();
+        for (int i = 1; i <= 3; i++) {
+            far.onAnswered(LATE_NS, i * SECOND_NS);
+        }
+        for (long nowNs = 4 * SECOND_NS; nowNs < 8 * SECOND_NS; nowNs += SECOND_NS) {
+            answer(write("v" + nowNs, nowNs), 1, nowNs + nearMs * Cluster.MS);
+            parts.outbox.at(nowNs + SECOND_NS / 2);
+            shares.run(nowNs + SECOND_NS / 2);
+            answer(parts.transport.take(), 2, nowNs + SECOND_NS / 2);
+        }
+        assertEquals(isFull, parts.outbox.congestion().isOn());
+    }
+
+    @Test
+    void shouldNoLongerCountAsBusyWhenNoNearMemberAnswers() {
+        final NearDelay nearby = new NearDelay();
+        assertFalse(nearby.isBusy(0));
+        nearby.onAnswered(LATE_NS, 0);
+        assertTrue(nearby.isBusy(NearDelay.LASTS_NS - 1));
+        assertFalse(nearby.isBusy(NearDelay.LASTS_NS));
+    }
+
+    /** The budget has room for five full packets, and for all these shares. */
+    @Test
+    void shouldLetShortWritesShareAPacketWithASmallBudget() {
+        begin(1, new Budgets(64_000, 200 * Cluster.MS));
+        parts.store.self().put(KEY, "v");
+        for (int life = 0; life < 10; life++) {
+            shares.handOn(parts.identity.hash(), life, 1, false, 0, -1, 0, NOW_NS);
+        }
+        shares.run(NOW_NS);
+        final List<Sent> sent = parts.transport.take();
+        assertEquals(10, Packets.all(sent, Heard.Share.class).size());
+        assertEquals(1, sent.size());
+    }
+}
