@@ -36,7 +36,7 @@ final class ShareWriter {
         final PacketEncoder packet = outbox.current();
         final int position = packet.position();
         final boolean isAlone = packet.isEmpty();
-        final boolean isAnnounced = share.ring.isByZone()
+        final boolean isAnnounced = share.ring.isByZone
                 ? packet.tryZoneShare(share.from, share.to, share.toldToken)
                 : packet.tryShare(share.from, share.to, share.toldToken);
         if (!isAnnounced) {

@@ -225,7 +225,7 @@ public final class Shares implements TimedTask {
 
     /** Tells a member that what it has handed over with that token is here, or asked for. */
     void answer(final Member sender, final int token) {
-        shares.bundler().answer(sender, token);
+        shares.bundler.answer(sender, token);
     }
 
     /** Somebody has the write, and goes on with it in its part. */
@@ -241,7 +241,7 @@ public final class Shares implements TimedTask {
     @Override
     public long deadlineNs() {
         final long freshNs = Math.min(dutiesNs, batch.deadlineNs());
-        return Math.min(freshNs, Math.min(shares.deadlineNs(), shares.bundler().deadlineNs()));
+        return Math.min(freshNs, Math.min(shares.deadlineNs(), shares.bundler.deadlineNs()));
     }
 
     @Override
@@ -253,7 +253,7 @@ public final class Shares implements TimedTask {
             handOnAll(nowNs);
         }
         shares.run(nowNs);
-        shares.bundler().send();
+        shares.bundler.send();
     }
 
     private void handOnAll(final long nowNs) {
@@ -280,7 +280,7 @@ public final class Shares implements TimedTask {
             isWaiting = true;
             outbox.onWithheld();
         }
-        outbox.pace().onWithheld();
+        outbox.pace.onWithheld();
         // If so many members write, most writes will be late: telling them by ids only then would cost the budget
         // twice.
         if (duties.size() > MANY_WAITING && ring.count(0, -1) > maxDuties()) {
@@ -306,7 +306,7 @@ public final class Shares implements TimedTask {
             batch.onSent(nowNs);
         }
         if (duty.isOfSeries && !outbox.hasPlenty()) {
-            outbox.pace().onDraining();
+            outbox.pace.onDraining();
         }
         final int members = order.count(duty.from, duty.to);
         final int length = duty.isOfSeries || members == 0 ? 0 : writer.length(duty.owner);
@@ -337,10 +337,10 @@ public final class Shares implements TimedTask {
     }
 
     private int ways(final int members, final int length) {
-        if (shares.bundler().hasRoomFor(Math.min(members, MAX_WAYS) * length)) {
+        if (shares.bundler.hasRoomFor(Math.min(members, MAX_WAYS) * length)) {
             return MAX_WAYS;
         }
-        shares.bundler().send();
+        shares.bundler.send();
         return Math.max(MIN_WAYS, Math.min(MAX_WAYS, outbox.affordable(Purpose.IMMEDIATE, length)));
     }
 

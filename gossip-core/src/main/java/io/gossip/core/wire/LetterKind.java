@@ -19,14 +19,10 @@ public enum LetterKind {
 
     private static final LetterKind[] BY_CODE = values();
 
-    private final int code;
+    final int code;
 
     LetterKind(final int code) {
         this.code = code;
-    }
-
-    int code() {
-        return code;
     }
 
     /** @return the kind of that number, or null when there is none here: a newer sender, or rubbish */

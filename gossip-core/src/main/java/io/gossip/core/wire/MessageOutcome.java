@@ -15,14 +15,10 @@ enum MessageOutcome {
     /** It breaks the format; nothing behind it can be trusted. */
     MALFORMED(NodeCounter.MESSAGES_MALFORMED);
 
-    private final NodeCounter counter;
+    /** Under which it is counted. */
+    final NodeCounter counter;
 
     MessageOutcome(final NodeCounter counter) {
         this.counter = counter;
-    }
-
-    /** @return under which it is counted */
-    NodeCounter counter() {
-        return counter;
     }
 }

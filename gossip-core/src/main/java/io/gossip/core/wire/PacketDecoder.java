@@ -104,7 +104,7 @@ public final class PacketDecoder {
             }
             final MessageOutcome outcome =
                     messages.decode(frame.set(buffer, index + PacketDescriptor.FRAME_LENGTH_LENGTH, frameEnd), handler);
-            counters.incrementRelease(outcome.counter());
+            counters.incrementRelease(outcome.counter);
             if (outcome == MessageOutcome.MALFORMED) {
                 return PacketVerdict.MALFORMED;
             }

@@ -208,7 +208,7 @@ class NodeReportsTest {
     void shouldTellEachVersionOfTheWatchedKeysOfShownPeers() {
         final Watcher watcher = new Watcher();
         final Net.Peer a = net.create(0, Cluster.config(0).build());
-        a.node.memory().keyListener(watcher);
+        a.node.memory.keyListener(watcher);
         a.node.updateCluster(declaration(0));
         net.start(a);
         final Net.Peer b = start(1, 0, 1);
@@ -238,7 +238,7 @@ class NodeReportsTest {
     void shouldTellThatTheDataOfAShownPeerIsGone() {
         final Watcher watcher = new Watcher();
         final Net.Peer a = net.create(0, Cluster.config(0).build());
-        a.node.memory().keyListener(watcher);
+        a.node.memory.keyListener(watcher);
         a.node.updateCluster(declaration(0, 1));
         net.start(a);
         final Net.Peer b = start(1, 0, 1);
@@ -252,7 +252,7 @@ class NodeReportsTest {
     @Test
     void shouldAllocateNothingPerPublishWhileNobodyWatches() {
         final Net.Peer a = start(0, 0, 1);
-        final NodeReports reports = new NodeReports(a.node.memory(), event -> {});
+        final NodeReports reports = new NodeReports(a.node.memory, event -> {});
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long allocated = Long.MAX_VALUE;
         // The compiler itself allocates on this thread when it swaps code in; what the code allocates comes back.

@@ -174,8 +174,8 @@ class UpdateTest {
         final Net.Peer a = created(0, 0, 1);
         update(a, store(b).localNodeInfo(B));
         assertEquals(
-                b.node.memory().reader().snapshot(B).stateHash(),
-                a.node.memory().reader().snapshot(B).stateHash());
+                b.node.memory.reader().snapshot(B).stateHash(),
+                a.node.memory.reader().snapshot(B).stateHash());
         net.start(a);
         b.node.updateCluster(declaration(0, 1));
         await("agree", () -> a.node.rootHash() == b.node.rootHash() && a.node.rootHash() != 0);
@@ -243,7 +243,7 @@ class UpdateTest {
         update(a, record(B, 5, 3, "key"));
         net.run(Duration.ofSeconds(5));
         assertEquals(Set.of(A), store(a).localState().keySet());
-        assertNull(a.node.memory().reader().snapshot(B), "nor is it held");
+        assertNull(a.node.memory.reader().snapshot(B), "nor is it held");
     }
 
     @Test

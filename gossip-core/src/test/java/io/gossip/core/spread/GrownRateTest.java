@@ -56,14 +56,14 @@ class GrownRateTest {
         for (int i = 0; i < 4 * TICKS_IN_A_SECOND; i++) {
             tickWhileSomethingWaits();
         }
-        assertEquals(BUDGETS.maxBytesPerSecond(), outbox.pace().rate());
+        assertEquals(BUDGETS.maxBytesPerSecond(), outbox.pace.rate());
         assertEquals((double) expected, (double) drain(isAllowed, send), MAX_LENGTH, "saved up");
         long bytes = 0;
         for (int i = 0; i < TICKS_IN_A_SECOND; i++) {
             tickWhileSomethingWaits();
             bytes += drain(isAllowed, send);
         }
-        assertEquals(BUDGETS.maxBytesPerSecond(), outbox.pace().rate());
+        assertEquals(BUDGETS.maxBytesPerSecond(), outbox.pace.rate());
         assertEquals((double) expected, (double) bytes, MAX_LENGTH, "in the next second");
     }
 

@@ -123,12 +123,12 @@ class OutboxTest {
                 counters);
         careful.at(0);
         for (int i = 0; i < 4; i++) {
-            careful.pace().onAnswered(new LinkTracker(), 60 * Cluster.MS, 0);
+            careful.pace.onAnswered(new LinkTracker(), 60 * Cluster.MS, 0);
         }
         careful.at(elastic.tickNs());
-        assertTrue(careful.pace().isCareful());
+        assertTrue(careful.pace.isCareful());
         long nowNs = elastic.tickNs();
-        while (careful.pace().isCareful()) {
+        while (careful.pace.isCareful()) {
             nowNs += elastic.tickNs();
             careful.at(nowNs);
             assertTrue(careful.affordable(Purpose.IMMEDIATE, 1) > 0, "after " + nowNs / Cluster.MS + " ms");

@@ -49,7 +49,7 @@ class NumberRegisterTest {
         expected.put("digest kind", codes(DigestKind.values(), DigestKind::code));
         expected.put("digest entry flag, bit", bits(MessageFlags.class, "DIGEST_"));
         expected.put("chunk flag, bit", bits(ChunkFlags.class, ""));
-        expected.put("letter kind", codes(LetterKind.values(), LetterKind::code));
+        expected.put("letter kind", codes(LetterKind.values(), kind -> kind.code));
         expected.put("letter reason", codes(Refusal.values(), Refusal::code));
         expected.put("entry kind", constants(EntryKind.class, "", value -> value));
 

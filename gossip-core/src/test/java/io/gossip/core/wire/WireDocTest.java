@@ -56,7 +56,7 @@ class WireDocTest {
     void shouldNameEveryCounter() {
         final Stream<NodeCounter> counted = Stream.concat(
                 Stream.of(PacketVerdict.values()).map(PacketVerdict::counter),
-                Stream.of(MessageOutcome.values()).map(MessageOutcome::counter));
+                Stream.of(MessageOutcome.values()).map(outcome -> outcome.counter));
         for (final NodeCounter counter : counted.toList()) {
             assertTrue(doc.contains("| " + counter.name() + " |"), counter.name());
         }
