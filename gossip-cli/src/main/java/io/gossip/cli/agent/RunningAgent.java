@@ -1,5 +1,6 @@
 package io.gossip.cli.agent;
 
+import io.gossip.GossipEvent;
 import io.gossip.GossipException;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
@@ -87,9 +88,11 @@ public final class RunningAgent implements AutoCloseable {
         settings.hooks().run(gossiper.messenger(), this::onHookFailure);
         try {
             final JoinResult joined = gossiper.start(new GossipStartConfiguration(Map.of(), settings.join()));
-            printer.print(started(joined));
+            final Notice started = started(joined);
+            // Takes the last thread: whoever has read of the start may leave none.
+            gossiper.subscribe(this::onEvent);
+            printer.print(started);
             hasStarted.countDown();
-            gossiper.subscribe(printer);
         } catch (final GossipException e) {
             // Asked to leave while it waited for an answer: no error, and nothing more to do.
             if (!hasLeft()) {
@@ -116,6 +119,16 @@ public final class RunningAgent implements AutoCloseable {
     }
 
     /** Whoever reads the output finds the start first. */
+    private void onEvent(final GossipEvent event) {
+        try {
+            hasStarted.await();
+            printer.onEvent(event);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Likewise after the start. */
     private void onHookFailure(final Occasion occasion, final String fact) {
         try {
             hasStarted.await();
