@@ -13,6 +13,8 @@ import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,6 +93,15 @@ class ServiceAutoConfigurationTest {
                 Stream.iterate(error, cause -> cause != null, Throwable::getCause)
                         .anyMatch(cause -> String.valueOf(cause).contains("spring.cloud.loadbalancer.zone: ")),
                 error::toString);
+    }
+
+    @Test
+    void shouldDrainForAsLongAsItIsSet() {
+        try (ConfigurableApplicationContext context = run("gossip.drain-time=1h")) {
+            final Services services = context.getBean(Services.class);
+            services.offer("billing", 80);
+            assertThrows(TimeoutException.class, () -> services.drain("billing").get(2, TimeUnit.SECONDS));
+        }
     }
 
     @Test
