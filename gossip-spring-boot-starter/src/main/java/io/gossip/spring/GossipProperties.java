@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * What an application sets under {@code gossip}, null where it does not: whether there is a node at all, how long its service drains,
- * and the settings from outside in docs/settings.md. {@code key-file} is the same as {@code keys}. Other names are refused by {@link FoundSettings}: Spring Boot would refuse
- * empty values, too.
+ * The properties under {@code gossip}, each null unless set: whether there is a node at all, how long its service drains, and the settings
+ * from outside in docs/settings.md. {@code key-file} is the same as {@code keys}. Other names are refused by {@link FoundSettings}: Spring
+ * Boot would refuse empty values, too.
  */
 @ConfigurationProperties("gossip")
 record GossipProperties(

@@ -31,7 +31,7 @@ final class Bundler {
     /** In the packet under construction. */
     private final List<OpenShare> packed = new ArrayList<>();
 
-    /** Of the shares that have not left, each as if it went alone, and of the news that may go along. */
+    /** Bytes of the waiting shares, each counted as a packet of its own, and of the news that may go along. */
     private long bytes;
     /** When something has to leave. */
     private long dueNs = TimedTask.NEVER;

@@ -33,8 +33,8 @@ final class Pace {
     /** Below what was too much last: from there on it grows slowly. */
     private long careful;
     /**
-     * What may be saved up while it is careful: nothing after late answers, and a tick's worth more with each idle tick. On busy machines
-     * every burst makes answers late, and the next one need not wait for that.
+     * Bytes that may be saved up while it is careful: none after late answers, and a tick's worth more with each idle tick. On busy
+     * machines every burst makes answers late, and the next one need not wait for that.
      */
     private long saved;
     /** Whether it last stayed at the least for the sake of others. */

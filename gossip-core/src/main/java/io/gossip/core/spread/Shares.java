@@ -147,7 +147,7 @@ public final class Shares implements TimedTask {
         }
     }
 
-    /** @return whether this node hands a write of that owner on to all, in its {@linkplain Relief place} */
+    /** @return whether this node hands a write of that owner on to all, since the owner needs {@link Relief} */
     boolean takesOver(final long owner, final long nowNs) {
         final Member member = table.findPresent(owner);
         // Writes of the first release are all rumors. Duties that wait are not paid for yet.
