@@ -107,6 +107,10 @@ class PathSimulation {
             cluster.write("n1", LONG, "x".repeat(5_000));
             awaitAgreement(cluster, NEWS);
             cluster.await("all know why", () -> allFind(cluster, FindingCode.LONG_PACKETS_LOST), NEWS);
+            // More paths are due for another check than a node checks at a time. A node that spins meanwhile fails the
+            // run.
+            cluster.run(Duration.ofSeconds(90));
+            assertTrue(allFind(cluster, FindingCode.LONG_PACKETS_LOST), "for as long as it is so, seed " + seed);
         }
     }
 

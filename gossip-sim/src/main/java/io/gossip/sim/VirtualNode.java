@@ -457,6 +457,7 @@ public final class VirtualNode implements ModuleNode {
         private final UserTimers timers = new UserTimers();
         private final RandomGenerator random = cluster.streams().stream("module/" + id + "/" + life);
         private final Map<String, List<NodeHealth.Problem>> problems = new TreeMap<>();
+        private final SpinWatch spinWatch = new SpinWatch();
         private long suspendedNs = clock.suspendedNs();
 
         Life(final GossipNode current) {
@@ -465,6 +466,7 @@ public final class VirtualNode implements ModuleNode {
 
         @Override
         public int doWork(final long nowNs) {
+            spinWatch.onCycle(nowNs);
             cluster.beginCycle();
             try {
                 return cycle(nowNs);
@@ -504,7 +506,11 @@ public final class VirtualNode implements ModuleNode {
 
         @Override
         public long nextDeadlineNs() {
-            return Math.min(current.nextDeadlineNs(), timers.deadlineNs());
+            final long deadlineNs = current.nextDeadlineNs();
+            if (spinWatch.spins(deadlineNs)) {
+                throw cluster.failure("node does not rest between its cycles, nodeId=" + id, null);
+            }
+            return Math.min(deadlineNs, timers.deadlineNs());
         }
     }
 }
