@@ -22,8 +22,8 @@ import picocli.CommandLine;
 /** Runs the executable jar on plain java, and ends what it started. Runs have a run-time directory of their own. */
 final class Cli implements AutoCloseable {
     static final Path JAR = Path.of("target/gossip.jar").toAbsolutePath();
-    /** Only what never comes about takes so long. */
-    private static final long PATIENCE_S = 120;
+    /** Only what never comes about takes so long. On a full machine the demo starts four nodes in 40 s each. */
+    private static final long PATIENCE_S = 300;
 
     private static final String FOLDER = "XDG_RUNTIME_DIR";
 
