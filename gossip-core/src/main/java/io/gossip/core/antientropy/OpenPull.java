@@ -11,6 +11,8 @@ final class OpenPull {
     private int timesAsked;
     /** Of these, how often sooner than a tick after the last time. */
     private int timesEarly;
+    /** Questions since a part came. */
+    private int timesInVain;
 
     OpenPull(final long ownerHash) {
         this.ownerHash = ownerHash;
@@ -36,6 +38,12 @@ final class OpenPull {
         heardNs = NEVER;
         timesAsked = 0;
         timesEarly = 0;
+        timesInVain = 0;
+    }
+
+    /** A part has come, and is not visible yet. */
+    void onStaged() {
+        timesInVain = 0;
     }
 
     /** What is asked for is the write behind a rumor. */
@@ -51,12 +59,14 @@ final class OpenPull {
     void onAsked(final long nowNs) {
         askedNs = nowNs;
         timesAsked++;
+        timesInVain++;
     }
 
     /** The question did not leave. */
     void onNotAsked() {
         askedNs = NEVER;
         timesAsked--;
+        timesInVain = Math.max(0, timesInVain - 1);
     }
 
     /** The next question comes sooner than a tick after the last one. */
@@ -69,9 +79,9 @@ final class OpenPull {
         return Math.max(0, timesAsked - timesEarly);
     }
 
-    /** @return the same with them */
-    int allTimesAsked() {
-        return timesAsked;
+    /** @return how often it was asked for since a part came, the early questions too */
+    int timesInVain() {
+        return timesInVain;
     }
 
     boolean wasAsked() {

@@ -441,6 +441,7 @@ final class PacketReceiver implements MessageHandler {
                 onNews(chunk.ownerHash());
                 pull(chunk.ownerHash(), isShared);
             }
+            case STAGED -> parts.pulls.onStaged(chunk.ownerHash());
             case SELF_OUTBID ->
                 parts.defence.onData(new Generation(chunk.counter(), chunk.nonce()), chunk.targetVersion(), nowNs);
             case IGNORED -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_KNOWN);
@@ -459,7 +460,7 @@ final class PacketReceiver implements MessageHandler {
 
     private void pull(final long owner, final boolean isShared) {
         if (isShared && parts.shares.writesOften(owner)) {
-            parts.pulls.wantSoon(owner, parts.table.find(senderHash), nowNs);
+            parts.pulls.wantSoon(owner, parts.shares.timeoutNs(parts.table.find(senderHash)), nowNs);
         } else {
             parts.pulls.wantRumor(owner, nowNs);
         }

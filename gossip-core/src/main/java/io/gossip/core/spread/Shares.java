@@ -233,6 +233,11 @@ public final class Shares implements TimedTask {
         shares.onTaken(sender, lane, token, nowNs);
     }
 
+    /** @return how long an answer of a member is waited for: where its round trips are not known yet, those of others stand in */
+    public long timeoutNs(final Member member) {
+        return shares.timeoutNs(member);
+    }
+
     /** @return how many parts are handed to somebody and not answered */
     int openCount() {
         return shares.size();

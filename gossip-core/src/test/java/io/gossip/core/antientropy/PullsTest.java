@@ -52,20 +52,22 @@ class PullsTest {
     @Test
     void shouldAskSoonerForAnOwnerThatWritesOftenAndMoreSeldomWhileNothingComes() {
         final Pulls soon = new Pulls(parts.store.replica(), parts.outbox, 200 * Cluster.MS, 1_000);
-        parts.member(1).link().onDatagramAnswered(Cluster.MS);
         final List<Integer> askedMs = new ArrayList<>();
-        for (int ms = 0; ms < 730; ms++) {
+        for (int ms = 0; ms < 780; ms++) {
+            if (ms == 752) {
+                soon.onStaged(Cluster.hash(2));
+            }
             if (ms == 720) {
                 soon.onPublish(Cluster.hash(2), ms * Cluster.MS);
             }
             soon.onNews(Cluster.hash(2), ms * Cluster.MS);
-            soon.wantSoon(Cluster.hash(2), parts.member(1), ms * Cluster.MS);
+            soon.wantSoon(Cluster.hash(2), 5 * Cluster.MS, ms * Cluster.MS);
             soon.flush(parts.member(1));
             if (!parts.transport.take().isEmpty()) {
                 askedMs.add(ms);
             }
         }
-        assertEquals(List.of(0, 10, 30, 70, 150, 310, 510, 710, 720), askedMs);
+        assertEquals(List.of(0, 10, 30, 70, 150, 310, 510, 710, 720, 730, 750, 755, 765), askedMs);
     }
 
     /** Who is held can change faster than what was asked is forgotten. */

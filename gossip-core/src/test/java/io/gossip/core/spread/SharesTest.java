@@ -88,6 +88,27 @@ class SharesTest extends SharesCase {
         assertEquals(1, parts.counters.value(NodeCounter.SHARES_ABANDONED));
     }
 
+    /** One of them may be the only one that lives. */
+    @Test
+    void shouldTryEachMemberOfASilentRangeBeforeAnyAgain() {
+        begin(64, Parts.PLENTY);
+        final List<Sent> first = write("v", NOW_NS);
+        final Heard.Share open = share(first.get(0));
+        final Set<NodeAddress> range = new HashSet<>();
+        parts.table.peers().stream()
+                .filter(member -> Ring.isIn(member.hash(), open.from(), open.to()))
+                .forEach(member -> range.add(member.address()));
+        first.stream().skip(1).forEach(packet -> take(packet, NOW_NS + Cluster.MS));
+        final List<NodeAddress> tried = new ArrayList<>();
+        while (shares.deadlineNs() != TimedTask.NEVER) {
+            next().forEach(packet -> tried.add(packet.destination()));
+        }
+        tried.removeIf(first.get(0).destination()::equals);
+        range.remove(first.get(0).destination());
+        assertTrue(range.size() > 4);
+        assertEquals(range, Set.copyOf(tried.subList(0, range.size())));
+    }
+
     @Test
     void shouldReachOneWhoDoesNotAnswerByWayOfOthers() {
         begin(3, Parts.PLENTY);
