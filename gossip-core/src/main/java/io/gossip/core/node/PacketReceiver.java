@@ -441,7 +441,11 @@ final class PacketReceiver implements MessageHandler {
                 onNews(chunk.ownerHash());
                 pull(chunk.ownerHash(), isShared);
             }
-            case STAGED -> parts.pulls.onStaged(chunk.ownerHash());
+            case STAGED -> {
+                if (isFromMember()) {
+                    parts.pulls.onStaged(chunk.ownerHash());
+                }
+            }
             case SELF_OUTBID ->
                 parts.defence.onData(new Generation(chunk.counter(), chunk.nonce()), chunk.targetVersion(), nowNs);
             case IGNORED -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_KNOWN);

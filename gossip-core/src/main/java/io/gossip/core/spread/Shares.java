@@ -35,6 +35,7 @@ public final class Shares implements TimedTask {
     private static final long UNSETTLED_NS = 1_000_000_000;
 
     private final long own;
+    private final long ceilingNs;
     private final Outbox outbox;
     private final Rumors rumors;
     private final MemberTable table;
@@ -74,6 +75,7 @@ public final class Shares implements TimedTask {
             final RandomGenerator random,
             final long ceilingNs) {
         this.own = own;
+        this.ceilingNs = ceilingNs;
         this.outbox = outbox;
         this.rumors = rumors;
         this.table = table;
@@ -233,9 +235,11 @@ public final class Shares implements TimedTask {
         shares.onTaken(sender, lane, token, nowNs);
     }
 
-    /** @return how long an answer of a member is waited for: where its round trips are not known yet, those of others stand in */
+    /** @return how long an answer of a member is waited for: where its round trips are not known yet, those of others in this zone stand in */
     public long timeoutNs(final Member member) {
-        return shares.timeoutNs(member);
+        final boolean isUnknown =
+                table.isZoned() && zones.isAbroad(member) && !member.link().isRoundTripKnown();
+        return isUnknown ? outbox.waitNs(member, ceilingNs) : shares.timeoutNs(member);
     }
 
     /** @return how many parts are handed to somebody and not answered */
