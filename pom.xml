@@ -133,6 +133,9 @@
     <!-- Of tests with real processes, which mostly wait: how many classes run side by side. -->
     <its.side.by.side>8</its.side.by.side>
 
+    <!-- Of Surefire and Failsafe: tests with this tag run only with -Dlong. -->
+    <excludedGroups>long</excludedGroups>
+
     <!-- Filled by jacoco:prepare-agent, if that runs. -->
     <argLine/>
 
@@ -725,6 +728,19 @@
   </build>
 
   <profiles>
+    <!-- -Dlong adds what would keep a build over ten minutes: tests with the tag, and those that read the property repeat more. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- The jqwik properties of all modules and no other test. With new values, each for a minute: -Dseconds=60. -->
     <profile>
       <id>properties</id>

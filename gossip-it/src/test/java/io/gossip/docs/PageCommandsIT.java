@@ -32,8 +32,8 @@ class PageCommandsIT {
     private static final Set<String> QUESTIONS =
             Set.of("members", "get", "set", "ping", "forget", "keys", "publish", "ask", "leave", "stat");
 
-    /** Are simulated in a second or two, all runs of a line together. */
-    private static final long MOST_NODES = 200;
+    /** Are simulated in a few seconds, all runs of a line together; with {@code -Dlong} in half a minute. */
+    private static final long MOST_NODES = Boolean.getBoolean("long") ? 200 : 100;
 
     /** What is simulated for as long as the scenario says takes many times as long. */
     private static final List<String> BRIEFLY = List.of("--duration", "10s");

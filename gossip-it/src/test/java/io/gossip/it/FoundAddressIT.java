@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node that must be shown by its seeds which address of its machine to tell others. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -30,7 +30,7 @@ class FoundAddressIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldTakePartOnceASeedShowsTheWayAndSayGoodbyeWhenTheJvmEnds(final TransportUnderTest transport) {
         try (Namespaces hosts = createOrSkip()) {
             final List<String> command = new ArrayList<>(hosts.commandPrefix(HOST));

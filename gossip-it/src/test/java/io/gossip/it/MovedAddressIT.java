@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes whose machine gets another address while they run. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -19,7 +19,7 @@ class MovedAddressIT {
 
     /** One begins before its network is there, and another loses its first network card. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldTellOthersTheAddressThatLeadsToIt(final TransportUnderTest transport) {
         try (Pods pods = Pods.createOrSkip(transport, MANIFEST)) {
             final Pod staying = pods.launch("shop-0");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Five processes, four of them on one host and the last on another, between which packets are lost in one direction only: the cluster does not
@@ -53,7 +53,7 @@ class OneWayLossIT {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldLoseOnlyTheOneThatIsNotReached(final TransportUnderTest transport) {
         try (NetworkNamespaces hosts = NetworkNamespaces.create();
                 RemoteCluster cluster = new RemoteCluster(transport)) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Processes on two hosts whose wire is cut and mended, with a declared membership that decides on quorum. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,7 +41,7 @@ class PartitionIT {
 
     /** Two of three declared members keep the quorum, the third loses it; all have it when the wire is mended. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldKeepQuorumWhereTheMajorityIsAndAgreeAgainWhenHealed(final TransportUnderTest transport) {
         try (NetworkNamespaces hosts = NetworkNamespaces.create();
                 RemoteCluster cluster = new RemoteCluster(transport)) {
@@ -74,7 +74,7 @@ class PartitionIT {
 
     /** Of two declared members neither is a majority. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldLoseQuorumOnBothSidesOfAnEvenCut(final TransportUnderTest transport) {
         try (NetworkNamespaces hosts = NetworkNamespaces.create();
                 RemoteCluster cluster = new RemoteCluster(transport)) {

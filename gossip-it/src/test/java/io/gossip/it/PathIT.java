@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Processes on two hosts with a network between them that has its ways. */
 @Execution(ExecutionMode.CONCURRENT)
@@ -41,7 +41,7 @@ class PathIT {
 
     /** Each host has a name of its own for the interface by which it reaches the others. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldMeetAtLinkLocalAddressesWhateverTheInterfacesAreCalled(final TransportUnderTest transport) {
         try (NetworkNamespaces hosts = NetworkNamespaces.create();
                 RemoteCluster cluster = new RemoteCluster(transport)) {

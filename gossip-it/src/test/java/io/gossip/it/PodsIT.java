@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Pods of one service, set up from outside as a manifest does it, with the variables of that service in their environment. What the
@@ -36,7 +36,7 @@ class PodsIT {
 
     /** One is told by its address and one by its name; the first is back before it is missed, the other after that. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldMeetAtOnceAndMissAPodOnceWhenItIsReplaced(final TransportUnderTest transport) {
         try (Pods pods = Pods.createOrSkip(transport, MANIFEST)) {
             final Manifest named = MANIFEST.with("GOSSIP_ADVERTISE", "shop-2.gossip:7946");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * One name for all nodes, as a service has it that is nothing but the addresses of its pods. Each process has a file of hosts
@@ -64,7 +64,7 @@ class SeedNameIT {
 
     /** Nodes that start at the same time are not listed yet when they ask for the first time; whoever comes later finds them at once. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldMeetWhoeverIsBehindTheNameOfAllThenOrLater(final TransportUnderTest transport) throws IOException {
         setHosts("a", A);
         setHosts("b", B);

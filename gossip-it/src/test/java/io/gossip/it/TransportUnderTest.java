@@ -8,12 +8,19 @@ public enum TransportUnderTest {
     /** Aeron, each node with a driver of its own. */
     AERON("aeron", List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"));
 
+    /** For {@code @MethodSource}, where a scenario starts many processes: UDP, and with {@code -Dlong} all. */
+    static final String OF_THIS_RUN = "io.gossip.it.TransportUnderTest#ofThisRun";
+
     private final String transportName;
     private final List<String> jvmFlags;
 
     TransportUnderTest(final String transportName, final List<String> jvmFlags) {
         this.transportName = transportName;
         this.jvmFlags = jvmFlags;
+    }
+
+    static List<TransportUnderTest> ofThisRun() {
+        return Boolean.getBoolean("long") ? List.of(values()) : List.of(UDP);
     }
 
     /** @return what a node's builder calls it */

@@ -33,7 +33,7 @@ class LoadSimulation {
     /** Each member's link takes ten times what it needs. */
     @Test
     void shouldKeepUpWithTenThousandWritesASecond() {
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             final Load.Plan plan = Load.Plan.usual(40, 10_000).upTo(4_000_000).over(23_000_000);
             assertLate(5, 50, Load.run(plan, 3, seed));
         }

@@ -21,6 +21,7 @@ import io.gossip.spi.Transport;
 import io.gossip.store.ChunkSink;
 import io.gossip.store.KeyedHash;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -74,7 +75,18 @@ class NewcomerSimulation {
 
     @Test
     void shouldShowANewcomerAtOnceWhatWasWrittenForLong() {
-        for (final int nodes : new int[] {2, 20, 20, 20, 130}) {
+        assertNewcomerHasAll(2, 20);
+    }
+
+    /** Above 100 members, sketches are compared. */
+    @Tag("long")
+    @Test
+    void shouldDoSoInALargeCluster() {
+        assertNewcomerHasAll(130);
+    }
+
+    private static void assertNewcomerHasAll(final int... sizes) {
+        for (final int nodes : sizes) {
             final VirtualCluster cluster = old(nodes, nodes);
             final VirtualNode late = cluster.add("late");
             final double took = inTicks(cluster.await("it has all", () -> holdsAll(cluster, late), LIMIT));

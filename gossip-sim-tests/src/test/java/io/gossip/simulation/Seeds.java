@@ -16,4 +16,9 @@ public final class Seeds {
         return LongStream.range(FIRST, FIRST + Integer.getInteger("seeds", count))
                 .toArray();
     }
+
+    /** @return one, where each takes over ten seconds; with {@code -Dlong} this many */
+    public static long[] dear(final int count) {
+        return few(Boolean.getBoolean("long") ? count : 1);
+    }
 }

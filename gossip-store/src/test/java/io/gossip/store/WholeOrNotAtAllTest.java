@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A change that runs out of memory or stack has happened, with all that follows from it, or has not. */
@@ -17,6 +18,7 @@ final class WholeOrNotAtAllTest {
 
     private static final String ERRORS = "errors=";
 
+    @Tag("long")
     @Test
     void shouldHaveChangedAllOrNothingWhenMemoryEndsAnywhere() throws IOException, InterruptedException {
         assertEquals(1, run(ScarceSteps.class, "-Xmx12m", "-XX:-UseTLAB").size());

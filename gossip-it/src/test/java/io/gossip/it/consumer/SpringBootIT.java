@@ -31,9 +31,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A web application that adds the starter is a member, whichever Spring Boot it has, and brings its own Spring. */
@@ -58,10 +59,19 @@ class SpringBootIT {
         return ConsumerBuild.DIRECTORY.resolve(name).resolve("target");
     }
 
-    /** Each on another Java, if both are there: the jar is the same. */
-    @ParameterizedTest
-    @CsvSource({"spring-boot-3, 17", "spring-boot-4, 25"})
-    void shouldTellItsHealthItsMetricsAndItsEventsAndSayGoodBye(final String name, final int java) throws Exception {
+    @Test
+    void shouldTellItsHealthItsMetricsAndItsEventsAndSayGoodBye() throws Exception {
+        assertMember("spring-boot-3", 17);
+    }
+
+    /** On another Java, if both are there: the starter is the same. */
+    @Tag("long")
+    @Test
+    void shouldDoTheSameWithSpringBoot4() throws Exception {
+        assertMember("spring-boot-4", 25);
+    }
+
+    private void assertMember(final String name, final int java) throws Exception {
         final BlockingQueue<GossipEvent> events = new LinkedBlockingQueue<>();
         try (Gossiper peer = Gossiper.builder()
                 .nodeId("peer")

@@ -9,6 +9,7 @@ import io.gossip.it.service.ServiceProcesses;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.condition.OS;
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 class SpringCloudIT {
     private static List<String> application() {
         final List<String> command =

@@ -18,12 +18,14 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The image of the documentation has all that a node needs, with duties and services, and all that other pages advise to do in it. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class ImageIT {
     private static final Map<String, String> SETTINGS = Map.of(
             "GOSSIP_NODE_ID", "shop-0",
