@@ -146,6 +146,8 @@
     -->
     <test.flags>${one.compiler} -XX:+UseSerialGC</test.flags>
     <one.compiler>-XX:TieredStopAtLevel=1</one.compiler>
+    <!-- In its place: the second compiler for the hottest code only. -->
+    <hottest.code>-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=120000</hottest.code>
   </properties>
 
   <dependencyManagement>

@@ -21,7 +21,7 @@
     <tests.parallel>true</tests.parallel>
     <test.jvms>1</test.jvms>
     <!-- A minute pays for the second compiler where code is hottest, as in ciphers, which the first has no fast ones of. -->
-    <one.compiler>-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=120000</one.compiler>
+    <one.compiler>${hottest.code}</one.compiler>
     <tries>200</tries>
   </properties>
 

@@ -17,7 +17,7 @@
 
   <properties>
     <coverage.packages>io.gossip.store.*</coverage.packages>
-    <one.compiler/>
+    <one.compiler>${hottest.code}</one.compiler>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
 
   <properties>
     <coverage.packages>io.gossip.transport.aeron.*</coverage.packages>
-    <one.compiler/>
+    <one.compiler>${hottest.code}</one.compiler>
     <!-- For the tests that say so themselves: they mostly wait for drivers that are gone. -->
     <tests.parallel>true</tests.parallel>
     <tests.per.core>6</tests.per.core>

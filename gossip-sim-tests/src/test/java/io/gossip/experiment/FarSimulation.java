@@ -21,7 +21,7 @@ class FarSimulation {
     private static final Bandwidth NARROW = Bandwidth.ofKilobits(512);
 
     private static long[] seeds() {
-        return Seeds.few(3);
+        return Seeds.dear(3);
     }
 
     private static FarCluster start(final int roundTripMs, final Bandwidth bandwidth, final long seed) {

@@ -33,7 +33,7 @@ class PlaceSimulation {
     private VirtualCluster cluster;
 
     static long[] seeds() {
-        return Seeds.few(3);
+        return Seeds.dear(3);
     }
 
     /** The last of the three in a zone takes twice as much. */

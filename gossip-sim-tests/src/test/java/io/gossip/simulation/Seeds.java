@@ -17,7 +17,7 @@ public final class Seeds {
                 .toArray();
     }
 
-    /** @return one, where each takes over ten seconds; with {@code -Dlong} this many */
+    /** @return one, where all would take over ten seconds; with {@code -Dlong} this many */
     public static long[] dear(final int count) {
         return few(Boolean.getBoolean("long") ? count : 1);
     }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ import org.openjdk.jcstress.vm.CompileMode;
 
 /** Runs every race for a moment, and sees that it comes out as it may. In this JVM: jcstress itself first starts dozens to probe the machine. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class SanityTest {
     /** Short iterations, small strides: most samples meet even on a busy machine. The first iteration loads classes, too. */
     private static final class Moment extends Options {

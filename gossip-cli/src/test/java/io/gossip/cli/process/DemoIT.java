@@ -10,11 +10,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The demonstration: its story, its figures, and that nothing outlives it. */
 @Timeout(600)
@@ -22,9 +21,18 @@ class DemoIT {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"udp", "aeron"})
-    void shouldTellTheWholeStoryWithThreeNodes(final String transport) throws IOException, InterruptedException {
+    @Test
+    void shouldTellTheWholeStoryWithThreeNodes() throws IOException, InterruptedException {
+        assertWholeStory("udp");
+    }
+
+    @Tag("long")
+    @Test
+    void shouldDoSoOverAeron() throws IOException, InterruptedException {
+        assertWholeStory("aeron");
+    }
+
+    private void assertWholeStory(final String transport) throws IOException, InterruptedException {
         try (Cli cli = new Cli(folder)) {
             final Cli.Result result = cli.runApart("demo", "--nodes", "3", "--transport", transport, "--json");
             assertEquals(0, result.exitCode(), result::toString);
