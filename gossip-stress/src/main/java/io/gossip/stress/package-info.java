@@ -2,7 +2,7 @@
  * Races of the store, run by jcstress: a class is a race, its actors are threads that meet once, and its outcomes are all
  * that may come of it; any other fails the run. The tests use the store as the node does, through its public interfaces.
  *
- * <p>{@code SanityTest} runs each for a moment. The long run tries every combination of compilers for each thread, and compilers that
+ * <p>{@code SanityTest} runs each for a moment, in {@code ./mvnw verify -Dlong}. The full run tries every combination of compilers for each thread, and compilers that
  * reorder at random:
  *
  * <pre>{@code

@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("long")
 class PingTest {
     private static final PingTimes MOMENT = new PingTimes(20, 50, 20);
 
@@ -23,6 +22,7 @@ class PingTest {
     }
 
     /** One of each kind, for a moment; the others differ in pauses only. */
+    @Tag("long")
     @ParameterizedTest
     @EnumSource(names = {"CHANNEL_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "AERON_IPC_10000"})
     void shouldPlayBetweenTwoProcesses(final PingVariant variant) throws IOException {
