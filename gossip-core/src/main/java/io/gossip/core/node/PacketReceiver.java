@@ -2,6 +2,7 @@ package io.gossip.core.node;
 
 import io.gossip.Generation;
 import io.gossip.Incarnation;
+import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
 import io.gossip.core.antientropy.MergedOwners;
 import io.gossip.core.membership.ClaimOutcome;
@@ -218,7 +219,7 @@ final class PacketReceiver implements MessageHandler {
             if (from.lane() == Lane.BEST_EFFORT && parts.outbox.isElsewhere(member.address(), from.source())) {
                 parts.entrance.onMoved(member, from.source(), nowNs);
             }
-            onRefutation(member, refutation);
+            onRefutation(member, refutation, from.source());
             // After that: a return makes void what was reported before.
             parts.table.report(member, ReportedStatus.fromCode(status), from.schemaVersion());
             member.isOnlooker(status == ReportedStatus.ONLOOKER);
@@ -228,10 +229,14 @@ final class PacketReceiver implements MessageHandler {
         }
     }
 
-    /** The member itself says how often it has refuted in the life that is held of it. */
-    private void onRefutation(final Member member, final long refutation) {
+    /**
+     * The member itself says how often it has refuted in the life that is held of it. A move raises that number, too. Taken with the old
+     * address, it would make the news of the move look old. So from another host only the member's claim counts.
+     */
+    private void onRefutation(final Member member, final long refutation, final NodeAddress source) {
         final Incarnation known = member.incarnation();
-        if (refutation > known.refutation()) {
+        if (refutation > known.refutation()
+                && (!member.isPresent() || parts.outbox.isOnHostOf(member.address(), source))) {
             final Incarnation inc = new Incarnation(known.generation(), refutation);
             final MemberClaim claim =
                     new MemberClaim(MemberState.ALIVE, member.id(), member.hash(), member.address(), inc, 0, false);

@@ -274,6 +274,26 @@ class PacketReceiverTest {
         assertEquals(List.of("MemberJoined", "MemberSuspected", "MemberRefuted"), membershipEvents());
     }
 
+    /** Otherwise the node would keep the old address for good: the claim has the same incarnation as the ping. */
+    @Test
+    void shouldFollowAMemberWhosePingOvertakesTheNewsOfItsMove() {
+        join(FIRST);
+        final NodeAddress next = NodeAddress.parse("10.9.9.9:7946");
+        final Incarnation moved = Cluster.inc(Cluster.FIRST_COUNTER, 1);
+        other.outbox.packet().tryPing(5, Cluster.hash(0), moved, 0, 0, NodeStatus.UP);
+        other.outbox.send(Lane.BEST_EFFORT, Cluster.address(0));
+        final Sent ping = other.transport.take().get(0);
+        own.transport.arrive(new Sent(ping.lane(), next, ping.destination(), ping.bytes()));
+        net.hear(own, List.of());
+        other.outbox
+                .packet()
+                .tryMember(new MemberClaim(MemberState.ALIVE, Cluster.id(1), Cluster.hash(1), next, moved, 0, false));
+        say(Lane.BEST_EFFORT);
+        assertEquals(
+                next,
+                own.node.store().view().members().get(Cluster.id(1)).address().orElseThrow());
+    }
+
     @Test
     void shouldBoundUnaskedAnswersPerCycle() {
         join(FIRST);
