@@ -235,8 +235,13 @@ final class PacketReceiver implements MessageHandler {
      */
     private void onRefutation(final Member member, final long refutation, final NodeAddress source) {
         final Incarnation known = member.incarnation();
-        if (refutation > known.refutation()
-                && (!member.isPresent() || parts.outbox.isOnHostOf(member.address(), source))) {
+        if (refutation <= known.refutation()) {
+            return;
+        }
+        if (member.isPresent() && !parts.outbox.isOnHostOf(member.address(), source)) {
+            // It may as well be behind a NAT, and under suspicion: its table has the claim.
+            parts.memberSync.onDifference(member.address(), nowNs);
+        } else {
             final Incarnation inc = new Incarnation(known.generation(), refutation);
             final MemberClaim claim =
                     new MemberClaim(MemberState.ALIVE, member.id(), member.hash(), member.address(), inc, 0, false);

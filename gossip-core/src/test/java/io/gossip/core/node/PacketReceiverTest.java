@@ -284,7 +284,7 @@ class PacketReceiverTest {
         other.outbox.send(Lane.BEST_EFFORT, Cluster.address(0));
         final Sent ping = other.transport.take().get(0);
         own.transport.arrive(new Sent(ping.lane(), next, ping.destination(), ping.bytes()));
-        net.hear(own, List.of());
+        assertEquals(1, Packets.all(net.hear(own, List.of()), Heard.Sync.class).size(), "asks for its claim");
         other.outbox
                 .packet()
                 .tryMember(new MemberClaim(MemberState.ALIVE, Cluster.id(1), Cluster.hash(1), next, moved, 0, false));
