@@ -11,7 +11,7 @@ final class OpenPull {
     private int timesAsked;
     /** Of these, how often sooner than a tick after the last time. */
     private int timesEarly;
-    /** Questions since a part came. */
+    /** Questions since the last chunk that was staged or published. */
     private int timesInVain;
 
     OpenPull(final long ownerHash) {

@@ -239,7 +239,7 @@ final class PacketReceiver implements MessageHandler {
             return;
         }
         if (member.isPresent() && !parts.outbox.isOnHostOf(member.address(), source)) {
-            // It may as well be behind a NAT, and under suspicion: its table has the claim.
+            // A suspected member behind a NAT looks the same, so its table is asked for: that has its claim.
             parts.memberSync.onDifference(member.address(), nowNs);
         } else {
             final Incarnation inc = new Incarnation(known.generation(), refutation);
