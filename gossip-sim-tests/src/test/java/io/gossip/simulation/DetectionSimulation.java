@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How soon processes that were killed or frozen are DOWN, and who is not taken for dead. */
 class DetectionSimulation {
     private static final int NODES = 64;
-    private static final int SEEDS = 4;
+    private static final long[] SEEDS = Seeds.dear(4);
     /** All ports have been asked by then. */
     private static final Duration ACQUAINTANCE = Duration.ofSeconds(10);
 
@@ -77,7 +77,7 @@ class DetectionSimulation {
 
     @Test
     void shouldShowAKilledProcessDownInHalfASecond() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(NODES), seed);
             cluster.crash("n7");
             assertWithin(Duration.ofMillis(500), untilDown(cluster, "n7"), seed);
@@ -87,7 +87,7 @@ class DetectionSimulation {
 
     @Test
     void shouldShowAFrozenProcessDownInThreeSeconds() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(NODES), seed);
             cluster.pause("n7");
             assertWithin(Duration.ofMillis(3_050), untilDown(cluster, "n7"), seed);
@@ -98,7 +98,7 @@ class DetectionSimulation {
     /** The others have said all that they had to say of it. What is left are their tables. */
     @Test
     void shouldShowAKilledProcessDownSoonAfterTheDeafAreBack() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(NODES), seed);
             cluster.crash("n7");
             List<Set<String>> deaf = List.of();
@@ -123,7 +123,7 @@ class DetectionSimulation {
     /** As over a transport of somebody who has never heard of signs. */
     @Test
     void shouldTakeAsLongForTheKilledAsForTheFrozenWhenThereAreNoSigns() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster =
                     acquainted(VirtualCluster.builder().nodes(NODES).givesSigns(false), seed);
             cluster.crash("n7");
@@ -134,7 +134,7 @@ class DetectionSimulation {
     @ParameterizedTest(name = "{0} ms, rejected {1}")
     @CsvSource({"1000, false", "2000, false", "1000, true", "2000, true"})
     void shouldNotTakeAPauseForADeath(final long ms, final boolean isRejected) {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster =
                     settled(VirtualCluster.builder().nodes(16).seed(seed));
             if (isRejected) {
@@ -187,7 +187,7 @@ class DetectionSimulation {
     @ParameterizedTest(name = "killed after {0} ms")
     @ValueSource(longs = {1, 20, 60, 300})
     void shouldFindTheEndOfOneThatHasOnlyJustJoinedAsSoonAsAnyOther(final long ms) {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(
                     VirtualCluster.builder().nodes(16).seed(seed).toleratedPause(Duration.ofSeconds(8)), seed);
             cluster.add("before");
@@ -220,7 +220,7 @@ class DetectionSimulation {
     void shouldBeAsPatientAsEarlierReleasesWhenToldSo(
             final boolean isWan, final long toleratedMs, final long stillMs, final boolean isMissed) {
         long missed = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(
                     VirtualCluster.builder()
                             .nodes(NODES)
@@ -249,7 +249,7 @@ class DetectionSimulation {
     @ParameterizedTest(name = "after {0} ms")
     @ValueSource(longs = {10, 60, 110, 200, 700})
     void shouldTellALifeFromTheOneBeforeAtTheSameAddress(final long ms) {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(16), seed);
             cluster.crash("n7");
             cluster.run(Duration.ofMillis(ms));
