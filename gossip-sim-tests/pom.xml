@@ -13,7 +13,7 @@
   <artifactId>gossip-sim-tests</artifactId>
 
   <name>gossip simulations</name>
-  <description>Tests of whole clusters in virtual time. They take two minutes, so no other module waits for them</description>
+  <description>Tests of whole clusters in virtual time. They take minutes, so no other module waits for them</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -22,8 +22,6 @@
     <module>add-ons</module>
     <module>laws</module>
     <module>broken-laws</module>
-    <module>spring-boot-3</module>
-    <module>spring-boot-4</module>
     <module>example</module>
   </modules>
 
@@ -110,4 +108,21 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Only the long tests start these. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <modules>
+        <module>spring-boot-3</module>
+        <module>spring-boot-4</module>
+      </modules>
+    </profile>
+  </profiles>
 </project>

@@ -3,6 +3,7 @@ package io.gossip.docs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.docs.CommandCalls.Call;
+import io.gossip.it.LongTests;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.PrintingProcess;
@@ -33,7 +34,7 @@ class PageCommandsIT {
             Set.of("members", "get", "set", "ping", "forget", "keys", "publish", "ask", "leave", "stat");
 
     /** Are simulated in a few seconds, all runs of a line together; with {@code -Dlong} in half a minute. */
-    private static final long MOST_NODES = Boolean.getBoolean("long") ? 200 : 100;
+    private static final long MOST_NODES = LongTests.areOn() ? 200 : 100;
 
     /** What is simulated for as long as the scenario says takes many times as long. */
     private static final List<String> BRIEFLY = List.of("--duration", "10s");

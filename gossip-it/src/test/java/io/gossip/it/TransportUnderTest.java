@@ -20,7 +20,7 @@ public enum TransportUnderTest {
     }
 
     static List<TransportUnderTest> ofThisRun() {
-        return Boolean.getBoolean("long") ? List.of(values()) : List.of(UDP);
+        return LongTests.areOn() ? List.of(values()) : List.of(UDP);
     }
 
     /** @return what a node's builder calls it */

@@ -32,7 +32,7 @@ class DepartureSimulation {
 
     @Test
     void shouldNeverShowADepartedNodeUpAgain() {
-        for (final long seed : Seeds.few(10)) {
+        for (final long seed : Seeds.dear(10)) {
             final SplittableRandom random = new SplittableRandom(seed);
             final VirtualCluster cluster = settled(VirtualCluster.builder()
                     .nodes(NODES)

@@ -3,6 +3,7 @@ package io.gossip.it.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.it.LongTests;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.testkit.laws.CodecLaws;
@@ -39,7 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class ConsumersIT {
-    private static final List<Integer> JAVA_RELEASES = List.of(17, 25);
+    private static final List<Integer> JAVA_RELEASES =
+            LongTests.areOn() ? List.of(17, 25) : List.of(Runtime.version().feature());
     private static final Pattern DEPENDENCY =
             Pattern.compile("[+\\\\]- ([^:]+:[^:]+):jar:[^:]+:(?:compile|runtime)", Pattern.MULTILINE);
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A web application that adds the starter is a member, whichever Spring Boot it has, and brings its own Spring. */
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
+@Tag("long")
 class SpringBootIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final NodeId SHOP = NodeId.of("shop");
@@ -65,7 +66,6 @@ class SpringBootIT {
     }
 
     /** On another Java, if both are there: the starter is the same. */
-    @Tag("long")
     @Test
     void shouldDoTheSameWithSpringBoot4() throws Exception {
         assertMember("spring-boot-4", 25);
