@@ -38,12 +38,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Points 30, 31, 44 to 48 and 50: sockets that are there when they should be, starts, stops and pings. */
 @ParameterizedClass
 @EnumSource
+@Isolated("binds ports again, and a process that another test starts holds all sockets of this JVM for a moment")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class LifecycleContractIT {
     private static final Duration LEAVE = Duration.ofSeconds(10);
