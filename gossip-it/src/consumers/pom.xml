@@ -22,6 +22,8 @@
     <module>add-ons</module>
     <module>laws</module>
     <module>broken-laws</module>
+    <module>spring-boot-3</module>
+    <module>spring-boot-4</module>
     <module>example</module>
   </modules>
 
@@ -108,21 +110,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Only the long tests start these. -->
-    <profile>
-      <id>long</id>
-      <activation>
-        <property>
-          <name>long</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <modules>
-        <module>spring-boot-3</module>
-        <module>spring-boot-4</module>
-      </modules>
-    </profile>
-  </profiles>
 </project>

@@ -2,13 +2,10 @@ package io.gossip.it;
 
 /** The switch {@code -Dlong}, for tests that run in every build and repeat more with it. Others have the tag "long". */
 public final class LongTests {
-    /** Its name, as a property of Maven and of the JVM. */
-    public static final String PROPERTY = "long";
-
     private LongTests() {}
 
     /** {@return whether this build has the switch} */
     public static boolean areOn() {
-        return Boolean.getBoolean(PROPERTY);
+        return Boolean.getBoolean("long");
     }
 }

@@ -2,7 +2,6 @@ package io.gossip.it.consumer;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.it.LongTests;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import java.io.IOException;
@@ -123,7 +122,6 @@ final class ConsumerBuild {
                         "-Dmaven.repo.local=" + REPOSITORY,
                         "-Dmaven.repo.local.tail=" + System.getProperty("gossip.localRepository"),
                         "-DargLine=" + SHORT_LIVED,
-                        "-D" + LongTests.PROPERTY + "=" + LongTests.areOn(),
                         // Properties draw the same values in every build, here too.
                         "-Dmaven.test.additionalClasspath=" + ROOT.resolve("gossip-jqwik/target/classes"),
                         "package")

@@ -3,7 +3,6 @@ package io.gossip.it.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.it.LongTests;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.testkit.laws.CodecLaws;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -39,9 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class ConsumersIT {
-    private static final List<Integer> JAVA_RELEASES =
-            LongTests.areOn() ? List.of(17, 25) : List.of(Runtime.version().feature());
+    private static final List<Integer> JAVA_RELEASES = List.of(17, 25);
     private static final Pattern DEPENDENCY =
             Pattern.compile("[+\\\\]- ([^:]+:[^:]+):jar:[^:]+:(?:compile|runtime)", Pattern.MULTILINE);
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Behind Spring Cloud's load balancer {@code SpringCloudIT} does the same. */
 @Timeout(600)
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 class GrpcRestartIT {
     @Test
     void shouldLoseNoCallWhenBothProcessesAreRestartedInTurn() throws Exception {
