@@ -1,7 +1,7 @@
 /**
  * Scenarios with nodes in processes of their own, over real sockets. Each runs over every {@link
- * io.gossip.it.TransportUnderTest}, apart from those about one of them. Without {@code -Dlong}, most run over UDP alone, and {@code SerfIT}
- * and {@code ImageIT} are left out.
+ * io.gossip.it.TransportUnderTest}, apart from those about one of them. Without {@code -Dlong}, most run over UDP alone, and those with
+ * the tag "long" are left out.
  *
  * <p>A node in a process of its own is a {@code NodeProcess}, and the test's end of it a {@code RemoteNode}. {@code NetworkNamespaces} makes
  * two hosts; tests that use it need Linux, root and the {@code ip} command, {@code PodsIT} also {@code dnsmasq}, and are skipped without
