@@ -4,10 +4,8 @@ import io.gossip.Generation;
 import io.gossip.Incarnation;
 import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
-import io.gossip.core.antientropy.MergedOwners;
 import io.gossip.core.membership.ClaimOutcome;
 import io.gossip.core.membership.Member;
-import io.gossip.core.node.NodeReactions.Way;
 import io.gossip.core.probe.Arrival;
 import io.gossip.core.probe.PingKind;
 import io.gossip.core.wire.DigestKind;
@@ -39,9 +37,6 @@ import io.gossip.core.wire.sbe.ZoneShareDecoder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
 import io.gossip.store.ChunkSource;
-import io.gossip.store.KeyedHash;
-import io.gossip.store.MergeOutcome;
-import io.gossip.store.OwnerDigest;
 
 /**
  * The list of messages: what becomes of each, in the order of docs/wire.md, with the reasons to ignore it first. Only members are
@@ -54,8 +49,7 @@ final class PacketReceiver implements MessageHandler {
     private final NodeMemory memory;
     private final NodeParts parts;
     private final Corrections corrections;
-    private final MergedOwners merged;
-    private final OwnerDigest visible = new OwnerDigest();
+    private final WriteReceiver writes;
     private long nowNs;
     /** Hash of whose word the messages so far were, 0 for nobody's. */
     private long senderHash;
@@ -79,7 +73,7 @@ final class PacketReceiver implements MessageHandler {
         this.memory = memory;
         this.parts = parts;
         this.corrections = new Corrections(parts);
-        this.merged = new MergedOwners(parts.store);
+        this.writes = new WriteReceiver(parts);
     }
 
     /** This node knows nobody yet, or nobody any more. */
@@ -91,6 +85,7 @@ final class PacketReceiver implements MessageHandler {
         nowNs = now;
         parts.assembly.dropStale(now);
         corrections.beginRound();
+        writes.beginRound(now);
     }
 
     void beginPacket() {
@@ -99,7 +94,7 @@ final class PacketReceiver implements MessageHandler {
         isAnswerToJoin = false;
         isDenied = false;
         corrections.beginPacket();
-        merged.beginPacket();
+        writes.beginPacket();
         parts.sharedWrites.beginPacket();
     }
 
@@ -216,7 +211,8 @@ final class PacketReceiver implements MessageHandler {
                 known.generation().nonce());
         // A new life may have a new address, which a ping does not tell: that takes a join.
         if (order == 0) {
-            if (from.lane() == Lane.BEST_EFFORT && parts.outbox.isElsewhere(member.address(), from.source())) {
+            if (from.lane() == Lane.BEST_EFFORT
+                    && parts.outbox.destinations().isElsewhere(member.address(), from.source())) {
                 parts.entrance.onMoved(member, from.source(), nowNs);
             }
             onRefutation(member, refutation, from.source());
@@ -238,7 +234,7 @@ final class PacketReceiver implements MessageHandler {
         if (refutation <= known.refutation()) {
             return;
         }
-        if (member.isPresent() && !parts.outbox.isOnHostOf(member.address(), source)) {
+        if (member.isPresent() && !parts.outbox.destinations().isOnHostOf(member.address(), source)) {
             // A suspected member behind a NAT looks the same, so its table is asked for: that has its claim.
             parts.memberSync.onDifference(member.address(), nowNs);
         } else {
@@ -301,7 +297,7 @@ final class PacketReceiver implements MessageHandler {
      */
     private boolean isBelieved(final PacketOrigin from, final MemberClaim claim) {
         return (isAnswerToJoin
-                        && parts.outbox.leadsTo(claim.address(), from.source())
+                        && parts.outbox.destinations().leadsTo(claim.address(), from.source())
                         && parts.entrance.patienceNs(Arrival.of(claim), nowNs) == 0)
                 || (from.lane() == Lane.RELIABLE && nowNs < believesUntilNs && claim.idHash() != from.senderHash());
     }
@@ -424,101 +420,15 @@ final class PacketReceiver implements MessageHandler {
 
     @Override
     public void onChunk(final PacketOrigin from, final ChunkSource chunk) {
-        sender(from);
-        final boolean isShared = parts.sharedWrites.takeAnnounced() && isFromMember();
-        try {
-            take(chunk, isShared);
-        } finally {
-            parts.reactions.way(Way.OTHER);
-        }
-        if (isShared) {
-            if (parts.store.replica().visible(chunk.ownerHash(), visible)
-                    && chunk.fromVersionExclusive() < visible.frontier()) {
-                parts.shares.onShared(chunk.ownerHash(), chunk.fromVersionExclusive());
-            }
-            final int lifeTag = parts.store.hash().ofLife(chunk.counter(), chunk.nonce());
-            parts.sharedWrites.onWrite(
-                    chunk.ownerHash(), lifeTag, (int) chunk.targetVersion(), false, senderHash, nowNs);
-        }
-    }
-
-    private void take(final ChunkSource chunk, final boolean isShared) {
-        parts.reactions.way(isShared ? Way.SHARE : chunk.isRumor() ? Way.RUMOR : Way.OTHER);
-        // Of an owner whose record was changed often enough the sender is asked for all that is left at once.
-        final MergeOutcome outcome = merged.contains(chunk.ownerHash()) ? MergeOutcome.PULL : merge(chunk);
-        switch (outcome) {
-            case PULL -> {
-                onNews(chunk.ownerHash());
-                pull(chunk.ownerHash(), isShared);
-            }
-            case STAGED -> {
-                if (isFromMember()) {
-                    parts.pulls.onStaged(chunk.ownerHash());
-                }
-            }
-            case SELF_OUTBID ->
-                parts.defence.onData(new Generation(chunk.counter(), chunk.nonce()), chunk.targetVersion(), nowNs);
-            case IGNORED -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_KNOWN);
-            case REFUSED -> {
-                // What has to be cleared up first is no rumor any more.
-                parts.reactions.way(isShared ? Way.SHARE : Way.OTHER);
-                if (!isFromMember() || !parts.doubts.tryClear(chunk, nowNs)) {
-                    parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_REFUSED);
-                    parts.shortages.onRefused(chunk, nowNs);
-                }
-            }
-            case NOT_HELD -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_NOT_HELD);
-            default -> {}
-        }
-    }
-
-    private void pull(final long owner, final boolean isShared) {
-        if (isShared && parts.shares.writesOften(owner)) {
-            parts.pulls.wantSoon(owner, parts.shares.timeoutNs(parts.table.find(senderHash)), nowNs);
-        } else {
-            parts.pulls.wantRumor(owner, nowNs);
-        }
-    }
-
-    private MergeOutcome merge(final ChunkSource chunk) {
-        final MergeOutcome outcome = parts.store.replica().merge(chunk);
-        merged.add(chunk.ownerHash(), outcome);
-        return outcome;
+        senderHash = from.senderHash();
+        writes.onChunk(senderHash, chunk);
     }
 
     @Override
     public void onRumorIds(final PacketOrigin from, final RumorIdsDecoder rumors) {
-        if (!isFirst(RumorIdsDecoder.TEMPLATE_ID)) {
-            return;
-        }
-        sender(from);
-        final boolean isAnnounced = parts.sharedWrites.takeAnnounced() && isFromMember();
-        for (final RumorIdsDecoder.IdsDecoder id : rumors.ids()) {
-            if (isAnnounced) {
-                parts.sharedWrites.onWrite(
-                        id.owner(), (int) id.generationTag(), (int) id.versionLow(), true, senderHash, nowNs);
-            }
-            // About this node itself, too: who knows of a write that it does not will answer with it, and is outbid.
-            if (parts.store.replica().visible(id.owner(), visible)
-                    && isNews((int) id.generationTag(), (int) id.versionLow())) {
-                final boolean isSeen = visible.lifeTag() != KeyedHash.NO_LIFE;
-                if (!isSeen || (int) id.generationTag() == visible.lifeTag()) {
-                    onNews(id.owner());
-                }
-                pull(id.owner(), isAnnounced);
-            }
-        }
-    }
-
-    /** Of another life nobody can tell from a tag whether it is a newer one: the pull lets its receiver decide. */
-    private boolean isNews(final int generationTag, final int versionLow) {
-        return generationTag != visible.lifeTag() || versionLow - (int) visible.frontier() > 0;
-    }
-
-    /** A stranger's word, or one about this node itself, is no reason to go on asking. */
-    private void onNews(final long owner) {
-        if (isFromMember() && owner != parts.self.hash()) {
-            parts.pulls.onNews(owner, nowNs);
+        if (isFirst(RumorIdsDecoder.TEMPLATE_ID)) {
+            senderHash = from.senderHash();
+            writes.onRumorIds(senderHash, rumors);
         }
     }
 

@@ -126,7 +126,7 @@ public final class Pinger implements TimedTask {
         final int length = parts.outbox().seal();
         int best = Integer.MIN_VALUE;
         // Wherever a name leads: only the one that is meant answers.
-        for (final NodeAddress address : parts.outbox().addressesOf(ping.address)) {
+        for (final NodeAddress address : parts.outbox().destinations().addressesOf(ping.address)) {
             best = Math.max(best, parts.outbox().sendSealed(length, address));
         }
         ping.code = best;

@@ -106,7 +106,8 @@ public final class Responder implements TimedTask {
         final Member member = parts.table().find(from.senderHash());
         return member != null
                 && member.isPresent()
-                && (from.lane() == Lane.RELIABLE || parts.outbox().leadsTo(member.address(), from.source()));
+                && (from.lane() == Lane.RELIABLE
+                        || parts.outbox().destinations().leadsTo(member.address(), from.source()));
     }
 
     /** The source of a packet on the reliable lane is no address to reply to: the member's own is. */

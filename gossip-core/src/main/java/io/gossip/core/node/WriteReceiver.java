@@ -1,0 +1,133 @@
+package io.gossip.core.node;
+
+import io.gossip.Generation;
+import io.gossip.NodeCounter;
+import io.gossip.core.antientropy.MergedOwners;
+import io.gossip.core.node.NodeReactions.Way;
+import io.gossip.core.wire.sbe.RumorIdsDecoder;
+import io.gossip.store.ChunkSource;
+import io.gossip.store.KeyedHash;
+import io.gossip.store.MergeOutcome;
+import io.gossip.store.OwnerDigest;
+
+/** Takes in the writes of a packet: merges chunks into the store, and pulls the writes that are missing or only named. Protocol thread only. */
+final class WriteReceiver {
+    private final NodeParts parts;
+    private final MergedOwners merged;
+    private final OwnerDigest visible = new OwnerDigest();
+    private long nowNs;
+    /** Of the message that is being read. */
+    private long senderHash;
+
+    WriteReceiver(final NodeParts parts) {
+        this.parts = parts;
+        this.merged = new MergedOwners(parts.store);
+    }
+
+    void beginRound(final long now) {
+        nowNs = now;
+    }
+
+    void beginPacket() {
+        merged.beginPacket();
+    }
+
+    void onChunk(final long sender, final ChunkSource chunk) {
+        senderHash = sender;
+        final boolean isShared = parts.sharedWrites.takeAnnounced() && isFromMember();
+        try {
+            take(chunk, isShared);
+        } finally {
+            parts.reactions.way(Way.OTHER);
+        }
+        if (isShared) {
+            if (parts.store.replica().visible(chunk.ownerHash(), visible)
+                    && chunk.fromVersionExclusive() < visible.frontier()) {
+                parts.shares.onShared(chunk.ownerHash(), chunk.fromVersionExclusive());
+            }
+            final int lifeTag = parts.store.hash().ofLife(chunk.counter(), chunk.nonce());
+            parts.sharedWrites.onWrite(
+                    chunk.ownerHash(), lifeTag, (int) chunk.targetVersion(), false, senderHash, nowNs);
+        }
+    }
+
+    private void take(final ChunkSource chunk, final boolean isShared) {
+        parts.reactions.way(isShared ? Way.SHARE : chunk.isRumor() ? Way.RUMOR : Way.OTHER);
+        // Of an owner whose record was changed often enough the sender is asked for all that is left at once.
+        final MergeOutcome outcome = merged.contains(chunk.ownerHash()) ? MergeOutcome.PULL : merge(chunk);
+        switch (outcome) {
+            case PULL -> {
+                onNews(chunk.ownerHash());
+                pull(chunk.ownerHash(), isShared);
+            }
+            case STAGED -> {
+                if (isFromMember()) {
+                    parts.pulls.onStaged(chunk.ownerHash());
+                }
+            }
+            case SELF_OUTBID ->
+                parts.defence.onData(new Generation(chunk.counter(), chunk.nonce()), chunk.targetVersion(), nowNs);
+            case IGNORED -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_KNOWN);
+            case REFUSED -> {
+                // What has to be cleared up first is no rumor any more.
+                parts.reactions.way(isShared ? Way.SHARE : Way.OTHER);
+                if (!isFromMember() || !parts.doubts.tryClear(chunk, nowNs)) {
+                    parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_REFUSED);
+                    parts.shortages.onRefused(chunk, nowNs);
+                }
+            }
+            case NOT_HELD -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_NOT_HELD);
+            default -> {}
+        }
+    }
+
+    private void pull(final long owner, final boolean isShared) {
+        if (isShared && parts.shares.writesOften(owner)) {
+            parts.pulls.wantSoon(owner, parts.shares.timeoutNs(parts.table.find(senderHash)), nowNs);
+        } else {
+            parts.pulls.wantRumor(owner, nowNs);
+        }
+    }
+
+    private MergeOutcome merge(final ChunkSource chunk) {
+        final MergeOutcome outcome = parts.store.replica().merge(chunk);
+        merged.add(chunk.ownerHash(), outcome);
+        return outcome;
+    }
+
+    void onRumorIds(final long sender, final RumorIdsDecoder rumors) {
+        senderHash = sender;
+        final boolean isAnnounced = parts.sharedWrites.takeAnnounced() && isFromMember();
+        for (final RumorIdsDecoder.IdsDecoder id : rumors.ids()) {
+            if (isAnnounced) {
+                parts.sharedWrites.onWrite(
+                        id.owner(), (int) id.generationTag(), (int) id.versionLow(), true, senderHash, nowNs);
+            }
+            // About this node itself, too: who knows of a write that it does not will answer with it, and is outbid.
+            if (parts.store.replica().visible(id.owner(), visible)
+                    && isNews((int) id.generationTag(), (int) id.versionLow())) {
+                final boolean isSeen = visible.lifeTag() != KeyedHash.NO_LIFE;
+                if (!isSeen || (int) id.generationTag() == visible.lifeTag()) {
+                    onNews(id.owner());
+                }
+                pull(id.owner(), isAnnounced);
+            }
+        }
+    }
+
+    /** Of another life nobody can tell from a tag whether it is a newer one: the pull lets its receiver decide. */
+    private boolean isNews(final int generationTag, final int versionLow) {
+        return generationTag != visible.lifeTag() || versionLow - (int) visible.frontier() > 0;
+    }
+
+    /** A stranger's word, or one about this node itself, is no reason to go on asking. */
+    private void onNews(final long owner) {
+        if (isFromMember() && owner != parts.self.hash()) {
+            parts.pulls.onNews(owner, nowNs);
+        }
+    }
+
+    private boolean isFromMember() {
+        return parts.table.findPresent(senderHash) != null;
+    }
+}
