@@ -101,6 +101,9 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * this waits 5 s at most; the node ends when that code returns. If there is a durable directory, all writes are in it at return, unless
      * the disk takes longer than 10 s.
      *
+     * <p>A child process that another thread is starting holds this process's sockets for a moment. A start at the same port can then fail
+     * with a {@link io.gossip.spi.TransportException}: start again.
+     *
      * @param leaveTimeout longest wait until all members know, 0 to 1 day
      * @return whether all members knew in time; it is stopped in any case
      * @throws InvalidValueException when the time is null or out of range
