@@ -69,7 +69,7 @@ final class WriteReceiver {
                 parts.defence.onData(new Generation(chunk.counter(), chunk.nonce()), chunk.targetVersion(), nowNs);
             case IGNORED -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_KNOWN);
             case REFUSED -> {
-                // What has to be cleared up first is no rumor any more.
+                // A doubted chunk may be merged here, and is not passed on as a rumor then.
                 parts.reactions.way(isShared ? Way.SHARE : Way.OTHER);
                 if (!isFromMember() || !parts.doubts.tryClear(chunk, nowNs)) {
                     parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_REFUSED);
