@@ -58,8 +58,16 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
     private static boolean isIpv6(final String host) {
         final int zone = host.indexOf('%');
         final String literal = zone < 0 ? host : host.substring(0, zone);
-        return literal.indexOf(':') != literal.lastIndexOf(':')
-                && literal.chars().allMatch(c -> c == ':' || c == '.' || (c < 0x80 && Character.digit(c, 16) >= 0));
+        return literal.indexOf(':') != literal.lastIndexOf(':') && hasOnly(literal, "0123456789abcdefABCDEF:.");
+    }
+
+    private static boolean hasOnly(final String text, final String allowed) {
+        for (int i = 0; i < text.length(); i++) {
+            if (allowed.indexOf(text.charAt(i)) < 0) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /**
@@ -89,7 +97,7 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
     }
 
     private static int parsePort(final String digits) {
-        if (digits.isEmpty() || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
+        if (digits.isEmpty() || !hasOnly(digits, "0123456789")) {
             throw new NumberFormatException("not a port, port='" + Checks.shown(digits) + "'");
         }
         return Integer.parseInt(digits);

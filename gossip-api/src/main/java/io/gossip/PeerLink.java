@@ -43,8 +43,10 @@ public record PeerLink(State state, Optional<Duration> roundTrip, Optional<Durat
             throw new InvalidValueException("round trip and probe timeout belong together, roundTrip=" + roundTrip
                     + " probeTimeout=" + probeTimeout);
         }
-        roundTrip.ifPresent(value -> positive(value, "roundTrip"));
-        probeTimeout.ifPresent(value -> positive(value, "probeTimeout"));
+        if (roundTrip.isPresent()) {
+            positive(roundTrip.get(), "roundTrip");
+            positive(probeTimeout.get(), "probeTimeout");
+        }
     }
 
     private static void positive(final Duration value, final String name) {

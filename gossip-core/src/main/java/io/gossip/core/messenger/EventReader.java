@@ -7,7 +7,7 @@ import io.gossip.store.EventDescriptor;
 import io.gossip.store.OwnerReader;
 import io.gossip.store.ViewVisitor;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,6 @@ final class EventReader implements EntryVisitor, ViewVisitor {
 
     private static final float LOAD_FACTOR = 0.75f;
     private static final int FIRST_CAPACITY = 16;
-    private static final Comparator<Entry> BY_NUMBER = Comparator.comparingLong(entry -> entry.number);
 
     private final OwnerReader reader;
     private final Map<NodeId, Mark> marks;
@@ -36,7 +35,7 @@ final class EventReader implements EntryVisitor, ViewVisitor {
     private long version;
 
     /** What is in one slot. */
-    private static final class Entry {
+    private static final class Entry implements Comparable<Entry> {
         private final long number;
         /** Whether it was cleaned up, and nobody can tell its topic any more. */
         private final boolean isGone;
@@ -50,6 +49,11 @@ final class EventReader implements EntryVisitor, ViewVisitor {
             this.isGone = isGone;
             this.topic = topic;
             this.value = value;
+        }
+
+        @Override
+        public int compareTo(final Entry other) {
+            return Long.compare(number, other.number);
         }
     }
 
@@ -165,7 +169,7 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         found.clear();
         run = 0;
         reader.forEachEntryAfter(owner, versionExclusive, this);
-        found.sort(BY_NUMBER);
+        Collections.sort(found);
     }
 
     @Override

@@ -42,7 +42,11 @@ final class CallbackThreads implements Executor {
 
         @Override
         protected void afterExecute(final Runnable task, final Throwable thrown) {
-            idle.removeIf(thread -> thread.getState() == Thread.State.TERMINATED);
+            for (final Thread thread : idle) {
+                if (thread.getState() == Thread.State.TERMINATED) {
+                    idle.remove(thread);
+                }
+            }
             idle.add(Thread.currentThread());
         }
     }

@@ -53,7 +53,7 @@ public record TableSnapshot(
 
     /** @return since when a peer does not count, though it is present here; empty while it does */
     Optional<Instant> lostSince(final NodeId id) {
-        return silentSince.or(() -> Optional.ofNullable(denying.get(id)));
+        return silentSince.isPresent() ? silentSince : Optional.ofNullable(denying.get(id));
     }
 
     /** @return how many peers count as up */
