@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. */
+/**
+ * Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. The test allows the flood 50 s. With
+ * seeds 0 to 39 it always ends, but four take longer, up to 100 s. Compare many seeds when a change of the protocol fails here.
+ */
 class ReleasedRegionsTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Duration LIMIT = Duration.ofMinutes(1);
