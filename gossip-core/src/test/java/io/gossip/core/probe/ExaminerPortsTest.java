@@ -155,6 +155,22 @@ class ExaminerPortsTest extends ExaminerCase {
         assertEquals(List.of(others, all), parts.transport.takeWatched());
     }
 
+    /** There is room for few, and a member whose answers get lost asks again and again. */
+    @Test
+    void shouldGoOnWatchingAGuestHoweverOftenAnotherIsLetIn() {
+        final List<Member> others = new ArrayList<>(parts.table.all());
+        others.removeAll(new Successors(parts.table, parts.identity.hash(), 3).next());
+        final Member once = others.get(1);
+        final Member often = others.get(2);
+        examiner.onLetIn(once, 0);
+        for (int i = 0; i < 20; i++) {
+            examiner.onLetIn(often, 0);
+        }
+        examiner.look(0);
+        final Set<NodeAddress> watched = parts.transport.takeWatched().get(1);
+        assertTrue(watched.containsAll(List.of(once.address(), often.address())), watched.toString());
+    }
+
     private int numberOf(final Member member) {
         for (int i = 1; ; i++) {
             if (parts.member(i) == member) {
