@@ -17,14 +17,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The flag that the error names is the one that is needed, and all that is needed, on the JDKs that are there. */
+/** The flag that the error names is the one that is needed, and all that is needed, on this JDK; with {@code -Dlong} on the others, too. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AeronFlagIT {
     private static final Pattern MISSING = Pattern.compile("a JVM flag is missing, flag='([^']+)'\\R");
     private static final Pattern MODULES = Pattern.compile("gossip-api|gossip-transport-aeron|agrona|aeron-.*");
 
     private static Stream<JavaInstallation> jdks() {
-        return JavaInstallation.installed(List.of(17, 25)).stream();
+        return JavaInstallation.installed(LongTests.areOn() ? List.of(17, 25) : List.of()).stream();
     }
 
     private static String pathOf(final boolean isOfModules) {

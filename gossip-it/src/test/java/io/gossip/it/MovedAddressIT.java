@@ -6,6 +6,7 @@ import io.gossip.it.pod.Manifest;
 import io.gossip.it.pod.Pod;
 import io.gossip.it.pod.Pods;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +42,7 @@ class MovedAddressIT {
     }
 
     /** What the operator has set is never changed: the node says that it does not lead to it any more. */
+    @Tag("long")
     @Test
     void shouldSayThatTheAdvertisedAddressLeadsNowhere() {
         try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, MANIFEST)) {

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -73,6 +74,7 @@ class PartitionIT {
     }
 
     /** Of two declared members neither is a majority. */
+    @Tag("long")
     @ParameterizedTest
     @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldLoseQuorumOnBothSidesOfAnEvenCut(final TransportUnderTest transport) {

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,12 +96,14 @@ class PathIT {
         writeAfter(hosts -> hosts.filter("tcp"), 1_300, "streams-lost");
     }
 
+    @Tag("long")
     @Test
     void shouldCarryValuesOverTcpWhereUdpIsFiltered() {
         writeAfter(hosts -> hosts.filter("udp"), 1_300, "datagrams-lost");
     }
 
     /** Neither a full datagram gets through nor a full segment of TCP, and no ICMP tells of it. */
+    @Tag("long")
     @Test
     void shouldCarryLongValuesThroughATunnelThatTellsNobody() {
         writeAfter(hosts -> hosts.narrow(1_280), 5_000, "long-packets-lost");

@@ -9,6 +9,7 @@ import io.gossip.it.pod.Pods;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -72,6 +73,7 @@ class PodsIT {
     }
 
     /** Its addresses of both kinds are the same pod, and so are this one's own. */
+    @Tag("long")
     @Test
     void shouldMeetOnceWhenTheServiceListsEachPodTwice() {
         final Manifest both = MANIFEST.withDualStack().with("GOSSIP_BIND", "[::]:7946");
@@ -101,6 +103,7 @@ class PodsIT {
     }
 
     /** As the Deployment does it: one pod at a time, each with a name that nobody knew, in the image of the recipe. */
+    @Tag("long")
     @Test
     void shouldKeepTheQuorumWhileADeploymentReplacesItsPods() {
         try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, Manifest.ofTheDeployment())) {
@@ -122,6 +125,7 @@ class PodsIT {
     }
 
     /** Two of three declared members are well; one tells an address where nobody listens, one is not declared, one leaves. */
+    @Tag("long")
     @Test
     void shouldTellBothSidesWhyAPodIsNotShownAndWhoSaidGoodBye() {
         try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, MANIFEST)) {

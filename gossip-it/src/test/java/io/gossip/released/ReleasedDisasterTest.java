@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -103,6 +104,7 @@ class ReleasedDisasterTest {
         assertNoWorse(0.5, 1);
     }
 
+    @Tag("long")
     @Test
     void shouldKnowNoLaterThatMostAreCutOff() {
         Comparison.forEachSeed(1, (isMixed, seed) -> {

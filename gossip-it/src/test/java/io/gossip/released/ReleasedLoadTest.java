@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +48,7 @@ class ReleasedLoadTest {
 
     /** Links of 130 kB/s take half of what a thousand writes a second need. */
     @ParameterizedTest(name = "{0} a ms, links of {1} B/s")
-    @CsvSource({"1, 0", "10, 0", "1, 130000"})
+    @CsvSource({"1, 0", "1, 130000"})
     void shouldBeNoLaterWithThousandsOfWritesASecond(final int perMs, final long linkBytesPerSecond) {
         final Comparison late = new Comparison("ms by which values are late with " + perMs + ",000 writes a second");
         Comparison.forEachSeed(1, (isMixed, seed) -> {
@@ -69,6 +70,12 @@ class ReleasedLoadTest {
         late.assertNoWorse(0.5, 0.99);
     }
 
+    @Tag("long")
+    @Test
+    void shouldBeNoLaterWithTenThousandWritesASecond() {
+        shouldBeNoLaterWithThousandsOfWritesASecond(10, 0);
+    }
+
     /** The owner of write number i is node i modulo all, so the first write that a value lacks is known by the value. */
     private static void sample(
             final List<Node> nodes, final int nowMs, final int perMs, final boolean isMixed, final Comparison late) {
@@ -86,6 +93,7 @@ class ReleasedLoadTest {
 
     private record Missing(Node observer, NodeId owner) {}
 
+    @Tag("long")
     @Test
     void shouldSpreadNoLaterWhatAllWriteAtOnce() {
         final Comparison took = new Comparison("ms until all have what all of 100 write at once");

@@ -15,6 +15,7 @@ import io.gossip.sim.VirtualCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What keeps a duty without a holder is named where people look, and harms no other duty. */
@@ -142,6 +143,7 @@ class DutyHealthSimulation {
     }
 
     /** Each member may offer as many; only all together are too many. */
+    @Tag("long")
     @Test
     void shouldSayAtOnceThatVotersCannotRememberAllParts() {
         vote(VOTERS);

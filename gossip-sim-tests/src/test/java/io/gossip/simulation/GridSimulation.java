@@ -18,11 +18,13 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What a cluster goes through, one after the other in each of many clusters: a crash, a restart at the same and at another
@@ -38,8 +40,16 @@ class GridSimulation {
     private static final int CONFLICT_TICKS = 150;
 
     private static Stream<Arguments> grid() {
-        return IntStream.of(100, 16, 3).boxed().flatMap(nodes -> DoubleStream.of(0.2, 0.05, 0)
+        final Stream<Arguments> small = IntStream.of(16, 3).boxed().flatMap(nodes -> DoubleStream.of(0.2, 0.05, 0)
                 .mapToObj(loss -> Arguments.of(nodes, loss)));
+        return Stream.concat(Stream.of(Arguments.of(100, 0.2)), small);
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "N = 100, loss {0}")
+    @ValueSource(doubles = {0.05, 0})
+    void shouldDoSoWithAHundredAndLessLoss(final double loss) {
+        shouldComeThroughCrashRestartsPartitionAndClone(100, loss);
     }
 
     @ParameterizedTest(name = "N = {0}, loss {1}")

@@ -10,6 +10,7 @@ import io.gossip.experiment.Load;
 import io.gossip.sim.VirtualCluster;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +24,7 @@ class LoadSimulation {
 
     @Test
     void shouldKeepUpWithAThousandWritesASecond() {
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             final Load.Result result = Load.run(Load.Plan.usual(40, 1_000), 6, seed);
             assertLate(1, 30, result);
             assertEquals(Optional.empty(), result.worstFinding());
@@ -31,9 +32,10 @@ class LoadSimulation {
     }
 
     /** Each member's link takes ten times what it needs. */
+    @Tag("long")
     @Test
     void shouldKeepUpWithTenThousandWritesASecond() {
-        for (final long seed : Seeds.dear(3)) {
+        for (final long seed : Seeds.few(3)) {
             final Load.Plan plan = Load.Plan.usual(40, 10_000).upTo(4_000_000).over(23_000_000);
             assertLate(5, 50, Load.run(plan, 3, seed));
         }
@@ -65,7 +67,7 @@ class LoadSimulation {
 
     @Test
     void shouldSpreadInFiveMillisecondsWhatAllWriteAtOnce() {
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             assertAllWriteAtOnce(seed);
         }
     }

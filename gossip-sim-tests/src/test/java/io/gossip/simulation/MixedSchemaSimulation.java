@@ -30,6 +30,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rolling upgrade: nodes of the present schema and of a newer one, which has appended to every message, are one cluster. */
@@ -173,6 +174,7 @@ class MixedSchemaSimulation {
     }
 
     /** Sketches are for more than a hundred owners, and joins for who came back from a long separation. */
+    @Tag("long")
     @Test
     void shouldSendEachOtherMessagesOfEveryKind() {
         start(80, 24, 0.1);

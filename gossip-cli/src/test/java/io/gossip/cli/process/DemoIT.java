@@ -54,6 +54,7 @@ class DemoIT {
         }
     }
 
+    @Tag("long")
     @Test
     void shouldEndItsAgentsHoweverItEnds() throws IOException, InterruptedException {
         try (Cli cli = new Cli(folder)) {
