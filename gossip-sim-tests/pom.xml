@@ -20,8 +20,8 @@
     <!-- Clusters in virtual time share nothing, and one JVM compiles their code once. -->
     <tests.parallel>true</tests.parallel>
     <test.jvms>1</test.jvms>
-    <!-- A minute pays for the second compiler where code is hottest, as in ciphers, which the first has no fast ones of. -->
-    <one.compiler>${hottest.code}</one.compiler>
+    <!-- Minutes pay for the second compiler, most of all in ciphers, which the first has no fast ones of. -->
+    <one.compiler>${small.units}</one.compiler>
     <tries>200</tries>
   </properties>
 
