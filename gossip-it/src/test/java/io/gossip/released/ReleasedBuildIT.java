@@ -35,6 +35,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +159,7 @@ class ReleasedBuildIT {
      * As docs/operations.md tells to do it, from a cluster of all releases, and back again: two of three are always there, and nobody
      * misses the third.
      */
+    @Tag("long")
     @Test
     void shouldTakeThePlaceOfNodesOfEachReleaseOneByOne(@TempDir final Path folder) throws IOException {
         final List<String> released = new ArrayList<>();

@@ -94,6 +94,7 @@ class ReleasedDisasterTest {
         writes.assertNoWorse(shares);
     }
 
+    @Tag("long")
     @Test
     void shouldKnowNoLaterThatMostAreKilled() {
         Comparison.forEachSeed(1, (isMixed, seed) -> {

@@ -47,8 +47,9 @@ class ReleasedLoadTest {
     }
 
     /** Links of 130 kB/s take half of what a thousand writes a second need. */
+    @Tag("long")
     @ParameterizedTest(name = "{0} a ms, links of {1} B/s")
-    @CsvSource({"1, 0", "1, 130000"})
+    @CsvSource({"1, 0", "10, 0", "1, 130000"})
     void shouldBeNoLaterWithThousandsOfWritesASecond(final int perMs, final long linkBytesPerSecond) {
         final Comparison late = new Comparison("ms by which values are late with " + perMs + ",000 writes a second");
         Comparison.forEachSeed(1, (isMixed, seed) -> {
@@ -68,12 +69,6 @@ class ReleasedLoadTest {
             }
         });
         late.assertNoWorse(0.5, 0.99);
-    }
-
-    @Tag("long")
-    @Test
-    void shouldBeNoLaterWithTenThousandWritesASecond() {
-        shouldBeNoLaterWithThousandsOfWritesASecond(10, 0);
     }
 
     /** The owner of write number i is node i modulo all, so the first write that a value lacks is known by the value. */

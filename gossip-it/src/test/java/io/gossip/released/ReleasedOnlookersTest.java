@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members, one of them of the release before onlookers, and three onlookers. */
@@ -109,6 +110,7 @@ class ReleasedOnlookersTest {
     }
 
     /** Wherever the network is cut, and into however many parts, whoever sees two of the members has a quorum, and nobody else. */
+    @Tag("long")
     @Test
     void shouldNeverSeeTwoQuorums() {
         final int cuts = cut(new int[NODES], 0, 0);

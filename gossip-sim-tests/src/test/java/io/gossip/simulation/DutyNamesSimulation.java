@@ -11,6 +11,7 @@ import io.gossip.duties.Duties;
 import io.gossip.sim.VirtualCluster;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Names of duties: those of two applications do not meet, and a member may have many. */
@@ -55,6 +56,7 @@ class DutyNamesSimulation {
         duties("n3");
     }
 
+    @Tag("long")
     @Test
     void shouldTellOthersOfAThousandDuties() {
         vote();

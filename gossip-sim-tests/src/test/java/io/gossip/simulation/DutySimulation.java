@@ -37,7 +37,7 @@ class DutySimulation {
     private static final Map<String, List<Long>> ALL_GAPS = new TreeMap<>();
 
     static long[] seeds() {
-        return Seeds.few(2);
+        return Seeds.dear(2);
     }
 
     private static DutyLab running(final int nodes, final int parts, final long seed) {

@@ -28,8 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What a cluster goes through, one after the other in each of many clusters: a crash, a restart at the same and at another
- * address, a partition, a clone. For each size and loss, within bounds in ticks. The largest clusters come first, so that the
- * small ones fill what is left of the cores.
+ * address, a partition, a clone. For each size and loss, within bounds in ticks.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class GridSimulation {
@@ -40,15 +39,14 @@ class GridSimulation {
     private static final int CONFLICT_TICKS = 150;
 
     private static Stream<Arguments> grid() {
-        final Stream<Arguments> small = IntStream.of(16, 3).boxed().flatMap(nodes -> DoubleStream.of(0.2, 0.05, 0)
+        return IntStream.of(16, 3).boxed().flatMap(nodes -> DoubleStream.of(0.2, 0.05, 0)
                 .mapToObj(loss -> Arguments.of(nodes, loss)));
-        return Stream.concat(Stream.of(Arguments.of(100, 0.2)), small);
     }
 
     @Tag("long")
     @ParameterizedTest(name = "N = 100, loss {0}")
-    @ValueSource(doubles = {0.05, 0})
-    void shouldDoSoWithAHundredAndLessLoss(final double loss) {
+    @ValueSource(doubles = {0.2, 0.05, 0})
+    void shouldDoSoWithAHundred(final double loss) {
         shouldComeThroughCrashRestartsPartitionAndClone(100, loss);
     }
 

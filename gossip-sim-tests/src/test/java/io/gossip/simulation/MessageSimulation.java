@@ -331,7 +331,7 @@ class MessageSimulation {
     @Test
     void shouldCarryAThousandEventsASecondToTwentyMembers() {
         final int events = 1_000 * Integer.getInteger("seconds", 3);
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             final VirtualCluster cluster = Clusters.settled(
                     VirtualCluster.builder().nodes(20).seed(seed).keepsEvents(false));
             final List<Ear> ears = listenAll(cluster);

@@ -121,7 +121,7 @@ class PartitionSimulation {
     /** Names come and go where pods do. All addresses that failed are looked for, but those of late first. */
     @Test
     void shouldHealAsFastWhereManyHaveFailedLongBefore() {
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             final VirtualCluster cluster = settled(cluster(5, MembershipMode.OPEN, seed)
                     .seedNodes(1)
                     .forgetFailedAfter(Duration.ofMinutes(1))

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -146,6 +147,7 @@ class CommandIT {
     }
 
     /** A service has no folder of a session, and whoever looks at it has one. */
+    @Tag("long")
     @Test
     void shouldFindAnAgentThatWasStartedInAnotherEnvironment() throws IOException, InterruptedException {
         final Path session = Files.createDirectory(folder.resolve("session"));
@@ -202,6 +204,7 @@ class CommandIT {
     }
 
     /** Whoever ends a process may close its input first, and the signal then comes while it leaves or has just left. */
+    @Tag("long")
     @Test
     void shouldEndWithoutAnErrorWhenTheSignalComesAfterTheEndOfItsInput() throws IOException, InterruptedException {
         try (Cli cli = new Cli(folder)) {
