@@ -43,17 +43,21 @@ class GridSimulation {
                 .mapToObj(loss -> Arguments.of(nodes, loss)));
     }
 
-    @Tag("long")
-    @ParameterizedTest(name = "N = 100, loss {0}")
-    @ValueSource(doubles = {0.2, 0.05, 0})
-    void shouldDoSoWithAHundred(final double loss) {
-        shouldComeThroughCrashRestartsPartitionAndClone(100, loss);
-    }
-
     @ParameterizedTest(name = "N = {0}, loss {1}")
     @MethodSource("grid")
     void shouldComeThroughCrashRestartsPartitionAndClone(final int nodes, final double loss) {
-        for (final long seed : Seeds.few(nodes == 100 ? 1 : 3)) {
+        comeThrough(nodes, loss, Seeds.few(3));
+    }
+
+    @Tag("long")
+    @ParameterizedTest(name = "N = 100, loss {0}")
+    @ValueSource(doubles = {0.2, 0.05, 0})
+    void shouldComeThroughThemWithAHundredNodes(final double loss) {
+        comeThrough(100, loss, Seeds.few(1));
+    }
+
+    private static void comeThrough(final int nodes, final double loss, final long[] seeds) {
+        for (final long seed : seeds) {
             final VirtualCluster cluster = settled(VirtualCluster.builder()
                     .nodes(nodes)
                     .seed(seed)
