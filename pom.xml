@@ -148,7 +148,7 @@
     <one.compiler>-XX:TieredStopAtLevel=1</one.compiler>
     <!-- In its place: the second compiler for the hottest code only. -->
     <hottest.code>-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=120000</hottest.code>
-    <!-- Or, where much code is hot and none is shared by threads: the second compiler with small units, which it is quick at. -->
+    <!-- Or the second compiler with less inlining, so that it compiles faster: for much hot code that threads do not share. -->
     <small.units>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5</small.units>
   </properties>
 

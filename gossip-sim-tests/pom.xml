@@ -20,7 +20,7 @@
     <!-- Clusters in virtual time share nothing, and one JVM compiles their code once. -->
     <tests.parallel>true</tests.parallel>
     <test.jvms>1</test.jvms>
-    <!-- Minutes pay for the second compiler, most of all in ciphers, which the first has no fast ones of. -->
+    <!-- These tests run long enough for the second compiler to pay off, most of all in ciphers. -->
     <one.compiler>${small.units}</one.compiler>
     <tries>200</tries>
   </properties>
