@@ -18,13 +18,17 @@ import org.HdrHistogram.Histogram;
 /**
  * Sixty nodes in this process and four in processes of their own: how long a write takes to all of them, how long until all know
  * of one that was killed or frozen, and whether anybody is suspected while nothing happens. Arguments: nodes in this process (60),
- * in others (4), writes (100), seconds of rest (60), how often each of the others is killed and frozen (1), transport (udp). Ends
+ * in others (4), writes (600), seconds of rest (60), how often each of the others is killed and frozen (1), transport (udp). Ends
  * with 1 when a goal is missed; the goals are those of 64 nodes over UDP.
  */
 public final class LargeCluster {
     private static final StoreKey<String> WRITES = StoreKey.utf8("writes");
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final long LOOK_NS = 200_000;
+
+    /** The same number of writes goes first, to warm up. After 100 the JVM still compiles, and a write misses its goal. */
+    private static final int DEFAULT_WRITES = 600;
+
     private static final Goal WRITE = new Goal(7, 99, 18);
     private static final Goal KILLED = new Goal(600, 100, 2_000);
     private static final Goal FROZEN = new Goal(2_600, 100, 4_000);
@@ -63,7 +67,7 @@ public final class LargeCluster {
             final LargeCluster measured = new LargeCluster(transport, cluster, Arguments.at(args, 1, 4));
             try {
                 measured.run(
-                        Arguments.at(args, 2, 100),
+                        Arguments.at(args, 2, DEFAULT_WRITES),
                         Duration.ofSeconds(Arguments.at(args, 3, 60)),
                         Arguments.at(args, 4, 1));
             } finally {
