@@ -42,7 +42,10 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Print this help.")
     private boolean isHelp;
 
-    @Option(names = "--quick", description = "All of it in under three minutes, instead of a quarter of an hour.")
+    @Option(
+            names = "--quick",
+            description = "All of it in under three minutes, instead of a quarter of an hour. Too short to compare two"
+                    + " builds: the JVM may still compile while it is measured.")
     private boolean isQuick;
 
     @Option(

@@ -11,7 +11,10 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /** How long each benchmark runs, and at which of its parameters. */
 enum Profile {
-    /** All of it in under three minutes on a quiet machine; errors of some percent. */
+    /**
+     * All of it in under three minutes on a quiet machine. On two cores a reader and a writer slow the compilers down, which then need
+     * longer than the warm-up: a contended read may show twice its time.
+     */
     QUICK("quick: 1 fork, 2 iterations of 800 ms to warm up, 3 of 250 ms", 1, new Phase(2, 800), new Phase(3, 250)) {
         @Override
         List<Options> passes(final String regexOrNull, final List<String> flags) {
