@@ -12,8 +12,8 @@ import org.openjdk.jmh.runner.options.TimeValue;
 /** How long each benchmark runs, and at which of its parameters. */
 enum Profile {
     /**
-     * All of it in under three minutes on a quiet machine. On two cores a reader and a writer slow the compilers down, which then need
-     * longer than the warm-up: a contended read may show twice its time.
+     * All of it in under three minutes on a quiet machine. On two cores the JVM may still compile after the warm-up, so a
+     * contended read can look twice as slow as it is.
      */
     QUICK("quick: 1 fork, 2 iterations of 800 ms to warm up, 3 of 250 ms", 1, new Phase(2, 800), new Phase(3, 250)) {
         @Override
