@@ -7,9 +7,10 @@
  * with the least, since compilers cause some; {@code StoreAllocationTest} asserts 0. On a busy machine the report begins with "These figures
  * are worth nothing": a fixed loop, timed before and after, tells.
  *
- * <p>To compare two builds, let them take turns within seconds, and let a copy of the older one run as a third. With 8,192 owners a read
- * mostly waits for memory, which a shared host gives to others, too: the medians of ten runs of the same jar can be 30 % apart. That read also
- * depends on where the owners lie in the heap. No collection follows the set-up, so they lie between its garbage; after a collection the
- * read is about a third quicker.
+ * <p>To compare two builds, alternate them every few seconds, and run a second copy of one as a control. On a shared host two copies of
+ * one jar can differ by 30 % in the median of ten runs.
+ *
+ * <p>No garbage collection follows the set-up, so the owners are scattered over the heap. After a collection, a read with 8,192 owners
+ * takes about a third less time.
  */
 package io.gossip.bench;
