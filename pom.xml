@@ -418,36 +418,12 @@
           <configuration>
             <proc>none</proc>
             <parameters>true</parameters>
-            <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <!-- Agrona is an automatic module, and its buffers are in our API: those two lints would only repeat that. -->
-              <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic</arg>
               <!-- Concatenation as plain code: linked at run time, the first few cost a node's start-up 20 ms. -->
               <arg>-XDstringConcat=inline</arg>
-              <!-- What Error Prone asks for, and the files that it passes over. A @return may say all there is to say. -->
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -XepExcludedPaths:(?:.*/target/generated-.*|${lint.exempt})</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
-            <execution>
-              <id>default-compile</id>
-              <configuration>
-                <compilerArgs combine.children="append">
-                  <arg>${javac.doclint}</arg>
-                  <!-- Generated from the schema, whose own text is the documentation. -->
-                  <arg>-Xdoclint/package:-io.gossip.core.wire.sbe</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
             <execution>
               <id>default-testCompile</id>
               <configuration>
@@ -605,26 +581,6 @@
 
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>properties-maven-plugin</artifactId>
-        <version>1.3.0</version>
-        <executions>
-          <execution>
-            <id>lint-exempt</id>
-            <phase>initialize</phase>
-            <goals>
-              <goal>read-project-properties</goal>
-            </goals>
-            <configuration>
-              <files>
-                <file>${maven.multiModuleProjectDirectory}/.mvn/lint-exempt.properties</file>
-              </files>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
@@ -718,21 +674,99 @@
             </palantirJavaFormat>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <id>format</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
-    <!-- -Dlong adds what would keep a build over ten minutes: tests with the tag, and those that read the property repeat more. -->
+    <!--
+      -Dlint turns on the compiler's warnings, Error Prone and the format check, as CI does. Error Prone and the formatter use
+      the internals of javac, and each JDK adds warnings, so the profile is limited to the JDKs that they are known to work on.
+    -->
+    <profile>
+      <id>lint</id>
+      <activation>
+        <jdk>[17,26)</jdk>
+        <property>
+          <name>lint</name>
+        </property>
+      </activation>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <failOnWarning>true</failOnWarning>
+                <compilerArgs combine.children="append">
+                  <!-- Agrona is an automatic module, and its buffers are in our API: those two lints would only repeat that. -->
+                  <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic</arg>
+                  <!-- Error Prone requires these two. MissingSummary is off because a @return tag can be a whole description. -->
+                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -Xep:MissingSummary:OFF -XepExcludedPaths:(?:.*/target/generated-.*|${lint.exempt})</arg>
+                </compilerArgs>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${error-prone.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+              <executions>
+                <execution>
+                  <id>default-compile</id>
+                  <configuration>
+                    <compilerArgs combine.children="append">
+                      <arg>${javac.doclint}</arg>
+                      <!-- Generated from the schema, whose own text is the documentation. -->
+                      <arg>-Xdoclint/package:-io.gossip.core.wire.sbe</arg>
+                    </compilerArgs>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>properties-maven-plugin</artifactId>
+            <version>1.3.0</version>
+            <executions>
+              <execution>
+                <id>lint-exempt</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>read-project-properties</goal>
+                </goals>
+                <configuration>
+                  <files>
+                    <file>${maven.multiModuleProjectDirectory}/.mvn/lint-exempt.properties</file>
+                  </files>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>format</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- -Dlong adds the slow tests, which have the tag "long". Tests that read the property use more seeds and larger clusters. -->
     <profile>
       <id>long</id>
       <activation>
