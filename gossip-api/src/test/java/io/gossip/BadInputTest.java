@@ -21,6 +21,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -192,7 +193,7 @@ class BadInputTest {
                             new QuorumStatus(true, 1, 1, 1, Map.of()))));
 
     @TestFactory
-    Stream<DynamicTest> shouldRefuseNullWithATypedError() throws IOException {
+    Stream<DynamicTest> shouldRefuseNullWithATypedError() throws IOException, URISyntaxException {
         final List<DynamicTest> tests = new ArrayList<>();
         for (final Class<?> type : publicTypes()) {
             for (final Executable executable : executables(type)) {
@@ -261,9 +262,9 @@ class BadInputTest {
         return executables;
     }
 
-    static List<Class<?>> publicTypes() throws IOException {
+    static List<Class<?>> publicTypes() throws IOException, URISyntaxException {
         final Path root = Path.of(
-                NodeId.class.getProtectionDomain().getCodeSource().getLocation().getPath());
+                NodeId.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         final List<Class<?>> types = new ArrayList<>();
         try (Stream<Path> files = Files.walk(root)) {
             files.map(file -> root.relativize(file).toString().replace(java.io.File.separatorChar, '.'))
@@ -288,7 +289,7 @@ class BadInputTest {
     }
 
     @Test
-    void shouldExcludeOnlyWhatExists() throws IOException {
+    void shouldExcludeOnlyWhatExists() throws IOException, URISyntaxException {
         final Set<String> names = new TreeSet<>();
         final Set<String> methods = new TreeSet<>();
         for (final Class<?> type : publicTypes()) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,7 +90,7 @@ class PlainDataTest {
     }
 
     @Test
-    void shouldHoldForEveryPublicRecord() throws IOException {
+    void shouldHoldForEveryPublicRecord() throws IOException, URISyntaxException {
         final Set<Class<?>> written = records().stream().map(Object::getClass).collect(Collectors.toSet());
         final List<String> missing = BadInputTest.publicTypes().stream()
                 .filter(type -> type.isRecord() && type.getPackage() == NodeId.class.getPackage())

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -86,10 +87,10 @@ class SanityTest {
     }
 
     /** Those that there are cores for, from the class files. */
-    static List<Class<?>> races() throws IOException {
+    static List<Class<?>> races() throws IOException, URISyntaxException {
         final int cores = Runtime.getRuntime().availableProcessors();
         final Path classes = Path.of(
-                Rounds.class.getProtectionDomain().getCodeSource().getLocation().getPath());
+                Rounds.class.getProtectionDomain().getCodeSource().getLocation().toURI());
         try (Stream<Path> files = Files.list(classes.resolve("io/gossip/stress"))) {
             final List<Class<?>> races = files.map(file -> file.getFileName().toString())
                     .filter(name -> name.contains("Stress") && name.endsWith(".class") && !name.contains("_jcstress"))
