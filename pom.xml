@@ -801,6 +801,13 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- Runs only the merge properties of the store: -Pmerge -pl gossip-testkit -am. The modules that contain them override this. -->
+    <profile>
+      <id>merge</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
     <!-- What is published beside each jar: sources, Javadoc and a bill of materials. Takes minutes, so not by default. -->
     <profile>
       <id>release</id>
