@@ -45,6 +45,11 @@ spec:
               value: shop-[0-2]
             - name: GOSSIP_SEEDS
               value: gossip:7946
+            # Encrypts and authenticates all traffic. Without the key file the pod fails instead of running unprotected.
+            - name: GOSSIP_KEYS
+              value: /etc/gossip/keys
+            - name: GOSSIP_REQUIRE_KEYS
+              value: "true"
             # For the probes. Needs the module gossip-http.
             - name: GOSSIP_HTTP
               value: 0.0.0.0:8080
@@ -63,6 +68,18 @@ spec:
               exec:
                 # Until nobody sends requests to this pod any more; then comes SIGTERM.
                 command: [sleep, "5"]
+          volumeMounts:
+            - name: gossip-keys
+              mountPath: /etc/gossip
+              readOnly: true
+      # Makes the key file readable for the group of the process, and for nobody else.
+      securityContext:
+        fsGroup: 1000
+      volumes:
+        - name: gossip-keys
+          secret:
+            secretName: gossip-keys
+            defaultMode: 0440
 ---
 # For clients: it lists the pods that are ready, while the one above lists all.
 apiVersion: v1

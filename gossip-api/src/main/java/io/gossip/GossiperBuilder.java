@@ -57,6 +57,8 @@ public final class GossiperBuilder {
     private Optional<MembershipMode> membershipMode = Optional.empty();
     private boolean isByteBudgetFixed;
     private NodeOperations operations = NodeOperations.none();
+    private final EmptySettings emptySettings = new EmptySettings();
+    private boolean areKeysRequired;
     private boolean hasNodeId;
     private boolean isConfigured;
     private boolean isOpenToAll;
@@ -98,6 +100,7 @@ public final class GossiperBuilder {
         for (final String doubt : settings.doubts()) {
             System.getLogger("io.gossip").log(System.Logger.Level.WARNING, doubt);
         }
+        emptySettings.addAll(settings.empty());
         isConfigured = true;
         // What is set from outside replaces what was set before, and gives way to what is set after.
         doSeedsGiveWay = true;
@@ -155,7 +158,7 @@ public final class GossiperBuilder {
     /**
      * The members by name, this node included unless it is an {@link #onlooker}: {@code shop-[0-2]} stands for three. The membership is MANAGED then.
      *
-     * <p>The seeds say where they are. Replaces an earlier call.
+     * <p>The seeds say where they are. An argument may be a comma-separated list. Replaces an earlier call.
      */
     public GossiperBuilder members(final String... names) {
         operations = operations.withMembers(MemberNames.parse(names));
@@ -272,6 +275,17 @@ public final class GossiperBuilder {
     }
 
     /**
+     * Whether the node refuses to start without keys. Default: it starts, and its traffic is not encrypted.
+     *
+     * <p>Turn this on where the keys come from the environment, so that a missing secret stops the deployment. {@link #build}
+     * then fails unless {@link #keys} or {@link #keyFile} is set.
+     */
+    public GossiperBuilder requireKeys(final boolean value) {
+        areKeysRequired = value;
+        return this;
+    }
+
+    /**
      * Networks whose packets are read, for example {@code 10.0.0.0/8}; all others are dropped.
      *
      * <p>Name {@code 127.0.0.0/8} for this machine. Replaces an earlier call.
@@ -292,6 +306,10 @@ public final class GossiperBuilder {
     public GossiperBuilder joinerCheck(final JoinerCheck value) {
         operations = operations.withAccess(access().withJoinerCheck(Arguments.notNull(value, "joinerCheck")));
         return this;
+    }
+
+    private boolean hasKeys() {
+        return operations.access().isPresent() && operations.access().get().hasKeys();
     }
 
     private NodeAccess access() {
@@ -553,7 +571,7 @@ public final class GossiperBuilder {
     /**
      * The three or five members that confirm duties, by name. The same on all nodes.
      *
-     * <p>{@code shop-[0-2]} stands for three. For the module io.gossip:gossip-duties. Replaces an earlier call.
+     * <p>{@code shop-[0-2]} stands for three, and an argument may be a comma-separated list. For the module io.gossip:gossip-duties. Replaces an earlier call.
      */
     public GossiperBuilder voters(final String... names) {
         operations = operations.withVoters(MemberNames.parse(names));
@@ -601,7 +619,7 @@ public final class GossiperBuilder {
      *
      * @throws InvalidValueException when there is no node id, or the generation is not above the durable directory's; when there are
      *     seeds and a majority, and neither members nor their number; when members are declared, and this node is none of them or the
-     *     membership is open; when there is no key in the key file, or a key is wrong
+     *     membership is open; when there is no key in the key file, a key is wrong, or keys are required and none is set
      * @throws JournalException when the durable directory is in use, another's, damaged, or cannot be used
      * @throws CountersFileException when the counters file is in use or cannot be made
      * @throws GossipException when no implementation is present; the message names the module to add; or when JMX is asked for and is
@@ -609,8 +627,16 @@ public final class GossiperBuilder {
      */
     public Gossiper build() {
         final GossiperConfiguration configuration = configuration();
+        final List<NodeHealth.Problem> problems = emptySettings.problems(configuration, hasKeys());
+        for (final NodeHealth.Problem problem : problems) {
+            System.getLogger("io.gossip")
+                    .log(System.Logger.Level.WARNING, "setting in doubt, " + problem.fact() + ": " + problem.remedy());
+        }
         final Gossiper gossiper = Implementation.find()
                 .create(configuration, new GossiperResources(threadFactory, listenerExecutor), operations());
+        if (!problems.isEmpty()) {
+            gossiper.moduleSupport().reportProblems("gossip.settings", problems);
+        }
         for (final GossipListener listener : listeners) {
             gossiper.subscribe(listener);
         }
@@ -624,6 +650,10 @@ public final class GossiperBuilder {
         }
         final NodeConfig config = node.membershipMode(modeToUse()).build();
         SettingConflicts.refuse(config, operations);
+        if (areKeysRequired && !hasKeys()) {
+            throw new InvalidValueException("keys are required and none is set, requireKeys=true: name a key file by"
+                    + " keyFile(…), GOSSIP_KEYS or gossip.keys, and check that the value is not empty");
+        }
         return new GossiperConfiguration(
                 config,
                 generation,

@@ -1,13 +1,17 @@
 package io.gossip;
 
 import io.gossip.spi.Arguments;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names of members as they are declared: each a node id, or a pattern such as {@code shop-[0-2]}, which stands for three. */
+/**
+ * Names of members as they are declared: each a node id, a pattern such as {@code shop-[0-2]}, which stands for three, or a
+ * comma-separated list of those.
+ */
 final class MemberNames {
     /** More than any cluster has, and not so many that a slip of the finger fills the memory. */
     static final int MAX_MEMBERS = 10_000;
@@ -24,7 +28,10 @@ final class MemberNames {
     static Set<NodeId> parse(final String... names) {
         final Set<NodeId> members = new TreeSet<>();
         for (final String name : Arguments.notNull(names, "members")) {
-            expand(Arguments.notNull(name, "member").strip(), name, members);
+            final String text = Arguments.notNull(name, "member");
+            for (final String item : text.indexOf(',') < 0 ? List.of(text.strip()) : CommaList.split(text)) {
+                expand(item, name, members);
+            }
         }
         if (members.isEmpty()) {
             throw new InvalidValueException("must not be empty, members=[]");

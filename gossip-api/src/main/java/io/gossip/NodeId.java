@@ -58,7 +58,7 @@ public final class NodeId implements Comparable<NodeId> {
     /**
      * {@return all of them in their order}
      *
-     * @param names ids, and patterns such as {@code shop-[0-2]}, which stands for three
+     * @param names ids, patterns such as {@code shop-[0-2]}, which stands for three, and comma-separated lists of those
      * @throws InvalidValueException when there is none, one is null or no id, or a pattern is malformed
      */
     public static Set<NodeId> named(final String... names) {

@@ -4,7 +4,6 @@ import io.gossip.spi.file.TextFile;
 import io.gossip.spi.file.WrittenValue;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Locale;
 
 /**
@@ -42,7 +41,15 @@ enum OutsideSetting {
     /** {@code dutyTime}. */
     DUTY_TIME,
     /** {@code zone}. */
-    ZONE;
+    ZONE,
+    /** {@code requireKeys}: {@code true} or {@code false}. */
+    REQUIRE_KEYS,
+    /** {@code transport}: {@code udp}, {@code aeron}, or the name of your own. */
+    TRANSPORT,
+    /** {@code transportOption}: {@code name=value} pairs, with commas. */
+    TRANSPORT_OPTIONS,
+    /** {@code durableDirectory}. */
+    DURABLE_DIRECTORY;
 
     static final String PROPERTY_PREFIX = "gossip.";
     static final String VARIABLE_PREFIX = "GOSSIP_";
@@ -67,8 +74,8 @@ enum OutsideSetting {
             case CLUSTER_ID -> builder.clusterId(value);
             case BIND -> builder.bind(value);
             case ADVERTISE -> builder.advertise(value);
-            case SEEDS -> builder.seeds(listed(value));
-            case MEMBERS -> builder.members(listed(value));
+            case SEEDS -> builder.seeds(CommaList.split(value).toArray(new String[0]));
+            case MEMBERS -> builder.members(value);
             case ONLOOKER -> builder.onlooker(truth(value));
             case EXPECTED_MEMBERS -> builder.expectedMembers(number(value));
             case FORGET_FAILED_AFTER -> builder.forgetFailedAfter(TimeText.parse(value));
@@ -76,9 +83,13 @@ enum OutsideSetting {
             case KEYS -> builder.keyFile(path(value));
             case TOLERATED_PAUSE -> builder.toleratedPause(TimeText.parse(value));
             case HTTP -> builder.http(value);
-            case VOTERS -> builder.voters(listed(value));
+            case VOTERS -> builder.voters(value);
             case DUTY_TIME -> builder.dutyTime(TimeText.parse(value));
             case ZONE -> builder.zone(value);
+            case REQUIRE_KEYS -> builder.requireKeys(truth(value));
+            case TRANSPORT -> builder.transport(value);
+            case TRANSPORT_OPTIONS -> setTransportOptions(value, builder);
+            case DURABLE_DIRECTORY -> builder.durableDirectory(path(value));
         }
     }
 
@@ -91,11 +102,15 @@ enum OutsideSetting {
         };
     }
 
-    private static String[] listed(final String value) {
-        return Arrays.stream(value.split(","))
-                .map(TextFile::strip)
-                .filter(part -> !part.isEmpty())
-                .toArray(String[]::new);
+    private static void setTransportOptions(final String value, final GossiperBuilder builder) {
+        for (final String option : CommaList.split(value)) {
+            final int equals = option.indexOf('=');
+            if (equals <= 0) {
+                throw new InvalidValueException("must be name=value pairs, separated by commas");
+            }
+            builder.transportOption(
+                    TextFile.strip(option.substring(0, equals)), TextFile.strip(option.substring(equals + 1)));
+        }
     }
 
     private static Path path(final String value) {

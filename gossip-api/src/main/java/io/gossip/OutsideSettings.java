@@ -34,6 +34,7 @@ final class OutsideSettings {
 
     private final Map<OutsideSetting, Found> found = new EnumMap<>(OutsideSetting.class);
     private final List<String> doubts = new ArrayList<>();
+    private final EmptySettings empty = new EmptySettings();
 
     private record Found(String value, String origin) {}
 
@@ -71,6 +72,11 @@ final class OutsideSettings {
      */
     List<String> doubts() {
         return doubts;
+    }
+
+    /** {@return the settings that are present without a value} */
+    EmptySettings empty() {
+        return empty;
     }
 
     /**
@@ -181,7 +187,9 @@ final class OutsideSettings {
         final String bare = QUOTED.matcher(trimmed).matches()
                 ? TextFile.strip(trimmed.substring(1, trimmed.length() - 1))
                 : trimmed;
-        if (!bare.isEmpty()) {
+        if (bare.isEmpty()) {
+            empty.add(setting, origin);
+        } else {
             found.put(setting, new Found(bare, origin));
             final String doubt = setting.doubtOrNull(bare);
             if (doubt != null) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.spi.address.BindAddress;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +32,9 @@ class ConfiguredTest {
             gossip.bind = 10.0.0.5:7946
             gossip.forget-failed-after = 7m
             """;
+
+    /** IPv4, or IPv6 on a machine without an IPv4 network; {@code BindAddressTest} covers that choice. */
+    private static final NodeAddress ALL_ADDRESSES = new NodeAddress(BindAddress.ofAll(), 7946);
 
     @TempDir
     private Path directory;
@@ -60,7 +64,7 @@ class ConfiguredTest {
         final GossiperBuilder builder = configured();
         assertEquals(NodeId.of("pod-0"), builder.configuration().node().nodeId());
         assertEquals(MembershipMode.OPEN, builder.configuration().node().membershipMode());
-        assertEquals(NodeAddress.parse("0.0.0.0:7946"), builder.configuration().bind());
+        assertEquals(ALL_ADDRESSES, builder.configuration().bind());
         assertEquals(Optional.of(Duration.ofMinutes(5)), builder.operations().forgetFailedAfter());
         assertEquals(Optional.of(Duration.ofSeconds(2)), builder.operations().leaveAtShutdown());
     }
@@ -95,6 +99,35 @@ class ConfiguredTest {
         assertEquals(
                 Optional.of(NodeAddress.parse("0.0.0.0:8080")),
                 builder.operations().http());
+    }
+
+    @Test
+    void shouldReadTransportAndDurableDirectoryFromTheEnvironmentAndFromAFile() throws IOException {
+        write("gossip.transport=udp\ngossip.durable-directory=data\ngossip.transport-options=a=1, b = x=y,\n"
+                .getBytes(StandardCharsets.UTF_8));
+        final GossiperConfiguration fromFile = configured().configuration();
+        assertEquals(Optional.of("udp"), fromFile.transport());
+        assertEquals(Map.of("a", "1", "b", "x=y"), fromFile.transportOptions());
+        assertEquals(Optional.of(Path.of("data")), fromFile.durableDirectory());
+
+        environment.putAll(Map.of("GOSSIP_TRANSPORT", "aeron", "GOSSIP_DURABLE_DIRECTORY", "other data"));
+        final GossiperConfiguration fromEnvironment = configured().configuration();
+        assertEquals(Optional.of("aeron"), fromEnvironment.transport());
+        assertEquals(Optional.of(Path.of("other data")), fromEnvironment.durableDirectory());
+
+        environment.put("GOSSIP_TRANSPORT_OPTIONS", "fast");
+        assertFails("gossip.transport-options='fast'", "name=value");
+    }
+
+    @Test
+    void shouldReadCommaSeparatedNamesInCodeAsInTheEnvironment() {
+        final Set<NodeId> expected = NodeId.named("a", "b-0", "b-1", "c");
+        final GossiperBuilder builder =
+                Gossiper.builder().members("a, b-[0-1],", "c").voters("a,b-[0-1],c");
+        assertEquals(expected, builder.operations().members());
+        assertEquals(expected, builder.operations().voters());
+        assertEquals(expected, NodeId.named("a,b-0,b-1,c"));
+        assertThrows(InvalidValueException.class, () -> NodeId.named(" , "));
     }
 
     @Test
@@ -197,8 +230,7 @@ class ConfiguredTest {
                 "GOSSIP_PORT_7946_TCP_ADDR", "10.96.0.7",
                 "GOSSIP_WEB_SERVICE_HOST", "10.96.0.8",
                 "GOSSIP_WEB_PORT", "tcp://10.96.0.8:80"));
-        assertEquals(
-                NodeAddress.parse("0.0.0.0:7946"), configured().configuration().bind());
+        assertEquals(ALL_ADDRESSES, configured().configuration().bind());
         environment.put("GOSSIP_PORT", "7946");
         assertFails("GOSSIP_PORT='7946'", "GOSSIP_BIND");
     }

@@ -52,6 +52,7 @@ final class PresentAgent implements AutoCloseable {
                 Preset.LOCAL,
                 UDP,
                 Optional.of(keyFile),
+                Optional.empty(),
                 Optional.of("0"),
                 Map.of("role", ID),
                 new HookSettings(Optional.of(onEvent), Map.of(TOPIC, "cat")),

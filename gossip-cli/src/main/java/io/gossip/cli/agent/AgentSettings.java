@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param preset its rhythm
  * @param transport what carries its packets
  * @param keyFile lists the keys by which its packets are sealed, if they are
+ * @param durableDirectory where it keeps its values and peers across restarts, if it does
  * @param http where it answers over HTTP, if it does
  * @param values its first keys and values
  * @param hooks what it runs on what members say
@@ -40,6 +41,7 @@ public record AgentSettings(
         Preset preset,
         TransportSettings transport,
         Optional<Path> keyFile,
+        Optional<Path> durableDirectory,
         Optional<String> http,
         Map<String, String> values,
         HookSettings hooks,
@@ -64,6 +66,7 @@ public record AgentSettings(
         transport.options().forEach(builder::transportOption);
         advertise.ifPresent(builder::advertise);
         keyFile.ifPresent(builder::keyFile);
+        durableDirectory.ifPresent(builder::durableDirectory);
         http.ifPresent(builder::http);
         duties.applyTo(builder);
         builder.seeds(sources.toArray(String[]::new));

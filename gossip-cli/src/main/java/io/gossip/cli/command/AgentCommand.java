@@ -99,6 +99,12 @@ final class AgentCommand implements Callable<Integer> {
     private Optional<Path> keyFile;
 
     @Option(
+            names = "--durable-directory",
+            paramLabel = "DIR",
+            description = "Keep this agent's values and known peers there, and load them after a restart.")
+    private Optional<Path> durableDirectory;
+
+    @Option(
             names = "--on-event",
             paramLabel = "COMMAND",
             description = "Run by sh for each event that a member publishes. The value is standard input; MESSAGE_FROM,"
@@ -217,6 +223,7 @@ final class AgentCommand implements Callable<Integer> {
                     preset,
                     transport.settings(),
                     keyFile,
+                    durableDirectory,
                     http,
                     values,
                     new HookSettings(onEvent, answers),

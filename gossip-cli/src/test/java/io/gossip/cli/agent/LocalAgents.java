@@ -25,6 +25,7 @@ public final class LocalAgents {
                 new TransportSettings("udp", Map.of()),
                 Optional.empty(),
                 Optional.empty(),
+                Optional.empty(),
                 Map.of("role", id),
                 hooks,
                 duties);

@@ -2,6 +2,7 @@ package io.gossip.it.pod;
 
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import io.gossip.GossipKeys;
 import io.gossip.it.TransportUnderTest;
 import io.gossip.it.namespace.Namespaces;
 import io.gossip.it.process.JavaInstallation;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -230,10 +232,22 @@ public final class Pods implements AutoCloseable {
             builder.environment().putAll(PodEnvironment.of(name));
             environment.forEach(
                     (variable, value) -> builder.environment().put(variable, value.replace(POD_IP, address)));
+            // Stands in for the secret that the manifest mounts.
+            builder.environment().replace("GOSSIP_KEYS", keyFile().toString());
             return builder.start();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** {@return the key file that all pods share} */
+    private Path keyFile() throws IOException {
+        final Path file = folder.resolve("keys");
+        if (!Files.exists(file)) {
+            Files.writeString(file, GossipKeys.newKey() + "\n");
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
+        }
+        return file;
     }
 
     /**
