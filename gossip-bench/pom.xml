@@ -155,6 +155,8 @@
                   <mainClass>io.gossip.bench.command.BenchCommand</mainClass>
                   <manifestEntries>
                     <Multi-Release>true</Multi-Release>
+                    <!-- For Aeron in a run without forks (-f 0). -->
+                    <Add-Opens>java.base/jdk.internal.misc</Add-Opens>
                   </manifestEntries>
                 </transformer>
               </transformers>

@@ -13,6 +13,7 @@ import io.gossip.bench.report.Row;
 import io.gossip.bench.report.Rows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -60,11 +61,11 @@ class SmokeTest {
 
     /** The benchmark classes of this package, from the class files. */
     private static List<Class<?>> benchmarkClasses() {
-        final Path classes = Path.of(MergeBenchmark.class
+        final Path classes = Path.of(URI.create(MergeBenchmark.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
-                .getPath());
+                .toExternalForm()));
         try (Stream<Path> files = Files.list(classes.resolve("io/gossip/bench"))) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith("Benchmark.class"))

@@ -1,148 +1,155 @@
 package io.gossip.bench.command;
 
 import io.gossip.bench.ping.PingPongCommand;
-import io.gossip.bench.report.FixedLoop;
-import io.gossip.bench.report.Footprint;
-import io.gossip.bench.report.Machine;
-import io.gossip.bench.report.Report;
-import io.gossip.bench.report.Row;
-import io.gossip.bench.report.Rows;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
-import org.openjdk.jmh.results.RunResult;
-import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.ProfilersFailedException;
 import org.openjdk.jmh.runner.RunnerException;
-import org.openjdk.jmh.runner.options.Options;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
-/** Runs benchmarks, prints JMH's progress and the report, and writes the report as Markdown and JSON. */
+/**
+ * The entry point of {@code benchmarks.jar}. It reads its own options and leaves all other arguments to JMH's parser. Without a JMH
+ * option it starts a {@link ComparisonRun}, and otherwise a {@link PlainJmhRun}.
+ */
 @Command(
         name = "gossip bench",
-        description = "Runs the benchmarks, each beside its baselines, and writes a report.",
+        description = {
+            "Runs the benchmarks, each beside its baselines, and writes a report.",
+            "With any of JMH's options, such as -l, -prof gc or -p owners=128, it is a plain JMH run of the matching"
+                    + " benchmarks."
+        },
         sortOptions = false,
         subcommands = PingPongCommand.class,
-        footer = {"", "Exit codes: 0 done, 1 a benchmark failed, or allocates and must not, 2 wrong usage."})
+        footer = {
+            "",
+            "Exit codes: 0 done, 1 a benchmark failed or a garbage-free one allocated, 2 wrong usage.",
+            "",
+            "JMH's options follow. The defaults for forks, iterations, JVM arguments and -foe are this command's own.",
+            ""
+        })
 public final class BenchCommand implements Callable<Integer> {
-    private static final int FOOTPRINT_OWNERS = 8_192;
-
-    /** From this one on the JVM warns of what JMH uses. */
-    private static final int FIRST_TO_WARN = 24;
+    @Spec
+    private CommandSpec spec;
 
     @Option(
             names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Print this help.")
+            description = "Print this help, followed by JMH's.")
     private boolean isHelp;
 
     @Option(
             names = "--quick",
-            description = "All of it in under three minutes, instead of a quarter of an hour. Too short to compare two"
-                    + " builds: the JVM may still compile while it is measured.")
+            description = "Use one fork, short iterations and fewer parameter values. Too short to compare two builds:"
+                    + " the JVM may still be compiling during the measurement.")
     private boolean isQuick;
 
     @Option(
             names = "--out",
             paramLabel = "DIRECTORY",
             defaultValue = "${sys:gossip.bench.out:-target/bench}",
-            description = "Where benchmarks.md and benchmarks.json go (default: ${DEFAULT-VALUE}).")
+            description = "Where benchmarks.md and benchmarks.json go (default: ${DEFAULT-VALUE}). A plain JMH run"
+                    + " writes them only if this option is given.")
     private Path out;
 
     @Parameters(
-            arity = "0..1",
-            paramLabel = "REGEX",
-            description = "Which benchmarks, by any part of a name as the report has it, such as Merge.allNewer"
-                    + " (default: all). Their baselines run, too.")
-    private Pattern regex;
+            paramLabel = "REGEX|JMH_OPTION",
+            description = "Regular expressions select benchmarks by any part of JMH's name or the report's, such as"
+                    + " Merge.allNewer (default: all).")
+    private List<String> arguments = new ArrayList<>();
 
-    /** To be filled by the parser. */
-    BenchCommand() {}
+    private BenchCommand() {}
 
     /**
      * Runs the command and ends the process with its exit code.
      *
-     * @param arguments options and a regular expression
+     * @param arguments options of this command and of JMH, and regular expressions
      */
     public static void main(final String[] arguments) {
         System.exit(commandLine().execute(arguments));
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new BenchCommand());
+        final CommandLine command = new CommandLine(new BenchCommand());
+        // Set on this parser alone: the setters of CommandLine would also change the subcommand's.
+        command.getCommandSpec().parser().unmatchedOptionsArePositionalParams(true);
+        command.getCommandSpec().parser().posixClusteredShortOptionsAllowed(false);
+        return command.setExecutionStrategy(BenchCommand::execute);
+    }
+
+    private static int execute(final ParseResult parsed) {
+        final CommandLine command = parsed.commandSpec().commandLine();
+        final BenchCommand bench = command.getCommand();
+        if (bench.isHelp) {
+            return new CommandLine.RunFirst().execute(parsed);
+        }
+        if (parsed.hasSubcommand() && !bench.arguments.isEmpty()) {
+            throw new ParameterException(
+                    command,
+                    "bench: the transport command does not use JMH, arguments=" + bench.arguments
+                            + "; to select the JMH benchmarks of the transports, write Transport");
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     @Override
-    public Integer call() throws RunnerException {
-        final List<String> flags = flags(Runtime.version().feature());
-        final Profile profile = isQuick ? Profile.QUICK : Profile.FULL;
-        final Instant begin = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        final String chosen = regex == null ? null : Selection.of(regex);
-        if (chosen != null && chosen.isEmpty()) {
-            System.err.println("bench: no benchmark matches, regex='" + regex + "'; there are "
-                    + String.join(", ", Selection.subjects()));
-            return CommandLine.ExitCode.USAGE;
-        }
-        final Machine machine = Machine.now(flags);
-        final FixedLoop before = FixedLoop.measure();
-        final Footprint footprint = regex == null ? Footprint.measure(FOOTPRINT_OWNERS) : null;
-        final List<RunResult> results = run(profile.passes(chosen, flags));
-        repeatAllocating(results, profile, flags);
-        final Report report = new Report(
-                begin.toString(),
-                profile.words(),
-                machine,
-                before.faultUntil(FixedLoop.measure()),
-                footprint,
-                Rows.of(results));
-        report.write(out);
-        System.out.println();
-        System.out.println(report.toMarkdown());
-        System.out.println("Written to " + out);
-        report.broken()
-                .forEach(row -> System.err.println("bench: allocates and must not, benchmark=" + row.name()
-                        + " bytesPerOperation=" + row.bytesPerOperation()));
-        return report.broken().isEmpty() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
-    }
-
-    /** What the compilers make while they are busy looks like garbage of the benchmark: it does so once, not twice. */
-    private static void repeatAllocating(final List<RunResult> results, final Profile profile, final List<String> flags)
-            throws RunnerException {
-        for (int i = 0; i < results.size(); i++) {
-            if (Rows.of(results.subList(i, i + 1)).stream().anyMatch(row -> row.gate() == Row.Gate.BROKEN)) {
-                results.set(
-                        i,
-                        run(List.of(profile.again(results.get(i).getParams(), flags)))
-                                .get(0));
+    public Integer call() throws IOException, RunnerException {
+        try {
+            return run(JmhArguments.parse(isHelp ? List.of("-h") : arguments));
+        } catch (final CommandLineOptionException e) {
+            return refuse(e.getMessage());
+        } catch (final ProfilersFailedException e) {
+            final List<String> reasons = new ArrayList<>();
+            for (final Throwable reason : e.getSuppressed()) {
+                reasons.add(reason.getMessage());
             }
+            for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause()) {
+                reasons.add(cause.getMessage());
+            }
+            return refuse("a profiler cannot start, reasons=" + reasons + "; -lprof lists the available ones");
         }
     }
 
-    private static List<RunResult> run(final List<Options> passes) throws RunnerException {
-        // JMH has one lock for the whole machine; who else measures at the same time knows it from the load.
+    private int run(final JmhArguments jmh) throws IOException, RunnerException, CommandLineOptionException {
+        if (jmh.options().shouldHelp()) {
+            spec.commandLine().usage(spec.commandLine().getOut());
+        }
+        if (jmh.printRequestedListing()) {
+            return ExitCode.OK;
+        }
+        // JMH's lock covers the whole machine. The report shows the load instead.
         System.setProperty("jmh.ignoreLock", "true");
-        final List<RunResult> results = new ArrayList<>();
-        for (final Options pass : passes) {
-            results.addAll(new Runner(pass).run());
+        final Profile profile = isQuick ? Profile.QUICK : Profile.FULL;
+        if (jmh.hasOptions() && !spec.commandLine().getParseResult().hasMatchedOption("--out")) {
+            new PlainJmhRun(profile, jmh.options()).run();
+            return ExitCode.OK;
         }
-        return results;
+        try {
+            // Before the run, so that a wrong directory does not cost its results.
+            Files.createDirectories(out);
+        } catch (final IOException e) {
+            return refuse("cannot create the report's directory, out='" + out + "' cause='" + e + "'");
+        }
+        if (jmh.hasOptions()) {
+            new PlainJmhRun(profile, jmh.options()).runWithReport().write(out);
+            return ExitCode.OK;
+        }
+        return new ComparisonRun(profile, jmh.includes()).run(out) ? ExitCode.OK : ExitCode.SOFTWARE;
     }
 
-    /**
-     * The library runs without any flag, and is measured like that: only the heap is fixed, so that its growth takes no
-     * part. JMH's own use of the JDK's internals would make newer JVMs print a warning.
-     */
-    static List<String> flags(final int feature) {
-        final List<String> flags = new ArrayList<>(List.of("-Xms1g", "-Xmx1g"));
-        if (feature >= FIRST_TO_WARN) {
-            flags.add("--sun-misc-unsafe-memory-access=allow");
-        }
-        return List.copyOf(flags);
+    private int refuse(final String message) {
+        spec.commandLine().getErr().println("bench: " + message);
+        return ExitCode.USAGE;
     }
 }

@@ -1,6 +1,7 @@
 package io.gossip.bench.command;
 
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.profile.GCProfiler;
@@ -19,16 +20,24 @@ enum Profile {
         @Override
         List<Options> passes(final String regexOrNull, final List<String> flags) {
             if (regexOrNull != null) {
-                return List.of(
-                        quick(regexOrNull, flags).param(OWNERS, "1024", "8192").build());
+                return List.of(selected(regexOrNull, flags));
             }
-            return List.of(
-                    quick(EVERYTHING, flags).param(OWNERS, "1024").build(),
-                    quick(WITH_GOALS, flags).param(OWNERS, "8192").build());
+            return List.of(quick(EVERYTHING, "1024", flags), quick(WITH_GOALS, "8192", flags));
         }
 
-        private ChainedOptionsBuilder quick(final String regex, final List<String> flags) {
-            return options(regex, flags).param("nodes", "16").param("length", "85");
+        @Override
+        Map<String, List<String>> parameters() {
+            return Map.of(OWNERS, List.of("1024", "8192"), "nodes", List.of("16"), "length", List.of("85"));
+        }
+
+        private Options quick(final String regex, final String owners, final List<String> flags) {
+            return complete(
+                            new OptionsBuilder()
+                                    .parent(comparing(regex))
+                                    .param(OWNERS, owners)
+                                    .build(),
+                            flags)
+                    .build();
         }
     },
     /** For figures to be kept: all of it in about a quarter of an hour on a quiet machine. */
@@ -36,7 +45,7 @@ enum Profile {
         @Override
         List<Options> passes(final String regexOrNull, final List<String> flags) {
             if (regexOrNull != null) {
-                return List.of(options(regexOrNull, flags).build());
+                return List.of(selected(regexOrNull, flags));
             }
             return List.of(
                     options(EVERYTHING, flags)
@@ -45,6 +54,11 @@ enum Profile {
                             .build(),
                     options(CONTENDED, flags).build(),
                     options(WITH_GOALS, flags).param(OWNERS, "128", "8192").build());
+        }
+
+        @Override
+        Map<String, List<String>> parameters() {
+            return Map.of();
         }
     };
 
@@ -89,6 +103,9 @@ enum Profile {
      */
     abstract List<Options> passes(String regexOrNull, List<String> flags);
 
+    /** {@return the parameter values to use in place of a benchmark's own, by name, when the user selects benchmarks} */
+    abstract Map<String, List<String>> parameters();
+
     /** {@return one benchmark once more, with the parameters it had} */
     final Options again(final BenchmarkParams before, final List<String> flags) {
         final ChainedOptionsBuilder options = options("^" + Pattern.quote(before.getBenchmark()) + "$", flags);
@@ -96,16 +113,40 @@ enum Profile {
         return options.build();
     }
 
+    /** {@return the given options, with this profile's value for each one that they leave unset} */
+    final ChainedOptionsBuilder complete(final Options given, final List<String> flags) {
+        final ChainedOptionsBuilder options = timed(given, flags);
+        parameters().forEach((name, values) -> {
+            if (!given.getParameter(name).hasValue()) {
+                options.param(name, values.toArray(String[]::new));
+            }
+        });
+        return options;
+    }
+
+    /** {@return the options of a comparison, at this profile's parameter values} */
+    final Options selected(final String regex, final List<String> flags) {
+        return complete(comparing(regex), flags).build();
+    }
+
+    /** {@return the options of a comparison, without parameter values} */
     final ChainedOptionsBuilder options(final String regex, final List<String> flags) {
+        return timed(comparing(regex), flags);
+    }
+
+    private static Options comparing(final String regex) {
+        return new OptionsBuilder().include(regex).addProfiler(GCProfiler.class).build();
+    }
+
+    private ChainedOptionsBuilder timed(final Options given, final List<String> flags) {
         return new OptionsBuilder()
-                .include(regex)
-                .forks(forks)
-                .warmupIterations(warmUp.iterations())
-                .warmupTime(warmUp.time())
-                .measurementIterations(measurement.iterations())
-                .measurementTime(measurement.time())
-                .addProfiler(GCProfiler.class)
-                .shouldFailOnError(true)
-                .jvmArgs(flags.toArray(String[]::new));
+                .parent(given)
+                .forks(given.getForkCount().orElse(forks))
+                .warmupIterations(given.getWarmupIterations().orElse(warmUp.iterations()))
+                .warmupTime(given.getWarmupTime().orElse(warmUp.time()))
+                .measurementIterations(given.getMeasurementIterations().orElse(measurement.iterations()))
+                .measurementTime(given.getMeasurementTime().orElse(measurement.time()))
+                .shouldFailOnError(given.shouldFailOnError().orElse(true))
+                .jvmArgs(given.getJvmArgs().orElse(flags).toArray(String[]::new));
     }
 }

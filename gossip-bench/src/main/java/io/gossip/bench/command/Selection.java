@@ -5,6 +5,7 @@ import io.gossip.bench.report.Rows;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -20,19 +21,39 @@ final class Selection {
     private Selection() {}
 
     /**
-     * @param asked fits any part of a name as the report prints it, such as {@code Merge.allNewer}, or of the class and method
-     * @return an expression for JMH, which matches exactly those; empty when there are none
+     * @param asked each matches any part of JMH's name of a benchmark, or of its name in the report, such as {@code Merge.allNewer}
+     * @return JMH's names of the benchmarks that at least one expression matches
      */
-    static String of(final Pattern asked) {
+    static Set<String> matching(final List<Pattern> asked) {
+        return all().stream()
+                .filter(entry -> matches(entry, asked))
+                .map(BenchmarkListEntry::getUsername)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** {@return an expression for JMH that matches the same benchmarks as {@link #matching}, and their baselines} */
+    static String withBaselines(final List<Pattern> asked) {
         final Set<String> chosen = new TreeSet<>();
         final List<BenchmarkListEntry> all = all();
         for (final BenchmarkListEntry entry : all) {
-            if (names(entry).stream().anyMatch(name -> asked.matcher(name).find())) {
+            if (matches(entry, asked)) {
                 chosen.add(entry.getUsername());
                 baselines(entry, all).forEach(baseline -> chosen.add(baseline.getUsername()));
             }
         }
-        return chosen.stream().map(name -> "^" + Pattern.quote(name) + "$").collect(Collectors.joining("|"));
+        return exactly(chosen);
+    }
+
+    /** {@return an expression for JMH that matches exactly these names; empty if there are none} */
+    static String exactly(final Set<String> names) {
+        return names.stream().map(name -> "^" + Pattern.quote(name) + "$").collect(Collectors.joining("|"));
+    }
+
+    /** {@return the names of the parameters of all benchmarks} */
+    static Set<String> parameters() {
+        return all().stream()
+                .flatMap(entry -> entry.getParams().orElse(Map.of()).keySet().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** {@return the first words of all names, for those who mistyped one} */
@@ -45,6 +66,11 @@ final class Selection {
     private static List<BenchmarkListEntry> all() {
         final OutputFormat silent = OutputFormatFactory.createFormatInstance(System.out, VerboseMode.SILENT);
         return List.copyOf(BenchmarkList.defaultList().getAll(silent, List.of()));
+    }
+
+    private static boolean matches(final BenchmarkListEntry entry, final List<Pattern> asked) {
+        return names(entry).stream().anyMatch(name -> asked.stream()
+                .anyMatch(regex -> regex.matcher(name).find()));
     }
 
     private static List<String> names(final BenchmarkListEntry entry) {

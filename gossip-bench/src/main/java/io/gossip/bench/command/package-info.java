@@ -1,2 +1,2 @@
-/** {@code gossip bench}: runs the benchmarks in JVMs with the right flags and writes a report. */
+/** The launcher behind {@code gossip bench} and {@code benchmarks.jar}: a comparison with baselines, or a plain JMH run. */
 package io.gossip.bench.command;

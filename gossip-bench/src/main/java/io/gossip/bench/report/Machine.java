@@ -43,6 +43,17 @@ public record Machine(
     }
 
     /**
+     * Describes a run on this machine whose forks used another JVM or other flags than the launcher.
+     *
+     * @param forkJdk name and version of the JVM that was measured
+     * @param forkFlags its arguments
+     * @return a copy with these two values
+     */
+    public Machine withJvm(final String forkJdk, final List<String> forkFlags) {
+        return new Machine(processor, cores, memoryMib, system, forkJdk, List.copyOf(forkFlags), loadBefore);
+    }
+
+    /**
      * @param date of the run
      * @param profile how long it took, in words
      * @return the lines of a table of two columns that says how a run came about

@@ -47,7 +47,9 @@ record Measurement(
             final int dot = params.getBenchmark().lastIndexOf('.');
             final String type = params.getBenchmark().substring(0, dot);
             if (params.getThreadGroups().length > 1) {
-                params.getThreadGroupLabels()
+                params.getThreadGroupLabels().stream()
+                        // With -tg a method may get no thread, and then has no result.
+                        .filter(result.getSecondaryResults()::containsKey)
                         .forEach(method -> all.add(of(
                                 result,
                                 type,
@@ -95,7 +97,8 @@ record Measurement(
         final Map<String, Double> counters = new TreeMap<>();
         if (result.getParams().getThreadGroups().length == 1) {
             result.getSecondaryResults().forEach((name, value) -> {
-                if (!name.startsWith(OF_PROFILER)) {
+                // Profilers that print text, such as "stack", have no score.
+                if (!name.startsWith(OF_PROFILER) && Double.isFinite(value.getScore())) {
                     counters.put(name, value.getScore());
                 }
             });
@@ -107,9 +110,9 @@ record Measurement(
         return Double.isFinite(value) ? value : null;
     }
 
-    /** @return whether both are of one class at the same parameters */
+    /** @return whether both are of one class at the same parameters, in the same mode */
     boolean isBeside(final Measurement other) {
-        return type.equals(other.type) && parameters.equals(other.parameters);
+        return type.equals(other.type) && parameters.equals(other.parameters) && mode == other.mode;
     }
 
     /** @return how many times the other's time this takes */

@@ -33,7 +33,8 @@ final class Quote {
                 .map(ratio ->
                         "; \"" + ratio.baseline() + "\" takes " + Markdown.number(1 / ratio.times()) + " times as long")
                 .orElse("");
-        return row.name() + " takes " + Markdown.number(row.score()) + " "
+        final String verb = row.unit().endsWith("/op") ? " takes " : " runs at ";
+        return row.name() + verb + Markdown.number(row.score()) + " "
                 + row.unit().replace("/op", "") + garbage + compared
                 + " (" + report.machine().processor() + ", " + report.machine().jdk() + ", "
                 + report.date().substring(0, "2030-01-31".length()) + ").";

@@ -17,7 +17,16 @@ import picocli.CommandLine;
 
 class BenchCommandTest {
     @ParameterizedTest
-    @ValueSource(strings = {"--fast", "--out", "a b", "(", "transport --rounds 0", "transport --only TCP"})
+    @ValueSource(
+            strings = {
+                "--fast",
+                "--out",
+                "Murge Murk",
+                "(",
+                "transport --rounds 0",
+                "transport --only TCP",
+                "transport -f 1"
+            })
     void shouldRefuseWhatItDoesNotKnow(final String arguments) {
         final CommandLine command = BenchCommand.commandLine();
         command.setErr(new PrintWriter(new StringWriter()));
@@ -32,7 +41,7 @@ class BenchCommandTest {
     })
     void shouldTakeNamesOfTheReportAndAddTheirBaselines(
             final String asked, final String chosen, final String baseline) {
-        final Pattern names = Pattern.compile(Selection.of(Pattern.compile(asked)));
+        final Pattern names = Pattern.compile(Selection.withBaselines(List.of(Pattern.compile(asked))));
         assertTrue(names.matcher("io.gossip.bench." + chosen).matches(), names::pattern);
         assertTrue(names.matcher("io.gossip.bench." + baseline).matches(), names::pattern);
         assertFalse(names.matcher("io.gossip.bench.ReadBenchmark.read").matches(), names::pattern);
@@ -40,7 +49,7 @@ class BenchCommandTest {
 
     @Test
     void shouldFindNothingWhenNoNameFits() {
-        assertEquals("", Selection.of(Pattern.compile("Murge")));
+        assertEquals("", Selection.withBaselines(List.of(Pattern.compile("Murge"))));
         assertTrue(Selection.subjects().contains("Merge"));
     }
 
@@ -55,8 +64,8 @@ class BenchCommandTest {
 
     @Test
     void shouldGiveNoJvmAFlagItDoesNotKnow() {
-        assertFalse(BenchCommand.flags(17).toString().contains("unsafe"));
-        assertTrue(BenchCommand.flags(25).toString().contains("--sun-misc-unsafe-memory-access=allow"));
+        assertFalse(ForkFlags.forJdk(17).toString().contains("unsafe"));
+        assertTrue(ForkFlags.forJdk(25).toString().contains("--sun-misc-unsafe-memory-access=allow"));
     }
 
     @ParameterizedTest
@@ -67,6 +76,15 @@ class BenchCommandTest {
             assertEquals(1, options.getProfilers().size());
             assertEquals(List.of("-Xmx1g"), List.copyOf(options.getJvmArgs().get()));
         }
+    }
+
+    @Test
+    void shouldRunEachQuickPassAtOneNumberOfOwners() {
+        assertEquals(
+                List.of(List.of("1024"), List.of("8192")),
+                Profile.QUICK.passes(null, List.of()).stream()
+                        .map(pass -> List.copyOf(pass.getParameter("owners").get()))
+                        .toList());
     }
 
     @Test
