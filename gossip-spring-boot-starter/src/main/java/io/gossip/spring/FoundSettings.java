@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -36,6 +37,13 @@ final class FoundSettings {
 
     /** With that begins each key. */
     private static final String KEY = "gossip1:";
+
+    /** The properties for which the node warns of an empty value, each with the node's name for it. */
+    private static final Map<String, String> WARNED_IF_BLANK = Map.of(
+            "gossip.keys", "gossip.keys",
+            "gossip.key-file", "gossip.keys",
+            "gossip.cluster-id", "gossip.cluster-id",
+            "gossip.durable-directory", "gossip.durable-directory");
 
     private final List<ConfigurationProperty> found = new ArrayList<>();
     private final Set<String> spellings = new HashSet<>();
@@ -101,6 +109,22 @@ final class FoundSettings {
             }
         });
         return rest;
+    }
+
+    /**
+     * {@return the properties for the node to read: the system properties that Spring Boot has not bound, and the blank values}
+     *
+     * <p>A blank value usually comes from a placeholder such as <code>${KEY_FILE:}</code>, so placeholders are resolved first.
+     */
+    Map<String, String> propertiesForNode(final ConfigurableEnvironment environment) {
+        final Map<String, String> properties = without(environment.getSystemProperties());
+        final Binder binder = Binder.get(environment);
+        WARNED_IF_BLANK.forEach((name, nodeName) -> {
+            if (binder.bind(name, String.class).map(String::isBlank).orElse(false)) {
+                properties.putIfAbsent(nodeName, "");
+            }
+        });
+        return properties;
     }
 
     private static String doubtOrNull(final ConfigurationPropertyName name, final String value) {

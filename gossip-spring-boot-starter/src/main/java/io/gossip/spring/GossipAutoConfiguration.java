@@ -43,9 +43,7 @@ public class GossipAutoConfiguration {
         // Spring Boot has read the environment in its own way. What it leaves is the file of settings, and names that
         // nobody knows.
         final GossiperBuilder builder = Gossiper.builder()
-                .configured(
-                        found.without(environment.getSystemEnvironment()),
-                        found.without(environment.getSystemProperties()));
+                .configured(found.without(environment.getSystemEnvironment()), found.propertiesForNode(environment));
         // The lifecycle says good-bye, in its turn; a hook of the JVM would do so while requests are still served.
         builder.leaveAtShutdown(Duration.ZERO);
         properties.applyTo(builder);

@@ -2,6 +2,7 @@ package io.gossip.spring;
 
 import io.gossip.GossiperBuilder;
 import io.gossip.InvalidValueException;
+import io.gossip.spi.PlainText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,10 @@ record GossipProperties(
         List<String> voters,
         Duration dutyTime,
         String zone,
+        Boolean requireKeys,
+        String transport,
+        List<String> transportOptions,
+        String durableDirectory,
         Duration drainTime) {
 
     private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(2);
@@ -59,17 +64,38 @@ record GossipProperties(
         }
         set(expectedMembers, builder::expectedMembers);
         set(forgetFailedAfter, builder::forgetFailedAfter);
-        if (keys != null && keyFile != null) {
+        if (isSet(keys) && isSet(keyFile)) {
             throw new InvalidValueException(
                     "two names of one setting: remove gossip.keys, keys=" + keys + " key-file=" + keyFile);
         }
-        set(keys, builder::keyFile);
-        set(keyFile, builder::keyFile);
+        Stream.of(keys, keyFile).filter(GossipProperties::isSet).forEach(builder::keyFile);
         set(toleratedPause, builder::toleratedPause);
         setText(http, builder::http);
         setList(voters, builder::voters);
         set(dutyTime, builder::dutyTime);
         setText(zone, builder::zone);
+        set(requireKeys, builder::requireKeys);
+        setText(transport, builder::transport);
+        setList(transportOptions, options -> setTransportOptions(options, builder));
+        // Bound as text, because Spring would resolve a relative path against the class path first.
+        setText(durableDirectory, directory -> builder.durableDirectory(Path.of(directory.strip())));
+    }
+
+    private static boolean isSet(final Path path) {
+        return path != null && !path.toString().isBlank();
+    }
+
+    private static void setTransportOptions(final String[] options, final GossiperBuilder builder) {
+        for (final String option : options) {
+            final int equals = option.indexOf('=');
+            if (equals <= 0) {
+                throw new InvalidValueException(
+                        "must be name=value pairs, gossip.transport-options='" + PlainText.of(option) + "'");
+            }
+            builder.transportOption(
+                    option.substring(0, equals).strip(),
+                    option.substring(equals + 1).strip());
+        }
     }
 
     private static <T> void set(final T value, final Consumer<T> setting) {

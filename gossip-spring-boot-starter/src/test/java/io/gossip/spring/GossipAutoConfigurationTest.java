@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -164,6 +165,70 @@ class GossipAutoConfigurationTest {
         final Throwable error = assertThrows(
                 RuntimeException.class, () -> run(Plain.class, "gossip.keys=" + file, "gossip.key-file=" + file));
         assertTrue(rootOf(error).getMessage().startsWith("two names of one setting"), error::toString);
+    }
+
+    @Test
+    void shouldReportBlankSettingsThatCostEncryptionIsolationOrDurability() {
+        for (final String blank : List.of("", " ", "${MISSING_SECRET:}")) {
+            for (final String keys : List.of("gossip.keys=", "gossip.key-file=")) {
+                try (ConfigurableApplicationContext context = run(
+                        Plain.class, keys + blank, "gossip.cluster-id=" + blank, "gossip.durable-directory=" + blank)) {
+                    assertEquals(
+                            List.of("gossip.cluster-id", "gossip.durable-directory", "gossip.keys"),
+                            emptySettings(context));
+                }
+            }
+        }
+        try (ConfigurableApplicationContext context = run(Plain.class, Map.of("GOSSIP_KEYS", ""), Map.of())) {
+            assertEquals(List.of("gossip.keys"), emptySettings(context));
+        }
+    }
+
+    @Test
+    void shouldNotReportABlankSettingThatAnotherSourceSupplies(@TempDir final Path folder) throws IOException {
+        final Path file = Files.writeString(folder.resolve("keys"), GossipKeys.newKey() + '\n');
+        try (ConfigurableApplicationContext context = run(
+                Plain.class,
+                Map.of("GOSSIP_CLUSTER_ID", ""),
+                Map.of(),
+                "gossip.cluster-id=shop",
+                "gossip.keys= ",
+                "gossip.key-file=" + file,
+                "gossip.require-keys=true")) {
+            assertEquals(List.of(), emptySettings(context));
+        }
+    }
+
+    private static List<String> emptySettings(final ConfigurableApplicationContext context) {
+        return context.getBean(Gossiper.class).health().problems().stream()
+                .filter(problem -> problem.code().equals("empty-setting"))
+                .map(problem -> problem.fact().substring(0, problem.fact().indexOf(" is empty")))
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void shouldKeepValuesInTheDurableDirectory(@TempDir final Path folder) {
+        try (ConfigurableApplicationContext context =
+                run(Plain.class, "gossip.transport=udp", "gossip.durable-directory=" + folder)) {
+            assertEquals(
+                    Optional.of(folder),
+                    context.getBean(Gossiper.class).configuration().durableDirectory());
+        }
+    }
+
+    @Test
+    void shouldRefuseMissingKeysAndUnknownTransportsOrOptions() {
+        Map.of(
+                        "gossip.require-keys=true", "keys are required",
+                        "gossip.transport=pigeon", "pigeon",
+                        "gossip.transport-options=feathers=2", "feathers",
+                        "gossip.transport-options=feathers", "must be name=value pairs")
+                .forEach((property, message) -> {
+                    final Throwable error = assertThrows(RuntimeException.class, () -> run(Plain.class, property)
+                            .close());
+                    assertTrue(rootOf(error).getMessage().contains(message), rootOf(error)::toString);
+                });
     }
 
     private static Throwable rootOf(final Throwable error) {
