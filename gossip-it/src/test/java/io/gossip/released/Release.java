@@ -12,7 +12,8 @@ import java.util.zip.GZIPInputStream;
 enum Release {
     /** Has neither key files nor settings from outside. */
     FIRST("e594c8e"),
-    SECOND("3981d403");
+    SECOND("3981d403"),
+    THIRD("a519a572");
 
     private final String commit;
 

@@ -65,6 +65,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         Duration.ofDays(365));
             case SECOND ->
                 new StoredData("a", 1_797_896_043_375L, List.of(), valuesOfEachType(), Duration.ofDays(3_650));
+            case THIRD ->
+                new StoredData(
+                        "a",
+                        1_798_405_181_390L,
+                        List.of(new NodeAddress("127.0.0.1", 55_479)),
+                        valuesOfEachType(),
+                        Duration.ofDays(3_650));
         };
     }
 

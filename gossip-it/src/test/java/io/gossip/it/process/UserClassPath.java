@@ -88,6 +88,8 @@ public final class UserClassPath {
         return of(Stream.concat(
                         UDP.stream(),
                         Stream.of(
+                                "gossip-duties",
+                                "gossip-services",
                                 "gossip-http",
                                 "gossip-memberlist",
                                 "gossip-micrometer",
