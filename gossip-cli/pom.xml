@@ -60,6 +60,13 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- A file system with ACLs and without POSIX permissions, like that of Windows. -->
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <version>1.3.2</version>
+      <scope>test</scope>
+    </dependency>
     <!-- A parser that is not ours, to hold what we print as JSON to. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -3,13 +3,12 @@ package io.gossip.cli.command;
 import io.gossip.GossipException;
 import io.gossip.GossipKeys;
 import io.gossip.InvalidValueException;
+import io.gossip.cli.control.OwnerOnly;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Parameters;
         name = "keygen",
         description = "Make a key, and print it, or put it into a new file that only you can read: for agent --keys.")
 final class KeygenCommand implements Callable<Integer> {
-    private static final String MINE = "rw-------";
-
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
@@ -48,16 +45,7 @@ final class KeygenCommand implements Callable<Integer> {
             throw new InvalidValueException("no such folder, make it first, folder='" + folder + "'");
         }
         try {
-            final boolean hasRights =
-                    file.getFileSystem().supportedFileAttributeViews().contains("posix");
-            // Never there with more rights than it shall have.
-            Files.createFile(
-                    file,
-                    hasRights
-                            ? new FileAttribute<?>[] {
-                                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(MINE))
-                            }
-                            : new FileAttribute<?>[0]);
+            OwnerOnly.createFile(file);
             Files.writeString(file, "# newest first\n" + key + "\n");
         } catch (final FileAlreadyExistsException e) {
             throw new InvalidValueException("there is a file already, its keys may be in use, file='" + file + "'", e);

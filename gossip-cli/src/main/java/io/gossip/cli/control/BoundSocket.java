@@ -3,6 +3,7 @@ package io.gossip.cli.control;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
@@ -19,7 +20,10 @@ record BoundSocket(Path path, Object identity, ServerSocketChannel channel) {
     }
 
     private static Object identityOf(final Path path) throws IOException {
-        return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+        final BasicFileAttributes attributes =
+                Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+        // Windows has no file keys.
+        return attributes.fileKey() == null ? attributes.creationTime() : attributes.fileKey();
     }
 
     /** Whether it listens, and the file is there and is this socket's. */

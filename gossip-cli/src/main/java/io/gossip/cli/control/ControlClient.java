@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,9 +63,9 @@ public final class ControlClient implements AutoCloseable {
         final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             channel.configureBlocking(false);
-            channel.connect(UnixDomainSocketAddress.of(socket));
+            UnixSockets.connect(channel, socket);
             return channel;
-        } catch (final IOException e) {
+        } catch (final IOException | ControlException e) {
             channel.close();
             throw e;
         }

@@ -2,12 +2,10 @@ package io.gossip.cli.control;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -21,7 +19,6 @@ final class DirectoryLock {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(5);
-    private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rw-------");
 
     /** File locks are the process's, not the thread's. */
     private static final ReentrantLock THREADS = new ReentrantLock();
@@ -43,15 +40,21 @@ final class DirectoryLock {
      */
     static <T> T holding(final Path directory, final Action<T> action) throws IOException {
         THREADS.lock();
-        try (FileChannel file = FileChannel.open(
-                directory.resolve(".lock"),
-                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(OWNER_ONLY))) {
+        try (FileChannel file = open(directory.resolve(".lock"))) {
             acquire(file, directory);
             return action.run();
         } finally {
             THREADS.unlock();
         }
+    }
+
+    private static FileChannel open(final Path file) throws IOException {
+        try {
+            OwnerOnly.createFile(file);
+        } catch (final FileAlreadyExistsException e) {
+            // An earlier holder has created it.
+        }
+        return FileChannel.open(file, StandardOpenOption.WRITE);
     }
 
     /** The lock goes with its file. */

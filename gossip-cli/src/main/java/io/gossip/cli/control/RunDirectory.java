@@ -4,25 +4,20 @@ import io.gossip.NodeId;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The directory of one user's control sockets. Invariants:
  *
  * <ol>
- *   <li>It belongs to this user and nobody else may enter it (0700); otherwise it is not used.
+ *   <li>It belongs to this user and nobody else may enter it (0700, or an ACL to that effect); otherwise it is not used.
  *   <li>A socket in it is made and removed under its {@link DirectoryLock} only.
  *   <li>A socket is removed by its own agent, or by one who found under the lock that nobody listens on it. So the
  *       socket of a running agent is never removed by another.
@@ -31,24 +26,15 @@ import java.util.stream.Stream;
  * Immutable; any thread.
  */
 public final class RunDirectory {
-    /** Bytes of a path that fit a socket address on Linux (108) and on BSD (104), without the end mark. */
-    private static final int MAX_PATH_LENGTH = 103;
-
     private static final String COUNTERS_SUFFIX = ".counters";
-
-    private static final Set<PosixFilePermission> DIRECTORY = PosixFilePermissions.fromString("rwx------");
-    private static final Set<PosixFilePermission> SOCKET = PosixFilePermissions.fromString("rw-------");
 
     private final Path path;
     private final int maxNameLength;
 
     private RunDirectory(final Path path) {
         this.path = path;
-        this.maxNameLength = MAX_PATH_LENGTH - 1 - path.toString().getBytes(StandardCharsets.UTF_8).length;
-        if (maxNameLength < SocketName.MIN_LENGTH) {
-            throw new ControlException(
-                    "path too long for sockets in it, name a shorter one by XDG_RUNTIME_DIR, directory='" + path + "'");
-        }
+        this.maxNameLength =
+                Math.max(SocketName.MIN_LENGTH, UnixSockets.MAX_PATH_LENGTH - 1 - UnixSockets.lengthOf(path));
     }
 
     /**
@@ -59,7 +45,7 @@ public final class RunDirectory {
     public static RunDirectory open(final Path path) {
         final RunDirectory directory = new RunDirectory(path);
         try {
-            Files.createDirectory(path, PosixFilePermissions.asFileAttribute(DIRECTORY));
+            OwnerOnly.createDirectory(path);
         } catch (final FileAlreadyExistsException e) {
             directory.check();
         } catch (final IOException | UnsupportedOperationException e) {
@@ -84,8 +70,7 @@ public final class RunDirectory {
     /** In a directory for temporary files anybody may have made one of that name first. */
     private void check() {
         try {
-            if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
-                    || !Files.getPosixFilePermissions(path).equals(DIRECTORY)) {
+            if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) || !OwnerOnly.isPrivate(path)) {
                 throw new ControlException(
                         "not a directory that only its owner can enter (0700), directory='" + path + "'");
             }
@@ -166,10 +151,10 @@ public final class RunDirectory {
     private static BoundSocket bind(final Path socket) throws IOException {
         final ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
-            server.bind(UnixDomainSocketAddress.of(socket));
-            Files.setPosixFilePermissions(socket, SOCKET);
+            UnixSockets.bind(server, socket);
+            OwnerOnly.restrictSocket(socket);
             return BoundSocket.of(socket, server);
-        } catch (final IOException e) {
+        } catch (final IOException | ControlException e) {
             server.close();
             throw e;
         }
@@ -187,7 +172,7 @@ public final class RunDirectory {
     private static boolean isListenedOn(final Path socket) {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.configureBlocking(false);
-            channel.connect(UnixDomainSocketAddress.of(socket));
+            UnixSockets.connect(channel, socket);
             return true;
         } catch (final ConnectException e) {
             return false;

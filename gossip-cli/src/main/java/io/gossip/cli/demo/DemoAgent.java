@@ -6,6 +6,7 @@ import io.gossip.cli.control.ControlException;
 import io.gossip.cli.control.RunDirectory;
 import io.gossip.cli.query.AgentProxy;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -135,11 +136,20 @@ final class DemoAgent {
         }
     }
 
-    /** Asks its process by SIGTERM to end. */
+    /** Asks its process to leave: by SIGTERM, or on Windows, which has no such signal, by closing its standard input. */
     void terminate() {
         isMeantToRun = false;
-        if (process != null) {
+        if (process == null) {
+            return;
+        }
+        if (process.supportsNormalTermination()) {
             process.destroy();
+            return;
+        }
+        try {
+            process.getOutputStream().close();
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -148,10 +148,12 @@ class UsageTest {
     void shouldPutAKeyIntoAFileOfItsOwnerAlone(@TempDir final Path directory) throws IOException {
         final Path file = directory.resolve("keys");
         assertEquals(0, execute("keygen " + file));
-        assertEquals(
-                PosixFilePermissions.fromString("rw-------"),
-                Files.getPosixFilePermissions(file),
-                "rights of the key file");
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            assertEquals(
+                    PosixFilePermissions.fromString("rw-------"),
+                    Files.getPosixFilePermissions(file),
+                    "rights of the key file");
+        }
         final String written = Files.readString(file);
         assertTrue(written.startsWith("# newest first\ngossip1:"), "a key");
         assertEquals(1, execute("keygen " + file));

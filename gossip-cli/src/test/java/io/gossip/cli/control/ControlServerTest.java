@@ -13,7 +13,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -87,7 +86,9 @@ class ControlServerTest {
     }
 
     private SocketChannel connect() throws IOException {
-        return SocketChannel.open(UnixDomainSocketAddress.of(server.socket()));
+        final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        UnixSockets.connect(channel, server.socket());
+        return channel;
     }
 
     /** All that comes until the server closes. */
@@ -375,7 +376,7 @@ class ControlServerTest {
         final Path socket = directory.socketOf(NODE);
         try (java.nio.channels.ServerSocketChannel frozen =
                 java.nio.channels.ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            frozen.bind(UnixDomainSocketAddress.of(socket));
+            UnixSockets.bind(frozen, socket);
             final ControlException e = assertThrows(ControlException.class, () -> ControlClient.connect(socket, SHORT));
             assertTrue(e.getMessage().contains("does not answer"), e.getMessage());
         }

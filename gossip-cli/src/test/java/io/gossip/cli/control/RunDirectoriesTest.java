@@ -16,6 +16,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Agents and commands with different environments. */
@@ -84,6 +86,7 @@ class RunDirectoriesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldFindAnAgentOfALoginFromAScheduledJob() {
         try (ControlServer agent = serve(named(), "a")) {
             assertEquals(agent.socket(), find(bare()).socket());
@@ -94,6 +97,7 @@ class RunDirectoriesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldFindAnAgentWhoseTemporaryFilesAreElsewhere() throws IOException {
         try (ControlServer agent = serve(withOwnTemporaryFolder(), "a")) {
             assertEquals(folder.resolve("own/gossip-me/a.sock"), agent.socket());
@@ -134,6 +138,7 @@ class RunDirectoriesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldNotTalkToAnAgentWhoseDirectoryOthersMayEnter() throws IOException {
         try (ControlServer agent = serve(named(), "a")) {
             Files.setPosixFilePermissions(agent.socket().getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -144,6 +149,7 @@ class RunDirectoriesTest {
 
     /** Anybody may make a directory of that name first. */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldStartAnAgentOfALoginWhereTheCommonDirectoryCannotBeUsed() throws IOException {
         Files.createDirectory(shared.resolve("gossip-me"));
         Files.setPosixFilePermissions(shared.resolve("gossip-me"), PosixFilePermissions.fromString("rwxrwxrwx"));
@@ -157,6 +163,7 @@ class RunDirectoriesTest {
 
     /** As root after `su`, which keeps the variable. */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldNotMakeAnythingInThePrivateFolderOfAnotherUser() throws IOException {
         Files.setPosixFilePermissions(session, PosixFilePermissions.fromString("rwx------"));
         try {
@@ -171,6 +178,7 @@ class RunDirectoriesTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldForgetFoldersThatAreGone() throws IOException {
         serve(named(), "a").close();
         try (var files = Files.list(shared.resolve("gossip-me"))) {

@@ -9,9 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NodeId;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
-import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -19,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,12 +41,13 @@ class RunDirectoryTest {
     /** A socket that nobody listens on, as a process killed by SIGKILL leaves it. */
     private static void leaveDead(final Path socket) throws IOException {
         try (ServerSocketChannel channel = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            channel.bind(UnixDomainSocketAddress.of(socket));
+            UnixSockets.bind(channel, socket);
         }
         assertTrue(Files.exists(socket));
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldBeOfItsOwnerOnly() throws IOException {
         final RunDirectory directory = open();
         assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.path())));
@@ -57,6 +58,7 @@ class RunDirectoryTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldRefuseADirectoryThatOthersMayEnter() throws IOException {
         Files.createDirectory(temporary.resolve("gossip"));
         Files.setPosixFilePermissions(temporary.resolve("gossip"), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -64,6 +66,7 @@ class RunDirectoryTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldRefuseALinkAndAFileInItsPlace() throws IOException {
         final Path real = Files.createDirectory(
                 temporary.resolve("real"),
@@ -76,10 +79,19 @@ class RunDirectoryTest {
     }
 
     @Test
-    void shouldRefuseAPathThatLeavesNoRoomForNames() {
-        final ControlException e =
-                assertThrows(ControlException.class, () -> RunDirectory.open(temporary.resolve("d".repeat(100))));
-        assertTrue(e.getMessage().contains("XDG_RUNTIME_DIR"), e.getMessage());
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldServeAndFindAgentsInADirectoryThatIsTooLongForASocketAddress() {
+        final RunDirectory directory = RunDirectory.open(temporary.resolve("d".repeat(200)));
+        final NodeId longest = NodeId.of("é".repeat(127) + "x");
+        try (ControlServer plain = serve(directory, "a");
+                ControlServer hashed = serve(directory, longest.value())) {
+            assertEquals(directory.path().resolve("a.sock"), plain.socket());
+            final AgentFinder finder = new AgentFinder(List.of(directory));
+            assertEquals(plain.socket(), finder.find(Optional.of(A)).socket());
+            assertEquals(hashed.socket(), finder.find(Optional.of(longest)).socket());
+            assertThrows(ControlException.class, () -> serve(directory, "a"));
+        }
+        assertEquals(List.of(), directory.sockets());
     }
 
     @ParameterizedTest
@@ -117,11 +129,12 @@ class RunDirectoryTest {
     }
 
     @Test
-    void shouldKeepEveryPathWithinASocketAddress() throws IOException {
+    void shouldKeepEveryPathWithinASocketAddressWhereTheDirectoryLeavesRoom() throws IOException {
         final RunDirectory directory = open();
         final NodeId longest = NodeId.of("é".repeat(127) + "x");
         try (ControlServer server = serve(directory, longest.value())) {
-            assertTrue(server.socket().toString().getBytes(StandardCharsets.UTF_8).length <= 103);
+            final int shortest = UnixSockets.lengthOf(directory.path()) + 1 + SocketName.MIN_LENGTH;
+            assertTrue(UnixSockets.lengthOf(server.socket()) <= Math.max(103, shortest));
             assertEquals(
                     longest,
                     new AgentFinder(List.of(directory))
@@ -198,7 +211,7 @@ class RunDirectoryTest {
     void shouldNotTakeAFrozenAgentForADeadOne() throws IOException {
         final RunDirectory directory = open();
         try (ServerSocketChannel frozen = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            frozen.bind(UnixDomainSocketAddress.of(directory.socketOf(A)));
+            UnixSockets.bind(frozen, directory.socketOf(A));
             assertTrue(assertThrows(
                             ControlException.class, () -> new AgentFinder(List.of(directory)).find(Optional.empty()))
                     .getMessage()

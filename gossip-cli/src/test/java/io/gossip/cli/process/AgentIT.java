@@ -74,6 +74,23 @@ class AgentIT {
         }
     }
 
+    @Test
+    void shouldLoadItsValuesFromADurableDirectoryAfterARestart() throws IOException, InterruptedException {
+        final String directory = folder.resolve("durable data").toString();
+        try (Cli cli = new Cli(folder)) {
+            final Cli.Running first =
+                    cli.start("agent", "--id", "a", "--durable-directory", directory, "--set", "role=kept");
+            Cli.await(() -> isListening(cli, "a"));
+            assertEquals(0, cli.run("leave").exitCode());
+            assertEquals(0, first.process().waitFor());
+
+            cli.start("agent", "--id", "a", "--durable-directory", directory);
+            Cli.await(() -> isListening(cli, "a"));
+            final Cli.Result values = cli.run("get", "role");
+            assertTrue(values.out().contains("kept"), values::toString);
+        }
+    }
+
     private static long millisSince(final long ns) {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - ns);
     }

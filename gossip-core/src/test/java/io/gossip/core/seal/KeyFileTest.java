@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +80,7 @@ class KeyFileTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldSayHowItCanBeReadWhenThisProcessMayNot() throws IOException {
         final KeyFile closed = file(utf8(NEW));
         Files.setPosixFilePermissions(closed.path(), Set.of());

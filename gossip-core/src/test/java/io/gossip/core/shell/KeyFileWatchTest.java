@@ -27,6 +27,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,10 +55,16 @@ class KeyFileWatchTest {
         return new SealKey(secret).text();
     }
 
+    private void makePrivate() throws IOException {
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
+    }
+
     @BeforeEach
     void begin() throws IOException {
         file = Files.writeString(directory.resolve("keys"), FIRST);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        makePrivate();
         final KeyFile read = new KeyFile(file);
         watch = new KeyFileWatch(read, read.read(), memory, Runnable::run);
         assertNull(watch.nextOrNull(nowNs));
@@ -93,7 +101,7 @@ class KeyFileWatchTest {
         Files.delete(file);
         assertNull(next());
         Files.writeString(file, SECOND);
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        makePrivate();
         assertNotNull(next());
         assertFalse(memory.openFindings().has(FindingCode.KEY_FILE));
     }
@@ -104,6 +112,7 @@ class KeyFileWatchTest {
         "rw-rw-rw-, every user of this machine can change the keys",
         "rw-rw----, the whole group of the file can change the keys"
     })
+    @DisabledOnOs(OS.WINDOWS)
     void shouldWarnUntilItsAdviceIsFollowedWhenOthersCanUseTheFile(final String permissions, final String fact)
             throws IOException, InterruptedException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
@@ -118,6 +127,7 @@ class KeyFileWatchTest {
 
     /** A secret of Kubernetes with {@code defaultMode: 0400} and {@code fsGroup}: its owner is root, and the group that of the pod. */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldTakeAFileThatItsGroupReads() throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--r-----"));
         next();
@@ -127,6 +137,7 @@ class KeyFileWatchTest {
 
     /** A secret as Kubernetes mounts it unless told otherwise: this process may not change its mode, and reads it as everybody does. */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldNotAdviseToLockItselfOutOfAFileOfSomebodyElse() throws IOException {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         assumeTrue(Files.isWritable(Path.of("/")), "only root can give a file away");

@@ -23,6 +23,8 @@ import java.util.SplittableRandom;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 final class JournalTest {
@@ -76,6 +78,7 @@ final class JournalTest {
 
     /** In a directory that was there before, others may look around. */
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldWriteFilesForItsUserAlone() throws IOException {
         Files.createDirectories(directory);
         write("one");
@@ -90,6 +93,7 @@ final class JournalTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
     void shouldMakeADirectoryForItsUserAlone() throws IOException {
         DurableNode.open(directory, Disk.REAL).close();
         assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)));

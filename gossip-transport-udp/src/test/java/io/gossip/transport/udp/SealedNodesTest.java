@@ -73,7 +73,9 @@ class SealedNodesTest {
     private Path file(final String... lines) throws IOException {
         final Path file = directory.resolve("keys");
         Files.write(file, List.of(lines));
-        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+        }
         return file;
     }
 
