@@ -64,4 +64,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The parent's profile of this name skips all tests. This module runs its merge properties. -->
+    <profile>
+      <id>merge</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <test>OwnStoreProperties</test>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -65,7 +65,7 @@ public interface CodecLaws<T> extends ValueSubject<T> {
         Counterexample.print(
                 "takesAnyBytes",
                 () -> takes(bytes, offset),
-                () -> List.of(JavaExpression.of(bytes), String.valueOf(offset)));
+                () -> List.of(JavaExpression.in(getClass()).of(bytes), String.valueOf(offset)));
     }
 
     private void takes(final byte[] bytes, final int offset) {
@@ -96,7 +96,11 @@ public interface CodecLaws<T> extends ValueSubject<T> {
                     bytes[Math.floorMod(place, bytes.length)] ^= spoiled;
                     takes(Arrays.copyOf(bytes, Math.floorMod(cut, bytes.length + 1)), 0);
                 },
-                () -> List.of(toJava(value), String.valueOf(place), JavaExpression.of(spoiled), String.valueOf(cut)));
+                () -> List.of(
+                        toJava(value),
+                        String.valueOf(place),
+                        JavaExpression.in(getClass()).of(spoiled),
+                        String.valueOf(cut)));
     }
 
     /** Only the bytes it is given decide: those around them, which belong to others, do not. */

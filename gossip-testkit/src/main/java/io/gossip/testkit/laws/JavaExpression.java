@@ -1,131 +1,192 @@
 package io.gossip.testkit.laws;
 
+import io.gossip.NodeId;
 import java.lang.reflect.Array;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.UUID;
 
-/** Values as Java that makes them again. What it does not know becomes what its {@code toString} says. */
+/**
+ * Prints a value as a Java expression that creates an equal value. The expression needs no import: it names a type in full, unless
+ * that is in {@code java.lang} or in the package of the class into which the expression is pasted.
+ */
 final class JavaExpression {
-    private JavaExpression() {}
+    /** The static method of each type that turns the result of {@code toString} into a value again. */
+    private static final Map<Class<?>, String> PARSERS = Map.ofEntries(
+            Map.entry(NodeId.class, "of"),
+            Map.entry(UUID.class, "fromString"),
+            Map.entry(URI.class, "create"),
+            Map.entry(Duration.class, "parse"),
+            Map.entry(Instant.class, "parse"),
+            Map.entry(LocalDate.class, "parse"),
+            Map.entry(LocalDateTime.class, "parse"),
+            Map.entry(LocalTime.class, "parse"),
+            Map.entry(MonthDay.class, "parse"),
+            Map.entry(OffsetDateTime.class, "parse"),
+            Map.entry(OffsetTime.class, "parse"),
+            Map.entry(Period.class, "parse"),
+            Map.entry(ZonedDateTime.class, "parse"),
+            Map.entry(ZoneOffset.class, "of"));
 
-    static String of(final Object value) {
-        if (value instanceof String text) {
-            return '"' + escaped(text) + '"';
-        } else if (value instanceof Character one) {
-            return one == '\'' ? "'\\''" : "'" + escaped(one.toString()).replace("\\\"", "\"") + "'";
+    private final String homePackage;
+
+    private JavaExpression(final String homePackage) {
+        this.homePackage = homePackage;
+    }
+
+    /** {@return a printer of expressions for the source file of a test class} */
+    static JavaExpression in(final Class<?> testClass) {
+        return new JavaExpression(testClass.getPackageName());
+    }
+
+    /** {@return an expression for the value, which may be null, with a {@link #placeholder} for each part of an unknown type} */
+    String of(final Object value) {
+        if (value == null || value instanceof Boolean || value instanceof Integer) {
+            return String.valueOf(value);
+        } else if (value instanceof String text) {
+            return quoted(text, '"');
+        } else if (value instanceof Character character) {
+            return quoted(character.toString(), '\'');
         } else if (value instanceof Number number) {
             return ofNumber(number);
         } else if (value instanceof Enum<?> constant) {
             return nameOf(constant.getDeclaringClass()) + "." + constant.name();
-        } else if (value instanceof Optional<?> optional) {
-            return optional.map(inner -> "Optional.of(" + of(inner) + ")").orElse("Optional.empty()");
-        } else if (value instanceof Collection<?> || value instanceof Map<?, ?>) {
-            return ofContainer(value);
         } else if (value instanceof Record) {
             return ofRecord(value);
-        } else if (value != null && value.getClass().isArray()) {
-            return "new " + value.getClass().getComponentType().getSimpleName() + "[] {"
-                    + IntStream.range(0, Array.getLength(value))
-                            .mapToObj(i -> of(Array.get(value, i)).replaceFirst("^\\((byte|short)\\) ", ""))
-                            .collect(Collectors.joining(", "))
-                    + "}";
+        } else if (value instanceof Collection<?> collection) {
+            return new CollectionExpression(this).of(collection);
+        } else if (value instanceof Map<?, ?> map) {
+            return new CollectionExpression(this).of(map);
+        } else if (value.getClass().isArray()) {
+            return ofArray(value);
         }
-        return String.valueOf(value);
+        return ofValueClass(value);
     }
 
-    private static String ofNumber(final Number number) {
+    /** {@return text that says what to do and does not compile, so that a pasted test never runs with a wrong value} */
+    String placeholder(final Object value) {
+        return "OVERRIDE_TO_JAVA /* override toJava to print a " + nameOf(value.getClass()) + ": "
+                + quoted(String.valueOf(value), '"').replace("*/", "*\\/") + " */";
+    }
+
+    /** {@return the shortest name by which the test class can refer to a type without an import} */
+    String nameOf(final Class<?> type) {
+        if (type.isArray()) {
+            return nameOf(type.getComponentType()) + "[]";
+        }
+        final String name = type.getCanonicalName() == null ? type.getName() : type.getCanonicalName();
+        final String home = type.getPackageName();
+        final boolean isVisible = home.equals(homePackage) || home.equals("java.lang");
+        return isVisible && name.startsWith(home + ".") ? name.substring(home.length() + 1) : name;
+    }
+
+    private String ofValueClass(final Object value) {
+        final String parser = PARSERS.get(value.getClass());
+        if (parser != null) {
+            return nameOf(value.getClass()) + "." + parser + "(" + of(value.toString()) + ")";
+        } else if (value instanceof ZoneId zone) {
+            return "java.time.ZoneId.of(" + of(zone.getId()) + ")";
+        } else if (value instanceof Year year) {
+            return "java.time.Year.of(" + year.getValue() + ")";
+        } else if (value instanceof YearMonth month) {
+            return "java.time.YearMonth.of(" + month.getYear() + ", " + month.getMonthValue() + ")";
+        } else if (value instanceof Optional<?> optional) {
+            return "java.util.Optional." + (optional.isPresent() ? "of(" + of(optional.get()) + ")" : "empty()");
+        } else if (value instanceof Map.Entry<?, ?> entry) {
+            return "new java.util.AbstractMap.SimpleEntry<>(" + of(entry.getKey()) + ", " + of(entry.getValue()) + ")";
+        }
+        return placeholder(value);
+    }
+
+    private String ofNumber(final Number number) {
+        final String type = nameOf(number.getClass());
         if (number instanceof Long) {
             return number + "L";
         } else if (number instanceof Byte || number instanceof Short) {
-            return "(" + nameOf(number.getClass()).toLowerCase(Locale.ROOT) + ") " + number;
+            return "(" + type.toLowerCase(Locale.ROOT) + ") " + number;
         } else if (number instanceof Float || number instanceof Double) {
             final double value = number.doubleValue();
-            final String type = nameOf(number.getClass());
             if (Double.isNaN(value)) {
                 return type + ".NaN";
             } else if (Double.isInfinite(value)) {
                 return type + (value > 0 ? ".POSITIVE_INFINITY" : ".NEGATIVE_INFINITY");
             }
             return number instanceof Float ? number + "f" : number.toString();
+        } else if (number instanceof BigDecimal || number instanceof BigInteger) {
+            return "new " + type + "(\"" + number + "\")";
         }
-        return number instanceof Integer
-                ? number.toString()
-                : "new " + nameOf(number.getClass()) + "(\"" + number + "\")";
+        return placeholder(number);
     }
 
-    private static String ofContainer(final Object value) {
-        final String made;
-        if (value instanceof Map<?, ?> map) {
-            made = map.entrySet().stream()
-                    .map(entry -> "Map.entry(" + of(entry.getKey()) + ", " + of(entry.getValue()) + ")")
-                    .collect(Collectors.joining(", ", "Map.ofEntries(", ")"));
-        } else {
-            final Collection<?> all = (Collection<?>) value;
-            final String factory = all.stream().anyMatch(Objects::isNull)
-                    ? "Arrays.asList"
-                    : all instanceof Set<?> ? "Set.of" : "List.of";
-            made = all.stream().map(JavaExpression::of).collect(Collectors.joining(", ", factory + "(", ")"));
+    private String ofArray(final Object array) {
+        final boolean needsNoCast = array instanceof byte[] || array instanceof short[];
+        final List<String> elements = new ArrayList<>();
+        for (int i = 0; i < Array.getLength(array); i++) {
+            final Object element = Array.get(array, i);
+            elements.add(needsNoCast ? element.toString() : of(element));
         }
-        final Class<?> type = value.getClass();
-        final boolean hasCopyConstructor =
-                Modifier.isPublic(type.getModifiers()) && type.getPackageName().equals("java.util");
-        return hasCopyConstructor ? "new " + type.getSimpleName() + "<>(" + made + ")" : made;
+        return "new " + nameOf(array.getClass()) + " {" + String.join(", ", elements) + "}";
     }
 
-    private static String ofRecord(final Object value) {
-        return Stream.of(value.getClass().getRecordComponents())
-                .map(component -> of(read(component, value)))
-                .collect(Collectors.joining(", ", "new " + nameOf(value.getClass()) + "(", ")"));
-    }
-
-    private static Object read(final RecordComponent component, final Object value) {
-        try {
-            component.getAccessor().setAccessible(true);
-            return component.getAccessor().invoke(value);
-        } catch (final ReflectiveOperationException | RuntimeException e) {
-            // Not opened to this module: the text of the whole record shows it as well.
-            return "?";
+    private String ofRecord(final Object value) {
+        final List<String> components = new ArrayList<>();
+        for (final RecordComponent component : value.getClass().getRecordComponents()) {
+            // This fails if the record's module does not open its package to this one.
+            if (!component.getAccessor().trySetAccessible()) {
+                return placeholder(value);
+            }
+            try {
+                components.add(of(component.getAccessor().invoke(value)));
+            } catch (final ReflectiveOperationException e) {
+                return placeholder(value);
+            }
         }
+        final String diamond = value.getClass().getTypeParameters().length > 0 ? "<>" : "";
+        return "new " + nameOf(value.getClass()) + diamond + "(" + String.join(", ", components) + ")";
     }
 
-    /** @return as it is written in a file of the same package */
-    private static String nameOf(final Class<?> type) {
-        return type.getName().substring(type.getPackageName().length() + 1).replace('$', '.');
-    }
-
-    private static String escaped(final String text) {
-        final StringBuilder escaped = new StringBuilder();
-        text.codePoints().forEach(point -> {
-            switch (point) {
-                case '\n' -> escaped.append("\\n");
-                case '\r' -> escaped.append("\\r");
-                case '\t' -> escaped.append("\\t");
-                case '"' -> escaped.append("\\\"");
-                case '\\' -> escaped.append("\\\\");
+    /** The literal is pure ASCII, so that it survives a console or a build log in any encoding. */
+    private static String quoted(final String text, final char quote) {
+        final StringBuilder literal = new StringBuilder().append(quote);
+        for (int i = 0; i < text.length(); i++) {
+            final char unit = text.charAt(i);
+            switch (unit) {
+                case '\n' -> literal.append("\\n");
+                case '\r' -> literal.append("\\r");
+                case '\t' -> literal.append("\\t");
                 default -> {
-                    if (isPlain(point)) {
-                        escaped.appendCodePoint(point);
+                    if (unit == quote || unit == '\\') {
+                        literal.append('\\').append(unit);
+                    } else if (unit >= ' ' && unit <= '~') {
+                        literal.append(unit);
                     } else {
-                        for (final char unit : Character.toChars(point)) {
-                            escaped.append(String.format("\\u%04x", (int) unit));
-                        }
+                        literal.append(String.format("\\u%04x", (int) unit));
                     }
                 }
             }
-        });
-        return escaped.toString();
-    }
-
-    private static boolean isPlain(final int point) {
-        return Character.isLetterOrDigit(point) || (point >= ' ' && point < 127);
+        }
+        return literal.append(quote).toString();
     }
 }

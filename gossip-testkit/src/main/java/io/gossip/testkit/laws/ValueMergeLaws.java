@@ -37,71 +37,59 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
     /** It does not matter which of two came first. */
     @Property
     default void mergeIsCommutative(@ForAll("values") final T a, @ForAll("values") final T b) {
-        Counterexample.print(
-                "mergeIsCommutative", () -> assertSame(merge(a, b), merge(b, a)), () -> List.of(toJava(a), toJava(b)));
+        Counterexample.check(
+                "mergeIsCommutative", List.of(toJava(a), toJava(b)), () -> assertSame(merge(a, b), merge(b, a)));
     }
 
     /** It does not matter which two of three are merged first. */
     @Property
     default void mergeIsAssociative(
             @ForAll("values") final T a, @ForAll("values") final T b, @ForAll("values") final T c) {
-        Counterexample.print(
+        Counterexample.check(
                 "mergeIsAssociative",
-                () -> assertSame(merge(merge(a, b), c), merge(a, merge(b, c))),
-                () -> List.of(toJava(a), toJava(b), toJava(c)));
+                List.of(toJava(a), toJava(b), toJava(c)),
+                () -> assertSame(merge(merge(a, b), c), merge(a, merge(b, c))));
     }
 
     /** A value merged with itself stays as it is. */
     @Property
     default void mergeIsIdempotent(@ForAll("values") final T value) {
-        Counterexample.print(
-                "mergeIsIdempotent", () -> assertSame(value, merge(value, value)), () -> List.of(toJava(value)));
+        Counterexample.check("mergeIsIdempotent", List.of(toJava(value)), () -> assertSame(value, merge(value, value)));
     }
 
     /** What a result was made of adds nothing to it: a value that arrives twice changes nothing. */
     @Property
     default void mergeAgainChangesNothing(@ForAll("values") final T a, @ForAll("values") final T b) {
-        Counterexample.print(
-                "mergeAgainChangesNothing",
-                () -> {
-                    final T merged = merge(a, b);
-                    assertSame(merged, merge(merged, a));
-                    assertSame(merged, merge(b, merged));
-                },
-                () -> List.of(toJava(a), toJava(b)));
+        Counterexample.check("mergeAgainChangesNothing", List.of(toJava(a), toJava(b)), () -> {
+            final T merged = merge(a, b);
+            assertSame(merged, merge(merged, a));
+            assertSame(merged, merge(b, merged));
+        });
     }
 
     /** Nodes that get the same values in another order, some of them repeatedly, end with the same. */
     @Property
     default void mergeIgnoresOrderAndRepetition(
             @ForAll("severalValues") final List<T> values, @ForAll final int shuffle) {
-        Counterexample.print(
-                "mergeIgnoresOrderAndRepetition",
-                () -> {
-                    final List<T> another = new ArrayList<>(values);
-                    final Random random = new Random(shuffle);
-                    another.add(values.get(random.nextInt(values.size())));
-                    Collections.shuffle(another, random);
-                    assertSame(mergeAll(values), mergeAll(another));
-                },
-                () -> List.of(
-                        "List.of("
-                                + String.join(
-                                        ", ", values.stream().map(this::toJava).toList()) + ")",
-                        String.valueOf(shuffle)));
+        final List<String> arguments =
+                List.of(CollectionExpression.listOf(values, this::toJava), String.valueOf(shuffle));
+        Counterexample.check("mergeIgnoresOrderAndRepetition", arguments, () -> {
+            final List<T> another = new ArrayList<>(values);
+            final Random random = new Random(shuffle);
+            another.add(values.get(random.nextInt(values.size())));
+            Collections.shuffle(another, random);
+            assertSame(mergeAll(values), mergeAll(another));
+        });
     }
 
     /** A merge makes a new value or returns one of the two; others go on reading those. */
     @Property
     default void mergeLeavesItsArguments(@ForAll("values") final T a, @ForAll("values") final T b) {
         final String before = toJava(a) + ", " + toJava(b);
-        Counterexample.print(
-                "mergeLeavesItsArguments",
-                () -> {
-                    merge(a, b);
-                    assertEquals(before, toJava(a) + ", " + toJava(b));
-                },
-                () -> List.of(before));
+        Counterexample.check("mergeLeavesItsArguments", List.of(before), () -> {
+            merge(a, b);
+            assertEquals(before, toJava(a) + ", " + toJava(b));
+        });
     }
 
     private T mergeAll(final List<T> values) {

@@ -10,7 +10,7 @@ import net.jqwik.api.Provide;
  * @param <T> type of the value
  */
 public interface ValueSubject<T> {
-    /** {@return values the application may write; the implementation needs {@code @Provide} again} */
+    /** {@return values the application may write} */
     @Provide
     Arbitrary<T> values();
 
@@ -20,13 +20,16 @@ public interface ValueSubject<T> {
     }
 
     /**
-     * A failing law prints a test with the smallest values that break it, to be pasted into the class of the laws. Records, texts, numbers,
-     * arrays and collections of these are understood; override it for other types.
+     * Prints a value for the test method that a failing law shows. That method can be pasted into the test class without new imports.
      *
-     * @param value to be printed
-     * @return a Java expression that makes it
+     * <p>The default handles primitives, strings, big numbers, enums, {@link io.gossip.NodeId}, {@link java.util.UUID},
+     * {@link java.net.URI} and the values of {@code java.time}, as well as records, arrays, optionals, collections and maps of these.
+     * For any other type, and for a sorted collection with a comparator, it prints a placeholder that asks you to override this method.
+     *
+     * @param value the value to print
+     * @return a Java expression that creates an equal value
      */
     default String toJava(final T value) {
-        return JavaExpression.of(value);
+        return JavaExpression.in(getClass()).of(value);
     }
 }

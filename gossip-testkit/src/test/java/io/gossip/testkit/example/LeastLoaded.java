@@ -6,7 +6,7 @@ import io.gossip.StoreKey;
 import java.util.Map;
 import java.util.Optional;
 
-/** Whom to give the next job: of all that are up, the one that says it has the least to do. */
+/** Picks the node for the next job: of the nodes that are up, the one that reports the fewest jobs. */
 final class LeastLoaded {
     static final StoreKey<Long> JOBS = StoreKey.int64("jobs");
 

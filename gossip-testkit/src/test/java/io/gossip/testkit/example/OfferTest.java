@@ -7,7 +7,6 @@ import io.gossip.testkit.laws.ValueMergeLaws;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
-import net.jqwik.api.Provide;
 
 class OfferTest implements CodecLaws<Offer>, ValueMergeLaws<Offer> {
     @Override
@@ -21,7 +20,6 @@ class OfferTest implements CodecLaws<Offer>, ValueMergeLaws<Offer> {
     }
 
     @Override
-    @Provide
     public Arbitrary<Offer> values() {
         return Combinators.combine(Arbitraries.longs().between(0, 3), Texts.any())
                 .as(Offer::new);

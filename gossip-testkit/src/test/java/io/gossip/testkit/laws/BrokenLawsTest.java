@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -89,11 +91,24 @@ class BrokenLawsTest {
 
                 The same as a test, for this class:
 
-                    @Example
+                    @net.jqwik.api.Example
                     void counterexample() {
                         mergeIsCommutative(1, 2);
                     }
                 """, error.getMessage());
+    }
+
+    @Test
+    void shouldPrintTheArgumentsAsTheyWereWhenTheMergeModifiesThem() {
+        final List<Set<Integer>> values = List.of(new TreeSet<>(Set.of(1)), new TreeSet<>(Set.of(2)));
+        final ValueMergeLaws<Set<Integer>> laws = new BrokenMerges.Draining();
+        final AssertionError error =
+                assertThrows(AssertionError.class, () -> laws.mergeIsCommutative(values.get(0), values.get(1)));
+        assertTrue(
+                error.getMessage()
+                        .contains("mergeIsCommutative(new java.util.TreeSet<>(java.util.List.of(1)),"
+                                + " new java.util.TreeSet<>(java.util.List.of(2)));"),
+                error::getMessage);
     }
 
     @Test

@@ -42,8 +42,19 @@ final class BrokenMerges {
         }
     }
 
+    /** Empties its second argument. */
+    static final class Draining extends InPlace {
+        @Override
+        public Set<Integer> merge(final Set<Integer> a, final Set<Integer> b) {
+            final Set<Integer> union = new TreeSet<>(a);
+            union.addAll(b);
+            b.clear();
+            return union;
+        }
+    }
+
     /** Adds to the first one in place. */
-    static final class InPlace implements ValueMergeLaws<Set<Integer>> {
+    static class InPlace implements ValueMergeLaws<Set<Integer>> {
         @Override
         public Set<Integer> merge(final Set<Integer> a, final Set<Integer> b) {
             a.addAll(b);
