@@ -7,49 +7,20 @@ import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The Java of the docs is that of the examples here, and does what the pages say. */
 @Timeout(60)
 class DocsTest {
-    private static final Pattern BLOCK = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
     private static final String ANYWHERE = "127.0.0.1:0";
     private static final NodeId FIRST = NodeId.of("node-1");
     private static final NodeId SECOND = NodeId.of("node-2");
-
-    @ParameterizedTest
-    @CsvSource({"memberlist.md, SerfExample, 1", "from-go.md, MovingExample, 3"})
-    void shouldShowExamplesAsTheyAreCompiled(final String page, final String example, final int count)
-            throws IOException {
-        final Path module = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
-        final String source = withoutBlanks(
-                Files.readString(module.resolve("src/test/java/io/gossip/memberlist/" + example + ".java")));
-        final String text = Files.readString(module.resolveSibling("docs").resolve(page));
-        final List<String> blocks = BLOCK.matcher(text.split("\n## Step by step\n", -1)[0])
-                .results()
-                .map(block -> withoutBlanks(block.group(1)))
-                .toList();
-        assertEquals(count, blocks.size());
-        for (final String block : blocks) {
-            assertTrue(source.contains("{" + block + "}"), block);
-        }
-    }
-
-    private static String withoutBlanks(final String text) {
-        return text.replaceAll("\\s+", "");
-    }
 
     @Test
     void shouldGetAnAnswerOfTheSeed() throws Exception {

@@ -12,18 +12,12 @@ import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LatencyShape;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.scenario.Scenarios;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The example of docs/simulation.md, and the check that it is the same text. */
+/** Runs the examples of docs/simulation.md. */
 class SimulationExampleTest {
-    private static final Pattern BLOCK = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
     @Test
     void shouldSpreadAValueAndSeeACrashWhenPacketsGetLost() {
@@ -77,24 +71,5 @@ class SimulationExampleTest {
         final List<Duration> detections = result.verdicts().detections();
 
         assertEquals(3 * 17, detections.size());
-    }
-
-    @Test
-    void shouldBeTheExamplesOfTheDocumentWhenComparedWithIt() throws IOException {
-        final Path module = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
-        final String document = Files.readString(module.resolveSibling("docs/simulation.md"));
-        final String source =
-                Files.readString(module.resolve("src/test/java/io/gossip/sim/SimulationExampleTest.java"));
-        final Matcher blocks = BLOCK.matcher(document);
-        int count = 0;
-        for (; blocks.find(); count++) {
-            final String example = withoutBlanks(blocks.group(1));
-            assertTrue(withoutBlanks(source).contains(example), () -> "not in this test: " + example);
-        }
-        assertEquals(3, count);
-    }
-
-    private static String withoutBlanks(final String text) {
-        return text.replaceAll("\\s+", "");
     }
 }

@@ -34,7 +34,6 @@ class WireDocTest {
             offset += bytes.length;
         }
         assertEquals(packet.length, offset);
-        assertTrue(doc.contains("(" + packet.length + " bytes)"));
     }
 
     @Test

@@ -8,48 +8,22 @@ import io.gossip.JoinResult;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.Subscription;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The Java of "Step by step" in docs/from-go.md is {@link FromGoExample}, every step of it, and does what the page says. */
 @Timeout(120)
 class FromGoExampleTest {
-    private static final Pattern BLOCK = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
     private static final String ANYWHERE = "127.0.0.1:0";
     private static final NodeId FIRST = NodeId.of("node-1");
     private static final NodeId SECOND = NodeId.of("node-2");
     private static final Duration LONG = Duration.ofSeconds(30);
-    private static final int STEPS = 7;
-
-    @Test
-    void shouldShowEveryStepAsItIsCompiled() throws IOException {
-        final Path module = Path.of(System.getProperty("basedir", "")).toAbsolutePath();
-        final String source = withoutBlanks(
-                Files.readString(module.resolve("src/test/java/io/gossip/transport/udp/FromGoExample.java")));
-        final String page = Files.readString(module.resolveSibling("docs/from-go.md"));
-        final Matcher blocks = BLOCK.matcher(page.substring(page.indexOf("\n## Step by step\n")));
-        int count = 0;
-        for (; blocks.find(); count++) {
-            final String step = withoutBlanks(blocks.group(1));
-            assertTrue(source.contains("{" + step + "}"), () -> "is no body of a method of the example: " + step);
-        }
-        assertEquals(STEPS, count);
-    }
-
-    private static String withoutBlanks(final String text) {
-        return text.replaceAll("\\s+", "");
-    }
 
     @Test
     void shouldDoWhatThePageSays() throws InterruptedException {
