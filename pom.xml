@@ -138,6 +138,8 @@
 
     <!-- Filled by jacoco:prepare-agent, if that runs. -->
     <argLine/>
+    <!-- For the command line: more flags for the JVMs that run the tests. -->
+    <test.extra.flags/>
 
     <!--
       Of the tests' JVMs, which live for a moment: without these they spend half of it on compiling themselves. No flag that
@@ -439,7 +441,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>@{argLine} ${test.flags}</argLine>
+            <argLine>@{argLine} ${test.flags} ${test.extra.flags}</argLine>
             <useModulePath>false</useModulePath>
             <forkCount>${test.jvms}</forkCount>
             <reuseForks>true</reuseForks>
@@ -475,7 +477,7 @@
           <version>${surefire.version}</version>
           <configuration>
             <skipTests>${skipTests}</skipTests>
-            <argLine>@{argLine} ${test.flags}</argLine>
+            <argLine>@{argLine} ${test.flags} ${test.extra.flags}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <properties>

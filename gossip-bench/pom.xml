@@ -20,6 +20,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- The smoke run covers nothing that counts, and measures nothing under an agent. -->
     <jacoco.skip>true</jacoco.skip>
+    <!-- The smoke run gets the heap and direct memory that a benchmark's fork has. -->
+    <test.flags>${one.compiler} -XX:+UseSerialGC -Xmx1g</test.flags>
   </properties>
 
   <dependencies>
@@ -118,7 +120,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- For Aeron; the benchmarks' own JVMs get it from the benchmark. -->
-          <argLine>@{argLine} ${test.flags} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
+          <argLine>@{argLine} ${test.flags} ${test.extra.flags} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

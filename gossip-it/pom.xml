@@ -260,7 +260,7 @@
             <exclude>**/PrometheusIT.java</exclude>
           </excludes>
           <!-- For nodes over Aeron in the tests' own JVM. -->
-          <argLine>@{argLine} ${test.flags} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
+          <argLine>@{argLine} ${test.flags} ${test.extra.flags} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <gossip.localRepository>${settings.localRepository}</gossip.localRepository>
             <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</java.util.logging.config.file>

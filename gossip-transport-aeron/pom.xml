@@ -62,7 +62,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${test.flags} ${aeron.flags}</argLine>
+          <argLine>@{argLine} ${test.flags} ${test.extra.flags} ${aeron.flags}</argLine>
         </configuration>
       </plugin>
     </plugins>

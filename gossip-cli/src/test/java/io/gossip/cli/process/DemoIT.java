@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +35,9 @@ class DemoIT {
     }
 
     private void assertWholeStory(final String transport) throws IOException, InterruptedException {
-        try (Cli cli = new Cli(folder)) {
+        // As on macOS: no XDG_RUNTIME_DIR, and a temporary folder that leaves no room for the name of a socket.
+        final Path longFolder = Files.createDirectory(folder.resolve("T".repeat(80)));
+        try (Cli cli = new Cli(longFolder, Map.of())) {
             final Cli.Result result = cli.runApart("demo", "--nodes", "3", "--transport", transport, "--json");
             assertEquals(0, result.exitCode(), result::toString);
             assertEquals("", result.err());
