@@ -1,7 +1,10 @@
 package io.gossip.services;
 
 import io.gossip.InvalidValueException;
+import io.gossip.spi.service.ServiceOffer;
 import io.gossip.spi.service.ServiceRecord;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Where this process takes requests, and of which version it is: {@code Endpoint.at(8443).https().version("2.3")}. Immutable. Text has at
@@ -12,14 +15,21 @@ public final class Endpoint {
     private final int port;
     private final String host;
     private final String version;
+    private final Map<String, String> metadata;
 
-    private Endpoint(final boolean isSecure, final int port, final String host, final String version) {
+    private Endpoint(
+            final boolean isSecure,
+            final int port,
+            final String host,
+            final String version,
+            final Map<String, String> metadata) {
         this.isSecure = isSecure;
         this.port = port;
         this.host = host;
         this.version = version;
+        this.metadata = metadata;
         // Refused here and not when it is offered.
-        record("", "");
+        offer("", "");
     }
 
     /**
@@ -29,12 +39,12 @@ public final class Endpoint {
      * @throws InvalidValueException when it is out of range
      */
     public static Endpoint at(final int port) {
-        return new Endpoint(false, port, "", "");
+        return new Endpoint(false, port, "", "", Map.of());
     }
 
     /** {@return the same by HTTPS} */
     public Endpoint https() {
-        return new Endpoint(true, port, host, version);
+        return new Endpoint(true, port, host, version, metadata);
     }
 
     /**
@@ -44,7 +54,7 @@ public final class Endpoint {
      * @throws InvalidValueException when it is null or no such name
      */
     public Endpoint host(final String name) {
-        return new Endpoint(isSecure, port, name, version);
+        return new Endpoint(isSecure, port, name, version, metadata);
     }
 
     /**
@@ -54,10 +64,23 @@ public final class Endpoint {
      * @throws InvalidValueException when it is null or has what it must not
      */
     public Endpoint version(final String name) {
-        return new Endpoint(isSecure, port, host, name);
+        return new Endpoint(isSecure, port, host, name, metadata);
     }
 
-    ServiceRecord record(final String zone, final String process) {
-        return new ServiceRecord(true, isSecure, port, host, zone, version, process);
+    /**
+     * {@return this endpoint with a metadata entry, which callers read from {@link Instance#metadata}}
+     *
+     * @param name replaces an earlier entry of the same name; must not contain {@code =}
+     * @param value the value, for example the port of a management server
+     * @throws InvalidValueException if an argument is null, empty or malformed, or there would be more than 16 entries
+     */
+    public Endpoint metadata(final String name, final String value) {
+        final Map<String, String> entries = new HashMap<>(metadata);
+        entries.put(name, value);
+        return new Endpoint(isSecure, port, host, version, entries);
+    }
+
+    ServiceOffer offer(final String zone, final String process) {
+        return new ServiceOffer(new ServiceRecord(true, isSecure, port, host, zone, version, process), metadata);
     }
 }

@@ -2,7 +2,7 @@ package io.gossip.services;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
-import io.gossip.spi.service.ServiceRecord;
+import io.gossip.spi.service.ServiceOffer;
 import java.net.URI;
 import java.util.Map;
 
@@ -11,7 +11,7 @@ public final class Instance {
     private final NodeId node;
     private final String service;
     private final NodeAddress address;
-    private final ServiceRecord said;
+    private final ServiceOffer offer;
     /** Requests of this process that are not answered, by instance; none where there is none. */
     private final Map<Instance, Integer> open;
 
@@ -19,12 +19,12 @@ public final class Instance {
             final NodeId node,
             final String service,
             final NodeAddress address,
-            final ServiceRecord said,
+            final ServiceOffer offer,
             final Map<Instance, Integer> open) {
         this.node = node;
         this.service = service;
         this.address = address;
-        this.said = said;
+        this.offer = offer;
         this.open = open;
     }
 
@@ -45,17 +45,22 @@ public final class Instance {
 
     /** {@return whether by HTTPS} */
     public boolean isSecure() {
-        return said.isSecure();
+        return offer.record().isSecure();
     }
 
     /** {@return the zone it says to be in; empty when it says none} */
     public String zone() {
-        return said.zone();
+        return offer.record().zone();
     }
 
     /** {@return the version it says to be of; empty when it says none} */
     public String version() {
-        return said.version();
+        return offer.record().version();
+    }
+
+    /** {@return the {@linkplain Endpoint#metadata metadata} of its endpoint, unmodifiable and in the order of names} */
+    public Map<String, String> metadata() {
+        return offer.metadata();
     }
 
     /** {@return {@code http://host:port}, or the same with {@code https}} */
@@ -82,7 +87,7 @@ public final class Instance {
                 && node.equals(that.node)
                 && service.equals(that.service)
                 && address.equals(that.address)
-                && said.equals(that.said);
+                && offer.equals(that.offer);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeValueVisitor;
 import io.gossip.StoreKey;
+import io.gossip.spi.service.ServiceOffer;
 import io.gossip.spi.service.ServiceRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,99 +17,110 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
 
-/** Reads once who offers a service: those that are up, and those that failed while they offered it. One thread. */
-final class InstanceList implements NodeValueVisitor {
-    /** Who failed within so long of each other failed together: mostly this node has lost its network. */
-    private static final Duration TOGETHER = Duration.ofSeconds(30);
+/**
+ * The instances of one service at one moment, in the order of node ids. Drained instances are in neither list.
+ *
+ * @param live the instances whose members are up
+ * @param candidates the live instances or, if there are none, those that failed last
+ */
+record InstanceList(List<Instance> live, List<Instance> candidates) {
+    /** Failures within this time of the last one count as one event, which is often a network fault of this node. */
+    private static final Duration SAME_OUTAGE = Duration.ofSeconds(30);
 
-    private final String service;
-    private final StoreKey<ServiceRecord> key;
-    private final ClusterView view;
-    private final Map<Instance, Integer> open;
-    private final List<Instance> sound = new ArrayList<>();
-    private final List<Instance> suspected = new ArrayList<>();
-    private final List<Failed> failed = new ArrayList<>();
-
-    private record Failed(Instance instance, Instant at) {}
-
-    private InstanceList(final GossipStore store, final String service, final Map<Instance, Integer> open) {
-        this.key = ServiceRecord.key(service);
-        this.service = ServiceRecord.service(key.name()).orElseThrow();
-        this.view = store.view();
-        this.open = open;
+    /** @param open the number of open requests for each instance */
+    static InstanceList read(final GossipStore store, final String service, final Map<Instance, Integer> open) {
+        final Collector collector = new Collector(store.view(), service, open);
+        store.forEachValue(collector.key, collector);
+        final List<Instance> live = collector.live();
+        return new InstanceList(live, live.isEmpty() ? collector.lastFailed() : live);
     }
 
-    /**
-     * @param open requests that are not answered, by instance
-     * @return who is to be asked, in the order of ids: who is up and takes requests, else who failed last while it did
-     */
-    static List<Instance> read(final GossipStore store, final String service, final Map<Instance, Integer> open) {
-        final InstanceList list = new InstanceList(store, service, open);
-        store.forEachValue(list.key, list);
-        return list.best();
-    }
+    private record Failure(Instance instance, Instant at) {}
 
-    @Override
-    public void onValue(
-            final NodeId node,
-            final long counter,
-            final long nonce,
-            final long version,
-            final DirectBuffer buffer,
-            final int offset,
-            final int length) {
-        final ClusterView.Member member = view.members().get(node);
-        if (member == null) {
-            return;
-        }
-        final boolean isSelf = node.equals(view.self());
-        final ServiceRecord said;
-        final NodeAddress address;
-        try {
-            said = key.decode(node, buffer, offset, length);
-            address = address(said, member);
-        } catch (final RuntimeException e) {
-            // Of a later release, or of no release: nobody can ask there.
-            return;
-        }
-        if (!said.isUp()) {
-            return;
-        }
-        final Instance instance = new Instance(node, service, address, said, open);
-        if (isSelf || member.status().countsAsUp()) {
-            (member.suspected() ? suspected : sound).add(instance);
-        } else {
-            // Whoever has said good-bye has drained before.
-            failed.add(new Failed(instance, member.since()));
-        }
-    }
+    /** Groups the offers of a service by the state of their members. */
+    private static final class Collector implements NodeValueVisitor {
+        private final String service;
+        private final StoreKey<ServiceOffer> key;
+        private final ClusterView view;
+        private final Map<Instance, Integer> open;
+        private final List<Instance> healthy = new ArrayList<>();
+        private final List<Instance> suspected = new ArrayList<>();
+        private final List<Failure> failures = new ArrayList<>();
 
-    private static NodeAddress address(final ServiceRecord said, final ClusterView.Member member) {
-        final String host =
-                said.host().isEmpty() ? member.address().map(NodeAddress::host).orElse("") : said.host();
-        if (!ServiceRecord.isHost(host)) {
-            throw new InvalidValueException("no host for a URI");
+        Collector(final ClusterView view, final String service, final Map<Instance, Integer> open) {
+            this.key = ServiceOffer.key(service);
+            this.service = ServiceRecord.service(key.name()).orElseThrow();
+            this.view = view;
+            this.open = open;
         }
-        return new NodeAddress(host, said.port());
-    }
 
-    private List<Instance> best() {
-        // When many are suspected at once it is rather this node's network, and the few others would have to bear it
-        // all.
-        if (sound.size() < suspected.size()) {
-            sound.addAll(suspected);
+        @Override
+        public void onValue(
+                final NodeId node,
+                final long counter,
+                final long nonce,
+                final long version,
+                final DirectBuffer buffer,
+                final int offset,
+                final int length) {
+            final ClusterView.Member member = view.members().get(node);
+            if (member == null) {
+                return;
+            }
+            final ServiceOffer offer;
+            final NodeAddress address;
+            try {
+                offer = key.decode(node, buffer, offset, length);
+                address = address(offer.record(), member);
+            } catch (final RuntimeException e) {
+                // The value is malformed or comes from a later release, so there is no address to call.
+                return;
+            }
+            if (!offer.record().isUp()) {
+                return;
+            }
+            final Instance instance = new Instance(node, service, address, offer, open);
+            if (node.equals(view.self()) || member.status().countsAsUp()) {
+                (member.suspected() ? suspected : healthy).add(instance);
+            } else {
+                // A member that leaves gracefully drains first, so this one has failed.
+                failures.add(new Failure(instance, member.since()));
+            }
         }
-        if (sound.isEmpty() && !failed.isEmpty()) {
-            final Instant last = failed.stream()
-                    .map(Failed::at)
+
+        private static NodeAddress address(final ServiceRecord record, final ClusterView.Member member) {
+            final String host = record.host().isEmpty()
+                    ? member.address().map(NodeAddress::host).orElse("")
+                    : record.host();
+            if (!ServiceRecord.isHost(host)) {
+                throw new InvalidValueException("no host for a URI");
+            }
+            return new NodeAddress(host, record.port());
+        }
+
+        List<Instance> live() {
+            // If most are suspected, the fault is probably local, and the few others would get the whole load.
+            if (healthy.size() < suspected.size()) {
+                healthy.addAll(suspected);
+            }
+            healthy.sort(Comparator.comparing(Instance::node));
+            return List.copyOf(healthy);
+        }
+
+        List<Instance> lastFailed() {
+            return failures.stream()
+                    .map(Failure::at)
                     .max(Comparator.naturalOrder())
-                    .orElseThrow();
-            failed.stream()
-                    .filter(one -> one.at.isAfter(last.minus(TOGETHER)))
-                    .map(Failed::instance)
-                    .forEach(sound::add);
+                    .map(last -> failedAfter(last.minus(SAME_OUTAGE)))
+                    .orElse(List.of());
         }
-        sound.sort(Comparator.comparing(Instance::node));
-        return List.copyOf(sound);
+
+        private List<Instance> failedAfter(final Instant start) {
+            return failures.stream()
+                    .filter(failure -> failure.at().isAfter(start))
+                    .map(Failure::instance)
+                    .sorted(Comparator.comparing(Instance::node))
+                    .toList();
+        }
     }
 }

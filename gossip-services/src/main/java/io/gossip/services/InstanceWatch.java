@@ -1,18 +1,22 @@
 package io.gossip.services;
 
-import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Hands on a list whenever it is another. Any thread, one after the other. */
-final class InstanceWatch implements Runnable {
-    private final Supplier<List<Instance>> instances;
-    private final Consumer<? super List<Instance>> listener;
+/**
+ * Reads the instances of a service on each run, and calls a listener if they have changed. Thread-safe; calls are serial.
+ *
+ * @param <T> the form in which the instances are read
+ */
+final class InstanceWatch<T> implements Runnable {
+    private final Supplier<T> instances;
+    private final Consumer<? super T> listener;
     private final ReentrantLock lock = new ReentrantLock();
-    private List<Instance> last;
+    private @Nullable T last;
 
-    InstanceWatch(final Supplier<List<Instance>> instances, final Consumer<? super List<Instance>> listener) {
+    InstanceWatch(final Supplier<T> instances, final Consumer<? super T> listener) {
         this.instances = instances;
         this.listener = listener;
     }
@@ -21,7 +25,7 @@ final class InstanceWatch implements Runnable {
     public void run() {
         lock.lock();
         try {
-            final List<Instance> now = instances.get();
+            final T now = instances.get();
             if (!now.equals(last)) {
                 last = now;
                 listener.accept(now);

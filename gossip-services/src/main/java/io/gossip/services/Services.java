@@ -9,6 +9,7 @@ import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.ModuleNode;
+import io.gossip.spi.service.ServiceOffer;
 import io.gossip.spi.service.ServiceRecord;
 import java.time.Duration;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class Services {
     /** Whether the node waits for these before it says good-bye. */
     private final AtomicBoolean areOffered;
     /** What was drained only since the node stops: it is offered again when that starts. */
-    private final Map<StoreKey<ServiceRecord>, ServiceRecord> resting;
+    private final Map<StoreKey<ServiceOffer>, ServiceOffer> resting;
 
     private Services(
             final ServiceNode node,
@@ -45,7 +46,7 @@ public final class Services {
             final Duration drainTime,
             final Map<Instance, Integer> open,
             final AtomicBoolean areOffered,
-            final Map<StoreKey<ServiceRecord>, ServiceRecord> resting) {
+            final Map<StoreKey<ServiceOffer>, ServiceOffer> resting) {
         this.node = node;
         this.zone = zone;
         this.drainTime = drainTime;
@@ -109,7 +110,7 @@ public final class Services {
      * @throws InvalidValueException when it is null, longer than 100 characters, or has blanks or what cannot be seen
      */
     public Services zone(final String name) {
-        Endpoint.at(1).record(name, "");
+        Endpoint.at(1).offer(name, "");
         return new Services(node, name, drainTime, open, areOffered, resting);
     }
 
@@ -142,10 +143,10 @@ public final class Services {
      * @throws LimitExceededException when this node has too many keys
      */
     public void offer(final String service, final Endpoint endpoint) {
-        final StoreKey<ServiceRecord> key = ServiceRecord.key(service);
-        final ServiceRecord record = Arguments.notNull(endpoint, "endpoint").record(zone, OwnProcess.NAME);
+        final StoreKey<ServiceOffer> key = ServiceOffer.key(service);
+        final ServiceOffer offer = Arguments.notNull(endpoint, "endpoint").offer(zone, OwnProcess.NAME);
         resting.remove(key);
-        node.store().updateSelf(key, record);
+        node.store().updateSelf(key, offer);
         if (areOffered.compareAndSet(false, true)) {
             node.beforeLeaving(this::drainAll);
         }
@@ -155,28 +156,28 @@ public final class Services {
     private void drainAll() {
         node.atNextStart(this::offerAgain);
         CompletableFuture.allOf(own().stream()
-                        .map(ServiceRecord::key)
-                        .flatMap(key ->
-                                said(key).filter(ServiceRecord::isUp).stream().map(record -> rest(key, record)))
+                        .map(ServiceOffer::key)
+                        .flatMap(key -> said(key).filter(offer -> offer.record().isUp()).stream()
+                                .map(offer -> rest(key, offer)))
                         .toArray(CompletableFuture[]::new))
                 .join();
     }
 
-    private Optional<ServiceRecord> said(final StoreKey<ServiceRecord> key) {
+    private Optional<ServiceOffer> said(final StoreKey<ServiceOffer> key) {
         return node.store().value(node.store().nodeId(), key);
     }
 
-    private CompletableFuture<Void> rest(final StoreKey<ServiceRecord> key, final ServiceRecord record) {
-        resting.put(key, record);
-        return drain(key, record);
+    private CompletableFuture<Void> rest(final StoreKey<ServiceOffer> key, final ServiceOffer offer) {
+        resting.put(key, offer);
+        return drain(key, offer);
     }
 
     /** What the application has said of a service meanwhile holds, also through another object of this class. */
     private void offerAgain() {
         resting.keySet()
-                .forEach(each -> resting.computeIfPresent(each, (key, record) -> {
-                    if (said(key).equals(Optional.of(record.draining()))) {
-                        node.store().updateSelf(key, record);
+                .forEach(each -> resting.computeIfPresent(each, (key, offer) -> {
+                    if (said(key).equals(Optional.of(offer.draining()))) {
+                        node.store().updateSelf(key, offer);
                     }
                     return null;
                 }));
@@ -191,15 +192,15 @@ public final class Services {
      * @throws InvalidValueException when the name is none
      */
     public CompletableFuture<Void> drain(final String service) {
-        final StoreKey<ServiceRecord> key = ServiceRecord.key(service);
+        final StoreKey<ServiceOffer> key = ServiceOffer.key(service);
         resting.remove(key);
-        return said(key).map(record -> drain(key, record)).orElseGet(() -> CompletableFuture.completedFuture(null));
+        return said(key).map(offer -> drain(key, offer)).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
-    private CompletableFuture<Void> drain(final StoreKey<ServiceRecord> key, final ServiceRecord record) {
+    private CompletableFuture<Void> drain(final StoreKey<ServiceOffer> key, final ServiceOffer offer) {
         CompletableFuture<Boolean> known;
         try {
-            node.store().updateSelf(key, record.draining());
+            node.store().updateSelf(key, offer.draining());
             known = node.messenger().spread(ALL_KNOW).reached(1);
         } catch (final LifecycleException e) {
             // It has ended, maybe just now, and others have heard of that.
@@ -214,12 +215,12 @@ public final class Services {
      * @throws InvalidValueException when the name is none
      */
     public void withdraw(final String service) {
-        final StoreKey<ServiceRecord> key = ServiceRecord.key(service);
+        final StoreKey<ServiceOffer> key = ServiceOffer.key(service);
         resting.remove(key);
         node.store().removeSelf(key);
     }
 
-    /** {@return names of all services that have an instance, in lower case; a fresh set in order} */
+    /** {@return the names of all services that have a live instance, in lower case; a new, sorted set} */
     public Set<String> names() {
         final Set<String> names = new TreeSet<>();
         node.store().storeKeys().forEach(key -> ServiceRecord.service(key)
@@ -229,41 +230,75 @@ public final class Services {
     }
 
     /**
-     * {@return instances that take requests, as far as this member knows. When there is none, those that failed last while they did: an
-     * old address is better than none. In the order of members; empty when nobody has offered it}
+     * Returns the live instances of a service: those that are offered, are not drained, and whose members this node considers up.
      *
-     * @param service its name
-     * @throws InvalidValueException when the name is none
+     * @param service the name of the service
+     * @return the instances in the order of their node ids; empty if none is alive
+     * @throws InvalidValueException if the name is not valid
      */
     public List<Instance> instances(final String service) {
+        return read(service).live();
+    }
+
+    /**
+     * Returns the instances that are worth calling, for load balancers. These are the live {@link #instances} or, if there are none, the
+     * instances that failed last (within 30 seconds of each other). A failure detector can be wrong, so an old address is better than none.
+     * A drained instance is never a candidate.
+     *
+     * @param service the name of the service
+     * @return the instances in the order of their node ids
+     * @throws InvalidValueException if the name is not valid
+     */
+    public List<Instance> candidates(final String service) {
+        return read(service).candidates();
+    }
+
+    private InstanceList read(final String service) {
         return InstanceList.read(node.store(), service, open);
     }
 
     /**
-     * Chooses an instance for a request: one in the same {@linkplain #zone zone}, as long as the zone has its fair part of them; and of two at
-     * random the one with fewer {@linkplain Instance#begin open requests} of this process (Mitzenmacher, <i>The Power of Two Choices in
-     * Randomized Load Balancing</i>, 2001).
+     * Chooses an instance for a request. It prefers the caller's {@linkplain #zone zone} as long as that has its share of the instances. Of
+     * two random instances it takes the one with fewer {@linkplain Instance#begin open requests} from this process (Mitzenmacher, <i>The
+     * Power of Two Choices in Randomized Load Balancing</i>, 2001).
      *
-     * @param service its name
-     * @return one of {@link #instances}; empty when there is none
-     * @throws InvalidValueException when the name is none
+     * @param service the name of the service
+     * @return one of the {@link #candidates}, so a failed instance if none is alive; empty if there is no candidate
+     * @throws InvalidValueException if the name is not valid
      */
     public Optional<Instance> choose(final String service) {
-        return Choice.of(instances(service), zone, node.random());
+        return Choice.of(candidates(service), zone, node.random());
     }
 
     /**
-     * Hears of the instances of a service, now and after each change, one call after the other.
+     * Calls a listener with the live {@link #instances} of a service, now and after each change. The list is empty when the last instance
+     * has drained or failed.
      *
-     * @param service its name
-     * @param listener is given {@link #instances}; runs where the node's listeners do
-     * @return the registration; it ends with the node, too
-     * @throws InvalidValueException when an argument is null or the name none
-     * @throws LifecycleException when the node is closed
+     * @param service the name of the service
+     * @param listener called serially, on the executor of the node's listeners
+     * @return the subscription, which also ends when the node is closed
+     * @throws InvalidValueException if an argument is null or the name is not valid
+     * @throws LifecycleException if the node is closed
      */
     public Subscription watch(final String service, final Consumer<? super List<Instance>> listener) {
+        Arguments.notNull(listener, "listener");
+        return node.onChange(ServiceRecord.key(service), new InstanceWatch<>(() -> instances(service), listener));
+    }
+
+    /**
+     * Calls a listener with the {@link #candidates} of a service, now and after each change. It is also called, with an unchanged list,
+     * when the last live instances fail and when they recover.
+     *
+     * @param service the name of the service
+     * @param listener called serially, on the executor of the node's listeners
+     * @return the subscription, which also ends when the node is closed
+     * @throws InvalidValueException if an argument is null or the name is not valid
+     * @throws LifecycleException if the node is closed
+     */
+    public Subscription watchCandidates(final String service, final Consumer<? super List<Instance>> listener) {
+        Arguments.notNull(listener, "listener");
         return node.onChange(
                 ServiceRecord.key(service),
-                new InstanceWatch(() -> instances(service), Arguments.notNull(listener, "listener")));
+                new InstanceWatch<>(() -> read(service), list -> listener.accept(list.candidates())));
     }
 }

@@ -13,8 +13,10 @@ import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.spi.service.ServiceRecord;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -227,6 +229,89 @@ class ServicesTest {
                 assertEquals(0, watch.droppedCount());
             }
         }
+    }
+
+    private static List<String> ids(final List<Instance> instances) {
+        return instances.stream().map(instance -> instance.node().value()).toList();
+    }
+
+    @Test
+    void shouldReportEachStageInTheLifeOfAService() {
+        final Services caller = at(0);
+        final List<List<String>> live = new ArrayList<>();
+        final List<List<String>> candidates = new ArrayList<>();
+        caller.watch("billing", list -> live.add(ids(list)));
+        caller.watchCandidates("billing", list -> candidates.add(ids(list)));
+        final Services server = at(1);
+        server.offer("billing", 80);
+        cluster.run(Duration.ofSeconds(5));
+        cluster.await("it is drained", server.drain("billing")::isDone, Duration.ofSeconds(2));
+        assertEquals(Optional.empty(), caller.choose("billing"), "a drained instance is no fallback");
+        server.offer("billing", 80);
+        cluster.run(Duration.ofSeconds(5));
+
+        cluster.crash("n1");
+        cluster.run(Duration.ofMinutes(1));
+        assertEquals(List.of(), caller.instances("billing"));
+        assertEquals(Set.of(), caller.names());
+        assertEquals(NodeId.of("n1"), caller.choose("billing").orElseThrow().node());
+
+        cluster.restart("n1");
+        cluster.run(Duration.ofSeconds(5));
+        assertEquals(Optional.empty(), caller.choose("billing"), "the new process is not ready yet");
+        at(1).offer("billing", 80);
+        cluster.run(Duration.ofSeconds(5));
+        final List<String> none = List.of();
+        final List<String> one = List.of("n1");
+        assertEquals(List.of(none, one, none, one, none, one), live);
+        assertEquals(List.of(none, one, none, one, one, none, one), candidates);
+    }
+
+    @Test
+    void shouldFallBackOnlyOnTheInstancesThatFailedLast() {
+        IntStream.rangeClosed(1, 3).forEach(node -> at(node).offer("billing", 80));
+        final Services caller = at(0);
+        awaitInstances(caller, 3);
+        cluster.crash("n1");
+        cluster.run(Duration.ofMinutes(1));
+        assertEquals(List.of("n2", "n3"), ids(caller.candidates("billing")));
+        cluster.crash("n2");
+        cluster.crash("n3");
+        awaitInstances(caller, 0);
+        assertEquals(List.of("n2", "n3"), ids(caller.candidates("billing")));
+    }
+
+    @Test
+    void shouldPublishMetadataThatReadersOfTheRecordIgnore() {
+        at(1).offer("billing", Endpoint.at(80).metadata("zone", "a=b").metadata("management.port", "81"));
+        final Services caller = at(0);
+        awaitInstances(caller, 1);
+        assertEquals(
+                Map.of("management.port", "81", "zone", "a=b"),
+                caller.instances("billing").get(0).metadata());
+        final ServiceRecord record = cluster.node("n0")
+                .store()
+                .value(NodeId.of("n1"), ServiceRecord.key("billing"))
+                .orElseThrow();
+        assertEquals(new ServiceRecord(true, false, 80, "", "", "", record.process()), record);
+    }
+
+    @Test
+    void shouldRefuseMetadataThatARecordCannotHold() {
+        final Endpoint endpoint = Endpoint.at(80);
+        for (final String text : Arrays.asList(null, "", "a b", "a\nb", LONG)) {
+            assertThrows(InvalidValueException.class, () -> endpoint.metadata(text, "value"));
+            assertThrows(InvalidValueException.class, () -> endpoint.metadata("name", text));
+        }
+        assertThrows(InvalidValueException.class, () -> endpoint.metadata("a=b", "value"));
+        Endpoint full = endpoint;
+        for (int i = 10; i < 26; i++) {
+            full = full.metadata("n".repeat(98) + i, "v".repeat(100));
+        }
+        final Endpoint largest = full;
+        assertThrows(InvalidValueException.class, () -> largest.metadata("another", "value"));
+        at(1).offer("billing", largest);
+        awaitInstances(at(0), 1);
     }
 
     @Test

@@ -161,7 +161,7 @@ class ServiceSimulation {
         }
 
         private static List<Integer> ports(final Services services) {
-            return services.instances(SERVICE).stream()
+            return services.candidates(SERVICE).stream()
                     .map(instance -> instance.address().port())
                     .toList();
         }

@@ -76,7 +76,7 @@ public record ServiceRecord(
         return new ServiceRecord(false, isSecure, port, host, zone, version, process);
     }
 
-    private String toText() {
+    String toText() {
         final StringBuilder text = new StringBuilder(isUp ? UP : DRAINING)
                 .append(' ')
                 .append(isSecure ? HTTPS : HTTP)
@@ -89,7 +89,7 @@ public record ServiceRecord(
         return text.toString();
     }
 
-    private static ServiceRecord parse(final String text) {
+    static ServiceRecord parse(final String text) {
         final String[] words = text.split(" ", -1);
         final Map<String, String> details = Words.details(words, 3);
         return new ServiceRecord(
