@@ -17,6 +17,8 @@
 
   <properties>
     <coverage.packages>io.gossip.grpc.*</coverage.packages>
+    <!-- The oldest supported version. docs/services.md and GossipTargets state it. -->
+    <grpc-oldest.version>1.63.0</grpc-oldest.version>
   </properties>
 
   <dependencies>
@@ -76,4 +78,54 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Runs the tests a second time, with the same classes and the oldest supported grpc-java. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>oldest-grpc</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <reportNameSuffix>oldest-grpc</reportNameSuffix>
+                  <classpathDependencyExcludes>
+                    <classpathDependencyExclude>io.grpc:*</classpathDependencyExclude>
+                  </classpathDependencyExcludes>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>io.grpc</groupId>
+                      <artifactId>grpc-netty-shaded</artifactId>
+                      <version>${grpc-oldest.version}</version>
+                    </additionalClasspathDependency>
+                    <additionalClasspathDependency>
+                      <groupId>io.grpc</groupId>
+                      <artifactId>grpc-stub</artifactId>
+                      <version>${grpc-oldest.version}</version>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                  <systemPropertyVariables>
+                    <grpc.expected>${grpc-oldest.version}</grpc.expected>
+                  </systemPropertyVariables>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

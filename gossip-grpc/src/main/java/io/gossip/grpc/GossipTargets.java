@@ -6,12 +6,15 @@ import io.gossip.spi.Arguments;
 import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.NameResolverRegistry;
+import java.net.InetAddress;
 import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets gRPC find services by name: {@code ManagedChannelBuilder.forTarget("gossip:///billing")}. Channels hear of each instance that comes, drains
  * or dies. Name {@code defaultLoadBalancingPolicy("round_robin")}, too: by default gRPC asks one instance only.
+ *
+ * <p>Requires grpc-java 1.63 or later.
  */
 public final class GossipTargets extends NameResolverProvider implements AutoCloseable {
     private static final String SCHEME = "gossip";
@@ -64,7 +67,7 @@ public final class GossipTargets extends NameResolverProvider implements AutoClo
         final String service = path.substring(1);
         // Refuses what is no name at once, and not when the first call is made.
         final Object unused = services.instances(service);
-        return new ServiceResolver(services, service, arguments.getSynchronizationContext());
+        return new ServiceResolver(services, service, arguments, InetAddress::getAllByName);
     }
 
     /** New channels find no services by it any more. */

@@ -1,32 +1,50 @@
 package io.gossip.grpc;
 
 import io.gossip.LifecycleException;
+import io.gossip.NodeAddress;
 import io.gossip.Subscription;
 import io.gossip.services.Instance;
 import io.gossip.services.Services;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
-import io.grpc.StatusOr;
-import io.grpc.SynchronizationContext;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells one channel of the instances of a service, and of each change. */
+/**
+ * Reports the addresses of a service's {@linkplain Services#candidates candidates} to one channel. If all instances have failed, the
+ * channel therefore keeps its connections, which still work if the failure detector was wrong. All state is confined to the channel's
+ * synchronization context.
+ */
 final class ServiceResolver extends NameResolver {
+    private static final Map<String, ?> PICK_FIRST =
+            Map.of("loadBalancingConfig", List.of(Map.of("pick_first", Map.of())));
+
     private final Services services;
     private final String service;
-    /** Of the channel: one after the other. */
-    private final SynchronizationContext context;
+    private final Args channel;
+    private final HostAddresses hosts;
 
     private @Nullable Listener2 listener;
+    /** Null before the start and after the shutdown. */
     private @Nullable Subscription subscription;
 
-    ServiceResolver(final Services services, final String service, final SynchronizationContext context) {
+    private List<EquivalentAddressGroup> reportedAddresses = List.of();
+    private @Nullable String reportedError;
+    private boolean hasLiveInstance;
+    /** Whether a connection has failed since the addresses last changed, so that the balancer may be in a backoff. */
+    private boolean hasConnectionFailed;
+
+    ServiceResolver(
+            final Services services, final String service, final Args channel, final HostAddresses.Lookup lookup) {
         this.services = services;
         this.service = service;
-        this.context = context;
+        this.channel = channel;
+        this.hosts = new HostAddresses(channel, lookup, this::update);
     }
 
     @Override
@@ -35,42 +53,108 @@ final class ServiceResolver extends NameResolver {
     }
 
     @Override
-    public void start(final Listener2 channel) {
-        listener = channel;
+    public void start(final Listener2 results) {
+        listener = results;
         try {
-            subscription = services.watch(service, changed -> refresh());
+            subscription = services.watchCandidates(
+                    service, changed -> channel.getSynchronizationContext().execute(this::update));
         } catch (final LifecycleException e) {
-            // Thrown on, it would be a bug of the channel's.
-            channel.onError(Status.UNAVAILABLE.withDescription("the node is closed, service=" + service));
+            // An exception from this method would disable the channel with an internal error.
+            reportError("the node is closed, service=" + service);
         }
     }
 
-    /** Reads anew, so that what is told last is the latest. */
-    private void tell() {
-        final List<Instance> instances = services.instances(service);
-        if (instances.isEmpty()) {
-            listener.onError(Status.UNAVAILABLE.withDescription("nobody offers this service, service=" + service));
-            return;
-        }
-        final List<EquivalentAddressGroup> addresses = instances.stream()
-                .map(one -> new EquivalentAddressGroup(new InetSocketAddress(
-                        one.address().host(), one.address().port())))
-                .toList();
-        listener.onResult(ResolutionResult.newBuilder()
-                .setAddressesOrError(StatusOr.fromValue(addresses))
-                .build());
-    }
-
-    /** Asked when a connection fails, too. */
+    /** The channel calls this when a connection fails, and repeatedly after an error. */
     @Override
     public void refresh() {
-        context.execute(this::tell);
+        channel.getSynchronizationContext().execute(() -> {
+            hasConnectionFailed = true;
+            hosts.refresh();
+            update();
+        });
     }
 
     @Override
     public void shutdown() {
         if (subscription != null) {
             subscription.close();
+            subscription = null;
         }
+        hosts.clear();
+    }
+
+    /** Reads the instances here, and not in the watch, so that the last report is always the most recent state. */
+    private void update() {
+        if (subscription == null) {
+            return;
+        }
+        final List<Instance> live = services.instances(service);
+        final List<Instance> candidates = live.isEmpty() ? services.candidates(service) : live;
+        if (!hasLiveInstance && !live.isEmpty() && hasConnectionFailed) {
+            // The reconnect backoff has grown during the outage, up to two minutes. New connections start without it.
+            dropConnections();
+        }
+        hasLiveInstance = !live.isEmpty();
+        hosts.track(candidates.stream().map(one -> one.address().host()).collect(Collectors.toSet()));
+        final List<EquivalentAddressGroup> addresses = candidates.stream()
+                .map(one -> socketAddresses(one.address()))
+                .filter(resolved -> !resolved.isEmpty())
+                .map(EquivalentAddressGroup::new)
+                .distinct()
+                .toList();
+        if (!addresses.isEmpty()) {
+            reportAddresses(addresses);
+            return;
+        }
+        dropConnections();
+        if (candidates.isEmpty()) {
+            reportError("no instance is available, service=" + service);
+        } else if (!hosts.isPending()) {
+            reportError("cannot resolve the host of any instance, service=" + service + " host="
+                    + candidates.get(0).address().host());
+        }
+    }
+
+    private List<SocketAddress> socketAddresses(final NodeAddress address) {
+        return hosts.of(address.host()).stream()
+                .<SocketAddress>map(ip -> new InetSocketAddress(ip, address.port()))
+                .toList();
+    }
+
+    private void reportAddresses(final List<EquivalentAddressGroup> addresses) {
+        if (!addresses.equals(reportedAddresses)) {
+            reportedAddresses = addresses;
+            reportedError = null;
+            hasConnectionFailed = false;
+            listener.onResult(result(addresses).build());
+        }
+    }
+
+    /** The channel logs a warning for each error, so an unchanged one is not repeated. */
+    private void reportError(final String description) {
+        if (!description.equals(reportedError)) {
+            reportedError = description;
+            listener.onError(Status.UNAVAILABLE.withDescription(description));
+        }
+    }
+
+    /**
+     * Makes the balancer give up all addresses; calls in progress complete. {@code round_robin} treats an error or an empty list as a fault
+     * of the resolver and keeps its addresses, so the first result replaces it by {@code pick_first}, which does not. The second result
+     * restores the channel's own service config, with its policy, deadlines and retries.
+     */
+    private void dropConnections() {
+        if (!reportedAddresses.isEmpty()) {
+            reportedAddresses = List.of();
+            listener.onResult(result(List.of())
+                    .setServiceConfig(channel.getServiceConfigParser().parseServiceConfig(PICK_FIRST))
+                    .build());
+            listener.onResult(result(List.of()).build());
+        }
+    }
+
+    @SuppressWarnings("deprecation") // Its replacement does not exist in grpc-java 1.63.
+    private static ResolutionResult.Builder result(final List<EquivalentAddressGroup> addresses) {
+        return ResolutionResult.newBuilder().setAddresses(addresses);
     }
 }

@@ -1,5 +1,6 @@
 package io.gossip.grpc;
 
+import static io.gossip.grpc.BillingServer.ask;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,93 +11,18 @@ import io.gossip.services.Services;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
-import io.grpc.MethodDescriptor;
-import io.grpc.Server;
-import io.grpc.ServerBuilder;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.ServerCalls;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Real servers, and a channel that keeps its connections. */
 @Timeout(60)
 class GossipTargetsTest {
-    private static final MethodDescriptor.Marshaller<String> TEXT = new MethodDescriptor.Marshaller<>() {
-        @Override
-        public InputStream stream(final String value) {
-            return new ByteArrayInputStream(value.getBytes(StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public String parse(final InputStream stream) {
-            try {
-                return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-            } catch (final IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    };
-
-    private static final MethodDescriptor<String, String> INVOICE = MethodDescriptor.<String, String>newBuilder()
-            .setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName("billing/invoice")
-            .setRequestMarshaller(TEXT)
-            .setResponseMarshaller(TEXT)
-            .build();
-
-    /** A process that offers itself while its server takes calls. */
-    private record Billing(Gossiper node, Services services, Server server) implements AutoCloseable {
-        static Billing start(final String id, final Gossiper seed) throws IOException {
-            final Gossiper node = Gossiper.node(id).bind("127.0.0.1:0").build();
-            node.start(seed.address());
-            final Server server = ServerBuilder.forPort(0)
-                    .addService(ServerServiceDefinition.builder("billing")
-                            .addMethod(INVOICE, ServerCalls.asyncUnaryCall((asked, answer) -> {
-                                answer.onNext(id);
-                                answer.onCompleted();
-                            }))
-                            .build())
-                    .build()
-                    .start();
-            final Services services = Services.of(node);
-            services.offer("billing", server.getPort());
-            return new Billing(node, services, server);
-        }
-
-        @Override
-        public void close() {
-            services.drain("billing").join();
-            server.shutdown();
-            try {
-                server.awaitTermination(5, TimeUnit.SECONDS);
-            } catch (final InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-            node.close();
-        }
-    }
-
-    private static String ask(final ManagedChannel channel) {
-        return ask(channel, CallOptions.DEFAULT);
-    }
-
-    private static String ask(final ManagedChannel channel, final CallOptions options) {
-        return ClientCalls.blockingUnaryCall(channel, INVOICE, options.withDeadlineAfter(10, TimeUnit.SECONDS), "7");
-    }
-
     private static void awaitAnswers(final ManagedChannel channel, final Set<String> from) {
         final Set<String> answered = new HashSet<>();
         while (!answered.containsAll(from)) {
@@ -117,14 +43,14 @@ class GossipTargetsTest {
                         .build();
                 final StatusRuntimeException nobody = assertThrows(StatusRuntimeException.class, () -> ask(channel));
                 assertEquals(Status.Code.UNAVAILABLE, nobody.getStatus().getCode());
-                Billing first = Billing.start("a", node);
-                Billing second = Billing.start("b", node);
+                BillingServer first = BillingServer.start("a", node);
+                BillingServer second = BillingServer.start("b", node);
                 assertTrue(node.await(all -> services.instances("billing").size() == 2, Duration.ofSeconds(20)));
                 // The channel hears of them a moment later.
                 ask(channel, CallOptions.DEFAULT.withWaitForReady());
                 awaitAnswers(channel, Set.of("a", "b"));
                 for (final String id : Set.of("c", "d")) {
-                    final Billing next = Billing.start(id, node);
+                    final BillingServer next = BillingServer.start(id, node);
                     awaitAnswers(channel, Set.of(id));
                     final Thread end = new Thread(first::close);
                     end.start();
@@ -193,7 +119,7 @@ class GossipTargetsTest {
         try (Gossiper node = Gossiper.node("orders").bind("127.0.0.1:0").build()) {
             node.start();
             final Services services = Services.of(node);
-            try (Billing billing = Billing.start("a", node);
+            try (BillingServer billing = BillingServer.start("a", node);
                     GossipTargets targets = GossipTargets.register(services)) {
                 assertTrue(targets.isAvailable());
                 billing.services().offer("<b>&amp;", billing.server().getPort());
