@@ -22,6 +22,8 @@
     <jacoco.skip>true</jacoco.skip>
     <!-- Many of its tests wait for real time. -->
     <test.jvms>4</test.jvms>
+    <!-- The release train for Spring Boot 3.5, for the consumer project with Gateway and Feign. -->
+    <spring-cloud-train.version>2025.0.2</spring-cloud-train.version>
   </properties>
 
   <dependencies>

@@ -24,6 +24,7 @@
     <module>broken-laws</module>
     <module>spring-boot-3</module>
     <module>spring-boot-4</module>
+    <module>spring-cloud</module>
     <module>example</module>
   </modules>
 

@@ -4,6 +4,7 @@ import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.micrometer.GossipMetrics;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,6 +17,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.StringUtils;
 
 /**
  * Makes a {@link Gossiper} of the application's settings, unless it has some of its own, and runs all there are. Health and metrics follow where
@@ -57,6 +59,17 @@ public class GossipAutoConfiguration {
             final ApplicationEventPublisher events,
             final GossipProperties properties) {
         return new GossipLifecycle(nodes.values(), events, properties.timeToLeave());
+    }
+
+    @Bean
+    NodeIdCheck gossipNodeIdCheck(
+            final Map<String, Gossiper> nodes,
+            final GossipProperties properties,
+            final FoundSettings found,
+            final ConfigurableEnvironment environment) {
+        return new NodeIdCheck(
+                StringUtils.hasText(properties.nodeId()) ? List.of() : nodes.values(),
+                found.without(environment.getSystemEnvironment()));
     }
 
     /** Health for Spring Boot 3. */

@@ -1,77 +1,120 @@
 package io.gossip.spring;
 
-import io.gossip.InvalidValueException;
 import io.gossip.services.Endpoint;
 import io.gossip.services.Services;
-import java.util.stream.Stream;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.env.Environment;
 
 /**
- * Offers the application from the moment its web server takes requests, and has others send none before it shuts down. Without a web server, or a
- * name, there is nothing to offer.
+ * Offers the application while it is ready, and drains it when it stops being ready or before its web server shuts down. It is ready when
+ * its state is {@link ReadinessState#ACCEPTING_TRAFFIC} and its readiness health group, if it has one, is up. Thread-safe.
  */
-final class ServiceLifecycle implements SmartLifecycle {
-    /** The web server starts before, at 2,048 below the last phase, and begins to shut down after this, at 1,024 below. */
+final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<?>> {
+    /** The web server starts earlier, at 2,048 below the last phase, and begins to shut down later, at 1,024 below. */
     private static final int PHASE = Integer.MAX_VALUE - 512;
 
-    private final Services services;
-    private final Environment environment;
-    private final boolean isMember;
-    /** Null while nothing is offered. */
-    private volatile String offered;
+    private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
 
+    private final Services services;
+    private final ApplicationEndpoint application;
+    private final BooleanSupplier healthGroup;
+    private final Runnable onOffered;
+    private final ReentrantLock lock = new ReentrantLock();
+
+    // Guarded by the lock.
+    private String service;
+    /** Null while stopped, and if there is nothing to offer. */
+    private Endpoint endpoint;
+
+    private Poller healthPoller;
+    private boolean isAcceptingTraffic;
+    private boolean isHealthy;
+    private boolean isOffered;
+
+    private volatile CompletableFuture<Void> drained = CompletableFuture.completedFuture(null);
     private volatile boolean isRunning;
 
-    /** @param isMember false where others are found, and this application is not */
-    ServiceLifecycle(final Services services, final Environment environment, final boolean isMember) {
+    /**
+     * @param healthGroup whether the readiness health group is up, may block; null if the application has not configured that group
+     * @param onOffered called each time the application has been offered
+     */
+    ServiceLifecycle(
+            final Services services,
+            final ApplicationEndpoint application,
+            final BooleanSupplier healthGroup,
+            final Runnable onOffered) {
         this.services = services;
-        this.environment = environment;
-        this.isMember = isMember;
+        this.application = application;
+        this.healthGroup = healthGroup;
+        this.onOffered = onOffered;
     }
 
     @Override
     public void start() {
-        final String name = OneWord.of(environment.getProperty("spring.application.name", ""));
-        // Set by Spring Boot when the server listens; the configured one may be 0.
-        final Integer port = environment.getProperty("local.server.port", Integer.class);
-        if (isMember && port != null && port > 0 && !name.isEmpty()) {
-            offer(name, port);
-            offered = name;
-        }
+        change(() -> {
+            service = application.service();
+            endpoint = application.endpoint().orElse(null);
+            isHealthy = healthGroup == null;
+            if (endpoint != null && healthGroup != null) {
+                healthPoller = Poller.start("gossip-readiness", HEALTH_INTERVAL, this::checkHealth);
+            }
+        });
         isRunning = true;
     }
 
-    private void offer(final String name, final int port) {
-        try {
-            final Endpoint endpoint =
-                    Endpoint.at(port).version(OneWord.of(environment.getProperty("spring.application.version", "")));
-            services.offer(name, isSecure() ? endpoint.https() : endpoint);
-        } catch (final InvalidValueException e) {
-            throw new InvalidValueException(
-                    "the application cannot be offered as a service: change spring.application.name or"
-                            + " spring.application.version, or set"
-                            + " spring.cloud.service-registry.auto-registration.enabled=false; " + e.getMessage(),
-                    e);
+    private void checkHealth() {
+        final boolean isUp = healthGroup.getAsBoolean();
+        change(() -> isHealthy = isUp);
+    }
+
+    @Override
+    public void onApplicationEvent(final AvailabilityChangeEvent<?> event) {
+        if (event.getState() instanceof ReadinessState state) {
+            change(() -> isAcceptingTraffic = state == ReadinessState.ACCEPTING_TRAFFIC);
         }
     }
 
-    private boolean isSecure() {
-        return environment.getProperty("server.ssl.enabled", Boolean.class, true)
-                && Stream.of("bundle", "key-store", "certificate")
-                        .anyMatch(name -> environment.containsProperty("server.ssl." + name));
+    /** Applies a change of the state, and then offers or drains the application as the new state requires. */
+    private void change(final Runnable change) {
+        final boolean isNewOffer;
+        lock.lock();
+        try {
+            change.run();
+            final boolean isReady = endpoint != null && isAcceptingTraffic && isHealthy;
+            isNewOffer = isReady && !isOffered;
+            if (isNewOffer) {
+                services.offer(service, endpoint);
+            } else if (!isReady && isOffered) {
+                drained = services.drain(service);
+            }
+            isOffered = isReady;
+        } finally {
+            lock.unlock();
+        }
+        if (isNewOffer) {
+            onOffered.run();
+        }
     }
 
-    /** The web server waits for this. */
+    /** The web server waits for the drain, which usually began a moment ago, when the closing context refused traffic. */
     @Override
     public void stop(final Runnable callback) {
         isRunning = false;
-        final String name = offered;
-        offered = null;
-        if (name == null) {
-            callback.run();
-        } else {
-            final Object unused = services.drain(name).whenComplete((mayStop, failure) -> callback.run());
+        change(this::clearOffer);
+        final Object unused = drained.whenComplete((mayStop, failure) -> callback.run());
+    }
+
+    private void clearOffer() {
+        endpoint = null;
+        if (healthPoller != null) {
+            healthPoller.close();
+            healthPoller = null;
         }
     }
 

@@ -1,0 +1,76 @@
+package io.gossip.spring;
+
+import io.gossip.Gossiper;
+import io.gossip.InvalidValueException;
+import io.gossip.QuorumStatus;
+import io.gossip.services.Instance;
+import io.gossip.services.Services;
+import io.gossip.spi.service.ServiceRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.ServiceInstance;
+
+/** The services of the cluster in the terms of Spring Cloud. All answers come from local memory. */
+final class ServiceCatalog {
+    private final Services services;
+    private final Gossiper node;
+
+    ServiceCatalog(final Services services, final Gossiper node) {
+        this.services = services;
+        this.node = node;
+    }
+
+    /** Returns the instances of each service that has any, in the order of names. */
+    Map<String, List<ServiceInstance>> all() {
+        final Map<String, List<ServiceInstance>> all = new TreeMap<>();
+        for (final String key : node.storeKeys()) {
+            ServiceRecord.service(key).ifPresent(service -> all.put(service, instances(service)));
+        }
+        all.values().removeIf(List::isEmpty);
+        return all;
+    }
+
+    /** Returns the live instances or, while this node is cut off from the cluster, the instances that it knew last. */
+    List<ServiceInstance> instances(final String serviceId) {
+        final String service = OneWord.of(serviceId);
+        try {
+            return (isCutOff() ? services.candidates(service) : services.instances(service))
+                    .stream().map(ServiceCatalog::toSpring).toList();
+        } catch (final InvalidValueException e) {
+            // No service here can have this name, but another registry may know it.
+            return List.of();
+        }
+    }
+
+    /** If this node has lost several peers and its quorum, the fault is probably its own, and HTTP may still work. */
+    private boolean isCutOff() {
+        final QuorumStatus quorum = node.view().quorum();
+        return !quorum.inQuorum() && quorum.missing().size() > 1;
+    }
+
+    private static ServiceInstance toSpring(final Instance instance) {
+        return new DefaultServiceInstance(
+                instance.node().value(),
+                instance.service(),
+                // An IPv6 address needs its brackets.
+                instance.uri().getHost(),
+                instance.address().port(),
+                instance.isSecure(),
+                metadata(instance.metadata(), instance.zone(), instance.version()));
+    }
+
+    /** Spring Cloud has no fields for the zone and the version: its load balancer reads them from the metadata. */
+    static Map<String, String> metadata(final Map<String, String> offered, final String zone, final String version) {
+        final Map<String, String> metadata = new HashMap<>(offered);
+        if (!zone.isEmpty()) {
+            metadata.put("zone", zone);
+        }
+        if (!version.isEmpty()) {
+            metadata.put("version", version);
+        }
+        return metadata;
+    }
+}
