@@ -1,4 +1,4 @@
-/** Services that are found by name, and places for keys, without a server. */
+/** Service discovery and key placement without a registry server. */
 module io.gossip.services {
     requires transitive io.gossip.api;
     requires static org.jspecify;

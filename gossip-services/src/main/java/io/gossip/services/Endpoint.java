@@ -7,8 +7,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Where this process takes requests, and of which version it is: {@code Endpoint.at(8443).https().version("2.3")}. Immutable. Text has at
- * most 100 characters, no blanks, and nothing that cannot be seen.
+ * The address and attributes under which a service is offered: {@code Endpoint.at(8443).https().version("2.3")}. Each text has at most
+ * 100 characters, and no whitespace or invisible characters. Immutable.
  */
 public final class Endpoint {
     private final boolean isSecure;
@@ -28,40 +28,40 @@ public final class Endpoint {
         this.host = host;
         this.version = version;
         this.metadata = metadata;
-        // Refused here and not when it is offered.
+        // Validates the values now, so that the error points to the call that set them.
         offer("", "");
     }
 
     /**
-     * {@return that port at this member's address, by HTTP}
+     * {@return an HTTP endpoint on this member's advertised host}
      *
-     * @param port the one that the server really has, 1 to 65535
-     * @throws InvalidValueException when it is out of range
+     * @param port the port on which the server listens, 1 to 65535
+     * @throws InvalidValueException if it is out of range
      */
     public static Endpoint at(final int port) {
         return new Endpoint(false, port, "", "", Map.of());
     }
 
-    /** {@return the same by HTTPS} */
+    /** {@return this endpoint with HTTPS} */
     public Endpoint https() {
         return new Endpoint(true, port, host, version, metadata);
     }
 
     /**
-     * {@return the same there}
+     * {@return this endpoint on another host than the member's}
      *
-     * @param name of a host or an IP address, where others reach the server under another than this member
-     * @throws InvalidValueException when it is null or no such name
+     * @param name a host name or an IP address
+     * @throws InvalidValueException if it is null or malformed
      */
     public Endpoint host(final String name) {
         return new Endpoint(isSecure, port, name, version, metadata);
     }
 
     /**
-     * {@return the same with it}
+     * {@return this endpoint with an application version}
      *
-     * @param name of the application's version
-     * @throws InvalidValueException when it is null or has what it must not
+     * @param name the version
+     * @throws InvalidValueException if it is null or malformed
      */
     public Endpoint version(final String name) {
         return new Endpoint(isSecure, port, host, name, metadata);

@@ -6,13 +6,13 @@ import io.gossip.spi.service.ServiceOffer;
 import java.net.URI;
 import java.util.Map;
 
-/** A process that offers a service, and where. Equal to another when all that it says is. Any thread. */
+/** A process that offers a service. Two instances are equal if their member, service, address and offer are. Thread-safe. */
 public final class Instance {
     private final NodeId node;
     private final String service;
     private final NodeAddress address;
     private final ServiceOffer offer;
-    /** Requests of this process that are not answered, by instance; none where there is none. */
+    /** The number of outstanding requests from this process to each instance. Idle instances have no entry. */
     private final Map<Instance, Integer> open;
 
     Instance(
@@ -28,32 +28,32 @@ public final class Instance {
         this.open = open;
     }
 
-    /** {@return the member that this is} */
+    /** {@return the id of the member that offers the service} */
     public NodeId node() {
         return node;
     }
 
-    /** {@return its service, in lower case} */
+    /** {@return the name of the service, in lower case} */
     public String service() {
         return service;
     }
 
-    /** {@return where it takes requests} */
+    /** {@return the address of its server} */
     public NodeAddress address() {
         return address;
     }
 
-    /** {@return whether by HTTPS} */
+    /** {@return whether its server uses HTTPS} */
     public boolean isSecure() {
         return offer.record().isSecure();
     }
 
-    /** {@return the zone it says to be in; empty when it says none} */
+    /** {@return its zone, or an empty string} */
     public String zone() {
         return offer.record().zone();
     }
 
-    /** {@return the version it says to be of; empty when it says none} */
+    /** {@return its application version, or an empty string} */
     public String version() {
         return offer.record().version();
     }
@@ -69,9 +69,10 @@ public final class Instance {
     }
 
     /**
-     * Counts a request, so that others go where fewer are open: {@code try (OpenRequest request = instance.begin()) { … }}.
+     * Counts an outstanding request, so that {@link Services#choose} prefers less loaded instances:
+     * {@code try (OpenRequest request = instance.begin()) { … }}.
      *
-     * @return to be closed when it is answered
+     * @return the request, to be closed when it has ended
      */
     public OpenRequest begin() {
         return new OpenRequest(this, open);
@@ -95,7 +96,7 @@ public final class Instance {
         return node.hashCode() * 31 + address.hashCode();
     }
 
-    /** Its service, member and address: nothing in it moves a cursor or begins a line. */
+    /** Returns the service, member and address, without control characters. */
     @Override
     public String toString() {
         return service + " of " + node + " at " + address;

@@ -4,7 +4,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A request of this process that is not answered yet. Any thread. */
+/** An outstanding request, which counts as load on its instance until it is closed. Thread-safe. */
 public final class OpenRequest implements AutoCloseable {
     private final Instance instance;
     private final Map<Instance, Integer> open;
@@ -16,12 +16,12 @@ public final class OpenRequest implements AutoCloseable {
         open.merge(instance, 1, Integer::sum);
     }
 
-    /** {@return where to send it: {@link Instance#uri}} */
+    /** {@return the {@link Instance#uri} to send the request to} */
     public URI uri() {
         return instance.uri();
     }
 
-    /** It is answered, or failed. Idempotent. */
+    /** Ends the request, whether it succeeded or failed. Idempotent. */
     @Override
     public void close() {
         if (isClosed.compareAndSet(false, true)) {

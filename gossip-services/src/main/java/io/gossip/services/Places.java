@@ -15,11 +15,13 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Which members have a key: for caches, routing, and all that is merely faster when one member does it. All members that know of each other
- * agree without a word, and who comes or goes moves only its own keys. For a moment after a change two may take themselves for the first; who
- * must not have that needs duties.
+ * Assigns keys to members by consistent hashing, for caches and request routing. Members with the same view of the cluster compute the
+ * same owners without exchanging messages. When a member joins or leaves, only its keys move.
  *
- * <p>A place is a name: the application keeps what belongs there, and finds it anew elsewhere. Any thread; looking up allocates nothing.
+ * <p>Ownership is not exclusive: just after a change, or during a partition, two members may both consider themselves the primary. Use
+ * gossip-duties for work that must not be done twice. This class moves no data.
+ *
+ * <p>Thread-safe. A lookup allocates only when it is the first in its hash slot since the last change.
  */
 public final class Places implements AutoCloseable {
     private static final int MAX_COPIES = 100;
@@ -27,9 +29,9 @@ public final class Places implements AutoCloseable {
     private final ServiceNode node;
     private final StoreKey<PlaceRecord> key;
     private final int copies;
-    private final ReentrantLock looking = new ReentrantLock();
+    private final ReentrantLock refreshLock = new ReentrantLock();
     private final Subscription subscription;
-    private volatile PlaceTable table;
+    private volatile RendezvousTable table;
     private volatile boolean hasJoined;
 
     private Places(final ServiceNode node, final String name, final int copies) {
@@ -37,93 +39,93 @@ public final class Places implements AutoCloseable {
         this.node = node;
         this.key = PlaceRecord.key(name);
         this.copies = copies;
-        OwnProcess.removeFormer(node.store(), key, PlaceRecord::process);
-        table = new PlaceTable(node.store().values(key), copies);
-        subscription = node.onChange(key, this::look);
+        ProcessId.removeIfStale(node.store(), key, PlaceRecord::process);
+        table = new RendezvousTable(node.store().values(key), copies);
+        subscription = node.onChange(key, this::refresh);
     }
 
     /**
-     * {@return places of whoever joins them; to be closed before the node is}
+     * {@return a key placement over the members that join it; close it before the node}
      *
-     * @param node may be started before or after this
-     * @param name of these places, 1 to 100 characters without blanks; the same everywhere
-     * @param copies how many members have each key, 1 to 100
-     * @throws InvalidValueException when an argument is null, malformed or out of range
-     * @throws LifecycleException when the node is closed
+     * @param node the local node, which need not be started yet
+     * @param name identifies the placement on all members; 1 to 100 characters without whitespace
+     * @param copies the number of owners of each key, 1 to 100
+     * @throws InvalidValueException if an argument is null, malformed or out of range
+     * @throws LifecycleException if the node is closed
      */
     public static Places of(final Gossiper node, final String name, final int copies) {
         return new Places(new RealServiceNode(Arguments.notNull(node, "node")), name, copies);
     }
 
-    /** The same on a node of a simulation, in virtual time, for its present life. */
+    /** As {@link #of(Gossiper, String, int)}, for a simulated node. A restarted node needs a new object. */
     public static Places of(final ModuleNode node, final String name, final int copies) {
         return new Places(new VirtualServiceNode(Arguments.notNull(node, "node")), name, copies);
     }
 
-    /** One at a time: else who read earlier could write later. */
-    private void look() {
-        looking.lock();
+    /** The lock keeps a thread that read older records from overwriting a newer table. */
+    private void refresh() {
+        refreshLock.lock();
         try {
-            final Map<NodeId, PlaceRecord> now = node.store().values(key);
-            if (!now.equals(table.members)) {
-                table = new PlaceTable(now, copies);
+            final Map<NodeId, PlaceRecord> current = node.store().values(key);
+            if (!current.equals(table.members)) {
+                table = new RendezvousTable(current, copies);
             }
         } finally {
-            looking.unlock();
+            refreshLock.unlock();
         }
     }
 
-    /** This member takes the usual share of keys, in the zone of the node. */
+    /** Makes this member an owner of keys, with weight 1 and the node's zone. */
     public void join() {
         join(1, node.zone());
     }
 
     /**
-     * This member takes a share of keys. Joining again replaces what was said.
+     * Makes this member an owner of keys. Joining again replaces the weight and the zone.
      *
-     * @param weight 0.001 to 1,000; one with 2 has twice as much as one with 1
-     * @param zone where it runs, or empty: copies of a key are in different zones, as far as there are enough
-     * @throws InvalidValueException when the weight is out of range, or the zone is null, over-long or has blanks
+     * @param weight 0.001 to 1,000; a member with weight 2 owns twice as many keys as one with weight 1
+     * @param zone the member's zone, or empty; the owners of a key are in different zones as far as possible
+     * @throws InvalidValueException if the weight is out of range, or the zone is null, too long or contains whitespace
      */
     public void join(final double weight, final String zone) {
         final long rounded = Math.round(weight * PlaceRecord.USUAL_WEIGHT);
         if (rounded < 1 || rounded > PlaceRecord.MAX_WEIGHT) {
             throw new InvalidValueException("out of range [0.001, 1000], weight=" + weight);
         }
-        node.store().updateSelf(key, new PlaceRecord((int) rounded, zone, OwnProcess.NAME));
+        node.store().updateSelf(key, new PlaceRecord((int) rounded, zone, ProcessId.CURRENT));
         hasJoined = true;
-        look();
+        refresh();
     }
 
-    /** This member has no keys any more. A member that stops has none, either. */
+    /** Gives up all keys of this member. Stopping the node has the same effect. */
     public void leave() {
         hasJoined = false;
         node.store().removeSelf(key);
-        look();
+        refresh();
     }
 
     /**
-     * {@return the members that have it, the first one first; empty when nobody has joined}
+     * {@return the owners of a key, primary first; empty if no member has joined}
      *
-     * @param name of a key
-     * @throws InvalidValueException when it is null
+     * @param name the key
+     * @throws InvalidValueException if it is null
      */
     public List<NodeId> members(final String name) {
-        return table.of(Arguments.notNull(name, "key").hashCode());
+        return table.owners(Arguments.notNull(name, "key").hashCode());
     }
 
-    /** The same for a key that is a number. */
+    /** As {@link #members(String)}, for a numeric key. */
     public List<NodeId> members(final long number) {
-        return table.of(number);
+        return table.owners(number);
     }
 
-    /** {@return which part of all keys each member has, copies included: all parts together are 1; a fresh map} */
+    /** {@return a new map with each member's fraction of all keys, replicas included; the fractions add up to 1} */
     public Map<NodeId, Double> shares() {
-        final PlaceTable now = table;
+        final RendezvousTable current = table;
         final Map<NodeId, Integer> counts = new TreeMap<>();
         int all = 0;
-        for (int slot = 0; slot < PlaceTable.SLOTS; slot++) {
-            for (final NodeId member : now.ofSlot(slot)) {
+        for (int slot = 0; slot < RendezvousTable.SLOTS; slot++) {
+            for (final NodeId member : current.ownersOfSlot(slot)) {
                 counts.merge(member, 1, Integer::sum);
                 all++;
             }
@@ -135,7 +137,7 @@ public final class Places implements AutoCloseable {
         return shares;
     }
 
-    /** This member leaves, if it has joined by this, and hears of no changes any more. Idempotent. */
+    /** Stops following changes, and leaves the placement if this object has joined it. Idempotent. */
     @Override
     public void close() {
         subscription.close();

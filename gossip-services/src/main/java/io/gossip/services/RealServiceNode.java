@@ -12,7 +12,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** A node with listeners: nothing here has a thread of its own. */
+/** Adapts a real node. It relies on listeners and starts no thread. */
 record RealServiceNode(Gossiper node) implements ServiceNode {
     @Override
     public GossipStore store() {
@@ -41,7 +41,7 @@ record RealServiceNode(Gossiper node) implements ServiceNode {
 
     @Override
     public Subscription onChange(final StoreKey<?> key, final Runnable task) {
-        // Values, of this member, too; and suspicions, which change none.
+        // A suspicion changes no value, so membership events are needed as well.
         final Subscription values = node.watch(StoreKey.bytes(key.name()), all -> task.run());
         final Subscription members = node.subscribe(event -> task.run());
         return new Subscription() {
@@ -64,7 +64,7 @@ record RealServiceNode(Gossiper node) implements ServiceNode {
     }
 
     @Override
-    public void atNextStart(final Runnable task) {
-        NextStart.await(node, task);
+    public void onNextStart(final Runnable task) {
+        RestartListener.register(node, task);
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** The node that services and places stand on, in earnest or in virtual time. Any thread in earnest. */
+/** What {@link Services} and {@link Places} need from a real or a simulated node. Thread-safe for a real node. */
 interface ServiceNode {
     GossipStore store();
 
@@ -16,21 +16,18 @@ interface ServiceNode {
 
     RandomGenerator random();
 
-    /** @return in which this process runs; empty for none */
+    /** Returns the zone of this process, or an empty string. */
     String zone();
 
-    /** @return completes when the time has passed */
+    /** Returns a future that completes after the delay. */
     CompletableFuture<Void> after(Duration delay);
 
-    /**
-     * @param key of which members, this one included
-     * @param task called soon, and again when members or their values under the key may be others
-     */
+    /** Runs a task soon, and again whenever the membership or any member's value of the key may have changed. */
     Subscription onChange(StoreKey<?> key, Runnable task);
 
-    /** @param task called before the node says good-bye, which waits for it for a while */
+    /** Runs a task before the node leaves gracefully. The node waits for it for a limited time. */
     void beforeLeaving(Runnable task);
 
-    /** @param task called soon after the node, which is about to stop, runs again in this process */
-    void atNextStart(Runnable task);
+    /** Runs a task once, after the node that is now stopping has been started again in this process. */
+    void onNextStart(Runnable task);
 }

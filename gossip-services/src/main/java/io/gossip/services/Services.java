@@ -23,56 +23,57 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Services that are found by name. A process says which it offers, and every member knows all instances out of its own memory: no server, and
- * no thread. Names are the same in upper and lower case. Any thread; make one and keep it, since it counts open requests.
+ * Service discovery without a registry server. Each process publishes the services that it offers in the replicated store, so every
+ * lookup reads local memory. Service names are case-insensitive.
+ *
+ * <p>Thread-safe, and starts no thread. Create one object for a node and keep it, because it counts outstanding requests.
  */
 public final class Services {
-    private static final Duration ALL_KNOW = Duration.ofSeconds(1);
-    private static final Duration USUAL_DRAIN_TIME = Duration.ofMillis(250);
+    private static final Duration DRAIN_ACK_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration DEFAULT_DRAIN_TIME = Duration.ofMillis(250);
     private static final Duration MAX_DRAIN_TIME = Duration.ofHours(1);
 
     private final ServiceNode node;
     private final String zone;
     private final Duration drainTime;
     private final Map<Instance, Integer> open;
-    /** Whether the node waits for these before it says good-bye. */
-    private final AtomicBoolean areOffered;
-    /** What was drained only since the node stops: it is offered again when that starts. */
-    private final Map<StoreKey<ServiceOffer>, ServiceOffer> resting;
+    /** Whether {@link #drainAll} is registered to run before the node leaves. */
+    private final AtomicBoolean hasLeaveHook;
+    /** The offers that were drained only because the node stopped. They are restored when it starts again. */
+    private final Map<StoreKey<ServiceOffer>, ServiceOffer> suspended;
 
     private Services(
             final ServiceNode node,
             final String zone,
             final Duration drainTime,
             final Map<Instance, Integer> open,
-            final AtomicBoolean areOffered,
-            final Map<StoreKey<ServiceOffer>, ServiceOffer> resting) {
+            final AtomicBoolean hasLeaveHook,
+            final Map<StoreKey<ServiceOffer>, ServiceOffer> suspended) {
         this.node = node;
         this.zone = zone;
         this.drainTime = drainTime;
         this.open = open;
-        this.areOffered = areOffered;
-        this.resting = resting;
+        this.hasLeaveHook = hasLeaveHook;
+        this.suspended = suspended;
     }
 
     /**
-     * {@return the services of its cluster}
+     * {@return service discovery for the node's cluster}
      *
-     * @param node may be started before or after this
-     * @throws InvalidValueException when it is null
+     * @param node the local node, which need not be started yet
+     * @throws InvalidValueException if it is null
      */
     public static Services of(final Gossiper node) {
         final Services services = of(new RealServiceNode(Arguments.notNull(node, "node")));
-        services.withdrawFormer();
+        services.removeStaleOffers();
         return services;
     }
 
     /**
-     * The same on a node of a simulation, in virtual time.
+     * {@return service discovery for a simulated node, in virtual time}
      *
-     * @param node {@code cluster.node("n0")}, which runs; in its next life it needs other {@code Services}
-     * @return the services of its cluster
-     * @throws InvalidValueException when it is null
+     * @param node a running node, such as {@code cluster.node("n0")}; after a restart it needs a new {@code Services} object
+     * @throws InvalidValueException if it is null
      */
     public static Services of(final ModuleNode node) {
         return of(new VirtualServiceNode(Arguments.notNull(node, "node")));
@@ -82,20 +83,20 @@ public final class Services {
         return new Services(
                 node,
                 node.zone(),
-                USUAL_DRAIN_TIME,
+                DEFAULT_DRAIN_TIME,
                 new ConcurrentHashMap<>(),
                 new AtomicBoolean(),
                 new ConcurrentHashMap<>());
     }
 
-    /** What an earlier process has offered would be asked for here, too. */
-    private void withdrawFormer() {
-        own().forEach(service ->
-                OwnProcess.removeFormer(node.store(), ServiceRecord.key(service), ServiceRecord::process));
+    /** A durable store restores the offers of an earlier process, whose servers no longer run. */
+    private void removeStaleOffers() {
+        localServices().forEach(service ->
+                ProcessId.removeIfStale(node.store(), ServiceRecord.key(service), ServiceRecord::process));
     }
 
-    /** {@return names of services that this member's record has} */
-    private List<String> own() {
+    /** Returns the names of the services for which this member has a record. */
+    private List<String> localServices() {
         final GossipStore store = node.store();
         return store.localNodeInfo(store.nodeId()).entries().keySet().stream()
                 .flatMap(name -> ServiceRecord.service(name).stream())
@@ -103,28 +104,28 @@ public final class Services {
     }
 
     /**
-     * {@return these services with that zone}
+     * {@return a copy with another zone than the node's}
      *
-     * @param name of the zone that this process runs in, if it is another than that of the node: it is told with each service, and
-     *     {@link #choose} prefers instances there
-     * @throws InvalidValueException when it is null, longer than 100 characters, or has blanks or what cannot be seen
+     * @param name the zone of this process, which is published with each offer and preferred by {@link #choose}
+     * @throws InvalidValueException if it is null, is longer than 100 characters, or contains whitespace or invisible characters
      */
     public Services zone(final String name) {
         Endpoint.at(1).offer(name, "");
-        return new Services(node, name, drainTime, open, areOffered, resting);
+        return new Services(node, name, drainTime, open, hasLeaveHook, suspended);
     }
 
     /**
-     * {@return these services with that time for requests under way}
+     * {@return a copy with another drain time}
      *
-     * @param time how long {@link #drain} waits once the others know, for requests that they had chosen this instance for: 0 to 1 hour, a
-     *     quarter of a second unless set. Callers that have just started, or get little processor time, need seconds. A node that stops drains
-     *     with the time of the object that offered first, and waits no longer than half its leave timeout
-     * @throws InvalidValueException when it is null or out of range
+     * <p>A stopping node drains with the time of the object that made the first offer, and waits for at most half its leave timeout.
+     *
+     * @param time how long {@link #drain} waits, once the peers have acknowledged it, for requests that are already on their way: 0 to 1
+     *     hour, by default 250 ms. Callers that have just started or are short of CPU can need seconds
+     * @throws InvalidValueException if it is null or out of range
      */
     public Services drainTime(final Duration time) {
         Arguments.inRange(time, Duration.ZERO, MAX_DRAIN_TIME, "drainTime");
-        return new Services(node, zone, time, open, areOffered, resting);
+        return new Services(node, zone, time, open, hasLeaveHook, suspended);
     }
 
     /** As {@link #offer(String, Endpoint)}, by HTTP at this member's address. */
@@ -133,50 +134,51 @@ public final class Services {
     }
 
     /**
-     * Says that this process takes requests for a service. Call it when the server does: others come at once. It stands until it is
-     * drained or withdrawn, or the process ends; offering it again replaces what was said. A node that says good-bye drains it before, and
-     * offers it again when it is started again.
+     * Registers this process as an instance of a service. Call it when the server accepts requests, because they can arrive at once.
      *
-     * @param service its name, 1 to 100 characters without blanks, all visible; what is to stand in a URL has letters, digits and hyphens
-     * @param endpoint where
-     * @throws InvalidValueException when an argument is null or malformed
-     * @throws LimitExceededException when this node has too many keys
+     * <p>The offer lasts until it is drained or withdrawn, or the process ends. A second offer of the service replaces the first. A node
+     * that leaves gracefully drains its offers, and restores them when it is started again.
+     *
+     * @param service the name, 1 to 100 visible characters; for use in a URL, only letters, digits and hyphens
+     * @param endpoint the address of the server
+     * @throws InvalidValueException if an argument is null or malformed
+     * @throws LimitExceededException if this node has too many keys
      */
     public void offer(final String service, final Endpoint endpoint) {
         final StoreKey<ServiceOffer> key = ServiceOffer.key(service);
-        final ServiceOffer offer = Arguments.notNull(endpoint, "endpoint").offer(zone, OwnProcess.NAME);
-        resting.remove(key);
+        final ServiceOffer offer = Arguments.notNull(endpoint, "endpoint").offer(zone, ProcessId.CURRENT);
+        suspended.remove(key);
         node.store().updateSelf(key, offer);
-        if (areOffered.compareAndSet(false, true)) {
+        if (hasLeaveHook.compareAndSet(false, true)) {
             node.beforeLeaving(this::drainAll);
         }
     }
 
-    /** When the JVM ends, the good-bye and the end of a server come side by side. */
+    /** At JVM shutdown the node leaves while the servers stop, so the application cannot be relied on to drain first. */
     private void drainAll() {
-        node.atNextStart(this::offerAgain);
-        CompletableFuture.allOf(own().stream()
+        node.onNextStart(this::resumeOffers);
+        CompletableFuture.allOf(localServices().stream()
                         .map(ServiceOffer::key)
-                        .flatMap(key -> said(key).filter(offer -> offer.record().isUp()).stream()
-                                .map(offer -> rest(key, offer)))
+                        .flatMap(key -> localOffer(key).filter(offer -> offer.record().isUp()).stream()
+                                .map(offer -> suspend(key, offer)))
                         .toArray(CompletableFuture[]::new))
                 .join();
     }
 
-    private Optional<ServiceOffer> said(final StoreKey<ServiceOffer> key) {
+    private Optional<ServiceOffer> localOffer(final StoreKey<ServiceOffer> key) {
         return node.store().value(node.store().nodeId(), key);
     }
 
-    private CompletableFuture<Void> rest(final StoreKey<ServiceOffer> key, final ServiceOffer offer) {
-        resting.put(key, offer);
+    private CompletableFuture<Void> suspend(final StoreKey<ServiceOffer> key, final ServiceOffer offer) {
+        suspended.put(key, offer);
         return drain(key, offer);
     }
 
-    /** What the application has said of a service meanwhile holds, also through another object of this class. */
-    private void offerAgain() {
-        resting.keySet()
-                .forEach(each -> resting.computeIfPresent(each, (key, offer) -> {
-                    if (said(key).equals(Optional.of(offer.draining()))) {
+    /** Restores the suspended offers, except those that the application has changed since, through any object of this class. */
+    private void resumeOffers() {
+        suspended.keySet()
+                .forEach(each -> suspended.computeIfPresent(each, (key, offer) -> {
+                    if (localOffer(key).equals(Optional.of(offer.draining()))) {
                         node.store().updateSelf(key, offer);
                     }
                     return null;
@@ -184,39 +186,41 @@ public final class Services {
     }
 
     /**
-     * Says that this process takes no new requests for a service soon: call it before its server stops. Nobody is sent here again, even if
-     * nobody else is left.
+     * Tells all members to stop sending requests for a service to this process. Call it before the server stops. A drained instance is
+     * not chosen even if no other is left.
      *
-     * @return completes when the server may stop: the others know, which is waited for a second, and requests under way have had the
-     *     {@link #drainTime} to arrive. Never fails
-     * @throws InvalidValueException when the name is none
+     * @param service the name of the service
+     * @return a future that completes when the server may stop: the peers have acknowledged the change or one second has passed, and then
+     *     the {@link #drainTime} has elapsed. It never fails
+     * @throws InvalidValueException if the name is not valid
      */
     public CompletableFuture<Void> drain(final String service) {
         final StoreKey<ServiceOffer> key = ServiceOffer.key(service);
-        resting.remove(key);
-        return said(key).map(offer -> drain(key, offer)).orElseGet(() -> CompletableFuture.completedFuture(null));
+        suspended.remove(key);
+        return localOffer(key).map(offer -> drain(key, offer)).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     private CompletableFuture<Void> drain(final StoreKey<ServiceOffer> key, final ServiceOffer offer) {
-        CompletableFuture<Boolean> known;
+        CompletableFuture<Boolean> acknowledged;
         try {
             node.store().updateSelf(key, offer.draining());
-            known = node.messenger().spread(ALL_KNOW).reached(1);
+            acknowledged = node.messenger().spread(DRAIN_ACK_TIMEOUT).reached(1);
         } catch (final LifecycleException e) {
-            // It has ended, maybe just now, and others have heard of that.
-            known = CompletableFuture.completedFuture(true);
+            // The node has stopped, so its peers no longer list this instance.
+            acknowledged = CompletableFuture.completedFuture(true);
         }
-        return known.thenCompose(all -> node.after(drainTime));
+        return acknowledged.thenCompose(all -> node.after(drainTime));
     }
 
     /**
-     * Offers a service no more. {@link #drain} goes before.
+     * Removes this process's offer of a service at once. To lose no request, {@link #drain} it first.
      *
-     * @throws InvalidValueException when the name is none
+     * @param service the name of the service
+     * @throws InvalidValueException if the name is not valid
      */
     public void withdraw(final String service) {
         final StoreKey<ServiceOffer> key = ServiceOffer.key(service);
-        resting.remove(key);
+        suspended.remove(key);
         node.store().removeSelf(key);
     }
 
@@ -267,7 +271,7 @@ public final class Services {
      * @throws InvalidValueException if the name is not valid
      */
     public Optional<Instance> choose(final String service) {
-        return Choice.of(candidates(service), zone, node.random());
+        return InstanceChooser.choose(candidates(service), zone, node.random());
     }
 
     /**

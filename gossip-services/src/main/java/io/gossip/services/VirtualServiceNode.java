@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** A node in virtual time, which is looked at again and again. */
+/** Adapts a simulated node. It has no listeners, so changes are polled in virtual time. */
 record VirtualServiceNode(ModuleNode node) implements ServiceNode {
-    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     @Override
     public GossipStore store() {
@@ -45,25 +45,25 @@ record VirtualServiceNode(ModuleNode node) implements ServiceNode {
 
     @Override
     public Subscription onChange(final StoreKey<?> key, final Runnable task) {
-        final Looks looks = new Looks(node, task);
-        looks.run();
-        return looks;
+        final PollingSubscription subscription = new PollingSubscription(node, task);
+        subscription.run();
+        return subscription;
     }
 
-    /** Nothing waits in virtual time. */
+    /** A simulated node cannot block while it leaves. */
     @Override
     public void beforeLeaving(final Runnable task) {}
 
-    /** The next life has other services. */
+    /** A restarted simulated node gets a new {@link Services} object. */
     @Override
-    public void atNextStart(final Runnable task) {}
+    public void onNextStart(final Runnable task) {}
 
-    private static final class Looks implements Subscription, Runnable {
+    private static final class PollingSubscription implements Subscription, Runnable {
         private final ModuleNode node;
         private final Runnable task;
         private boolean isClosed;
 
-        Looks(final ModuleNode node, final Runnable task) {
+        PollingSubscription(final ModuleNode node, final Runnable task) {
             this.node = node;
             this.task = task;
         }
@@ -72,7 +72,7 @@ record VirtualServiceNode(ModuleNode node) implements ServiceNode {
         public void run() {
             if (!isClosed) {
                 task.run();
-                node.runAfter(LOOK, this);
+                node.runAfter(POLL_INTERVAL, this);
             }
         }
 

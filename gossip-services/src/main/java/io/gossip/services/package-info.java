@@ -1,7 +1,4 @@
-/**
- * Who offers which service, and which members have a key: {@link io.gossip.services.Services} and {@link io.gossip.services.Places} are the ways
- * in. Depends on the API of gossip only.
- */
+/** Service discovery ({@link io.gossip.services.Services}) and key placement by consistent hashing ({@link io.gossip.services.Places}). */
 @NullMarked
 package io.gossip.services;
 

@@ -26,12 +26,12 @@ class PlacesTest {
         for (int i = 0; i < 50; i++) {
             members.put(NodeId.of(name + i), new PlaceRecord(PlaceRecord.USUAL_WEIGHT, "", ""));
         }
-        final PlaceTable table = new PlaceTable(members, 1);
+        final RendezvousTable table = new RendezvousTable(members, 1);
         final Map<NodeId, Integer> counts = new HashMap<>();
-        for (int slot = 0; slot < PlaceTable.SLOTS; slot++) {
-            counts.merge(table.ofSlot(slot).get(0), 1, Integer::sum);
+        for (int slot = 0; slot < RendezvousTable.SLOTS; slot++) {
+            counts.merge(table.ownersOfSlot(slot).get(0), 1, Integer::sum);
         }
-        final double due = PlaceTable.SLOTS / 50.0;
+        final double due = RendezvousTable.SLOTS / 50.0;
         counts.forEach((node, count) -> assertEquals(1, count / due, 0.1, node::toString));
         assertEquals(50, counts.size());
     }
@@ -43,12 +43,12 @@ class PlacesTest {
         for (int i = 0; i < 7; i++) {
             members.put(NodeId.of("n" + i), new PlaceRecord(1_000 + 500 * (i % 3), "zone-" + i % 2, ""));
         }
-        final PlaceTable table = new PlaceTable(members, 2);
+        final RendezvousTable table = new RendezvousTable(members, 2);
         final StringBuilder found = new StringBuilder();
         for (final String key : List.of("", "a", "account 7", "Überweisung", "x".repeat(1_000))) {
-            found.append(table.of(key.hashCode())).append(' ');
+            found.append(table.owners(key.hashCode())).append(' ');
         }
-        found.append(table.of(-1)).append(' ').append(table.of(Long.MAX_VALUE));
+        found.append(table.owners(-1)).append(' ').append(table.of(Long.MAX_VALUE));
         assertEquals("[n1, n2] [n5, n2] [n4, n5] [n1, n2] [n4, n5] [n0, n5] [n5, n2]", found.toString());
     }
 

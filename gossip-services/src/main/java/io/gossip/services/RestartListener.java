@@ -8,36 +8,36 @@ import io.gossip.Gossiper;
 import io.gossip.Subscription;
 import java.util.concurrent.CompletableFuture;
 
-/** Calls a task once, when a node that is about to stop runs again. Called by one thread at a time. */
-final class NextStart implements GossipListener {
+/** Runs a task once, when a stopping node has been started again. The node delivers its events serially. */
+final class RestartListener implements GossipListener {
     private final Gossiper node;
     private final Runnable task;
-    private final Generation former;
-    /** Known a moment after the first event, maybe. */
+    private final Generation stoppedGeneration;
+    /** The first event can arrive before {@code subscribe} has returned. */
     private final CompletableFuture<Subscription> subscription = new CompletableFuture<>();
 
-    private boolean isOver;
+    private boolean hasRun;
 
-    private NextStart(final Gossiper node, final Runnable task) {
+    private RestartListener(final Gossiper node, final Runnable task) {
         this.node = node;
         this.task = task;
-        this.former = life();
+        this.stoppedGeneration = generation();
     }
 
-    static void await(final Gossiper node, final Runnable task) {
-        final NextStart next = new NextStart(node, task);
-        next.subscription.complete(node.subscribe(next));
+    static void register(final Gossiper node, final Runnable task) {
+        final RestartListener listener = new RestartListener(node, task);
+        listener.subscription.complete(node.subscribe(listener));
     }
 
-    private Generation life() {
+    private Generation generation() {
         final ClusterView view = node.view();
         return view.members().get(view.self()).incarnation().generation();
     }
 
     @Override
     public void onEvent(final GossipEvent event) {
-        if (!isOver && !life().equals(former)) {
-            isOver = true;
+        if (!hasRun && !generation().equals(stoppedGeneration)) {
+            hasRun = true;
             task.run();
             final Object unused = subscription.thenAccept(Subscription::close);
         }

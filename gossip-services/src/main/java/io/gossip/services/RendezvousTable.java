@@ -12,49 +12,49 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which members have which slot, by rendezvous hashing with weights (Thaler and Ravishankar, <i>Using Name-Based Mappings to Increase Hit
- * Rates</i>, 1998). Members with the same record compute the same, on every machine. Any thread.
+ * Assigns hash slots to members by weighted rendezvous hashing (Thaler and Ravishankar, <i>Using Name-Based Mappings to Increase Hit
+ * Rates</i>, 1998). The same records give the same table on every machine. Thread-safe.
  */
-final class PlaceTable {
-    /** So many that shares of 50 members are equal to a few percent. */
+final class RendezvousTable {
+    /** Enough slots to keep the shares of 50 members equal within a few percent. */
     static final int SLOTS = 1 << 16;
 
-    private static final long GOLDEN = 0x9E3779B97F4A7C15L;
+    private static final long GOLDEN_GAMMA = 0x9E3779B97F4A7C15L;
     private static final int DOUBLE_BITS = 53;
 
     final Map<NodeId, PlaceRecord> members;
     private final int copies;
-    /** Filled when first asked for. Two threads may both do so, and find the same: immutable lists need no more than this. */
+    /** Computed lazily. The race is harmless: both threads compute the same immutable list. */
     private final List<NodeId>[] slots;
 
     private record Ranked(NodeId node, String zone, double score) {}
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    PlaceTable(final Map<NodeId, PlaceRecord> members, final int copies) {
+    RendezvousTable(final Map<NodeId, PlaceRecord> members, final int copies) {
         this.members = Collections.unmodifiableMap(new TreeMap<>(members));
         this.copies = copies;
         this.slots = new List[SLOTS];
     }
 
-    /** @param hash of a key */
-    List<NodeId> of(final long hash) {
-        final int slot = (int) (mixed(hash) >>> (Long.SIZE - 16));
-        final List<NodeId> known = slots[slot];
-        return known == null ? find(slot) : known;
+    /** Returns the owners of the key with this hash, primary first. */
+    List<NodeId> owners(final long hash) {
+        final int slot = (int) (mix(hash) >>> (Long.SIZE - 16));
+        final List<NodeId> cached = slots[slot];
+        return cached == null ? computeOwners(slot) : cached;
     }
 
-    List<NodeId> ofSlot(final int slot) {
-        return slots[slot] == null ? find(slot) : slots[slot];
+    List<NodeId> ownersOfSlot(final int slot) {
+        return slots[slot] == null ? computeOwners(slot) : slots[slot];
     }
 
-    private List<NodeId> find(final int slot) {
+    private List<NodeId> computeOwners(final int slot) {
         final List<Ranked> ranked = new ArrayList<>();
-        members.forEach((node, said) -> ranked.add(new Ranked(node, said.zone(), score(slot, node, said.weight()))));
+        members.forEach((node, record) -> ranked.add(new Ranked(node, record.zone(), score(slot, node, record.weight()))));
         ranked.sort(Comparator.comparingDouble(Ranked::score).thenComparing(Ranked::node));
-        final List<NodeId> found = new ArrayList<>();
+        final List<NodeId> owners = new ArrayList<>();
         final Set<String> zones = new HashSet<>();
-        while (found.size() < copies && !ranked.isEmpty()) {
-            // The best of a zone that has none yet; when all have one, they begin anew.
+        while (owners.size() < copies && !ranked.isEmpty()) {
+            // Take the best member of a zone without a replica. Once every zone has one, start another round.
             final Ranked next = ranked.stream()
                     .filter(one -> !zones.contains(one.zone))
                     .findFirst()
@@ -64,32 +64,32 @@ final class PlaceTable {
             } else {
                 ranked.remove(next);
                 zones.add(next.zone);
-                found.add(next.node);
+                owners.add(next.node);
             }
         }
-        slots[slot] = List.copyOf(found);
+        slots[slot] = List.copyOf(owners);
         return slots[slot];
     }
 
-    /** @return the time until the first of so many events a second: the smallest wins, with a probability by weight */
+    /** Returns an exponential variate whose rate is the weight. The chance to have the lowest score is proportional to the weight. */
     private static double score(final int slot, final NodeId node, final int weight) {
-        final long drawn = mixed(mixed(slot) ^ hash(node.value())) >>> (Long.SIZE - DOUBLE_BITS);
+        final long drawn = mix(mix(slot) ^ hash(node.value())) >>> (Long.SIZE - DOUBLE_BITS);
         // StrictMath is the same on every machine, Math is not.
         return -StrictMath.log((drawn + 0.5) / (1L << DOUBLE_BITS)) / weight;
     }
 
     private static long hash(final String text) {
-        long hash = GOLDEN;
+        long hash = GOLDEN_GAMMA;
         for (int i = 0; i < text.length(); i++) {
-            hash = mixed(hash ^ text.charAt(i));
+            hash = mix(hash ^ text.charAt(i));
         }
         return hash;
     }
 
     /** The finalizer of SplitMix64 (Steele, Lea and Flood, 2014): every bit of the input changes half of the output. */
-    private static long mixed(final long value) {
-        final long begun = value + GOLDEN;
-        final long once = (begun ^ begun >>> 30) * 0xBF58476D1CE4E5B9L;
+    private static long mix(final long value) {
+        final long seeded = value + GOLDEN_GAMMA;
+        final long once = (seeded ^ seeded >>> 30) * 0xBF58476D1CE4E5B9L;
         final long twice = (once ^ once >>> 27) * 0x94D049BB133111EBL;
         return twice ^ twice >>> 31;
     }

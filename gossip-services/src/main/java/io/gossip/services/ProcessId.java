@@ -1,0 +1,33 @@
+package io.gossip.services;
+
+import io.gossip.GossipStore;
+import io.gossip.StoreKey;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Identifies the process that wrote a record. A durable record outlives its process and is stale after a restart. */
+final class ProcessId {
+    /** A random id of this JVM. */
+    static final String CURRENT = Long.toString(new SecureRandom().nextLong() >>> 1, Character.MAX_RADIX);
+
+    private ProcessId() {}
+
+    /**
+     * Removes this member's record if an earlier process wrote it or it cannot be decoded.
+     *
+     * @param writer returns the process id in a record
+     */
+    static <T> void removeIfStale(final GossipStore store, final StoreKey<T> key, final Function<T, String> writer) {
+        final Optional<T> stored;
+        try {
+            stored = store.value(store.nodeId(), key);
+        } catch (final RuntimeException e) {
+            store.removeSelf(key);
+            return;
+        }
+        if (stored.isPresent() && !writer.apply(stored.get()).equals(CURRENT)) {
+            store.removeSelf(key);
+        }
+    }
+}
