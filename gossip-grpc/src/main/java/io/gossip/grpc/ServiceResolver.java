@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * synchronization context.
  */
 final class ServiceResolver extends NameResolver {
-    private static final Map<String, ?> PICK_FIRST =
-            Map.of("loadBalancingConfig", List.of(Map.of("pick_first", Map.of())));
+    private static final List<String> BUILT_IN_POLICIES = List.of("round_robin", "pick_first");
 
     private final Services services;
     private final String service;
@@ -139,18 +138,24 @@ final class ServiceResolver extends NameResolver {
     }
 
     /**
-     * Makes the balancer give up all addresses; calls in progress complete. {@code round_robin} treats an error or an empty list as a fault
-     * of the resolver and keeps its addresses, so the first result replaces it by {@code pick_first}, which does not. The second result
-     * restores the channel's own service config, with its policy, deadlines and retries.
+     * Makes the channel give up all addresses; calls in progress complete. An error or an empty list is not enough: {@code round_robin}
+     * keeps its addresses, and {@code pick_first} of grpc-java 1.63.0 panics when the same address returns. The channel does discard its
+     * balancer when the policy changes, and one of two policies differs from the current one. The last result restores the channel's own
+     * service config, with its policy, deadlines and retries.
      */
     private void dropConnections() {
-        if (!reportedAddresses.isEmpty()) {
-            reportedAddresses = List.of();
-            listener.onResult(result(List.of())
-                    .setServiceConfig(channel.getServiceConfigParser().parseServiceConfig(PICK_FIRST))
-                    .build());
-            listener.onResult(result(List.of()).build());
+        if (reportedAddresses.isEmpty()) {
+            return;
         }
+        reportedAddresses = List.of();
+        for (final String policy : BUILT_IN_POLICIES) {
+            final ConfigOrError config = channel.getServiceConfigParser()
+                    .parseServiceConfig(Map.of("loadBalancingConfig", List.of(Map.of(policy, Map.of()))));
+            if (config.getError() == null) {
+                listener.onResult(result(List.of()).setServiceConfig(config).build());
+            }
+        }
+        listener.onResult(result(List.of()).build());
     }
 
     @SuppressWarnings("deprecation") // Its replacement does not exist in grpc-java 1.63.

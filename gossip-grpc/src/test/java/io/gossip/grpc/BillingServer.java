@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -53,7 +54,8 @@ record BillingServer(Gossiper node, Services services, Server server, int port) 
 
     /** Starts a server that is not offered yet. */
     static BillingServer listen(final String id, final Gossiper seed, final int port) throws IOException {
-        final Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", port))
+        final Server server = NettyServerBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .addService(ServerServiceDefinition.builder("billing")
                         .addMethod(INVOICE, ServerCalls.asyncUnaryCall((request, response) -> {
                             response.onNext(id);

@@ -202,7 +202,7 @@ class ServiceResolverTest {
             throws IOException {
         try (ServerSocket socket = new ServerSocket()) {
             socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress("127.0.0.1", port));
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             socket.setSoTimeout((int) TIMEOUT.toMillis());
             channel.getState(true);
             for (int i = 0; i < count; i++) {

@@ -22,7 +22,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** {@link InvoiceServer} and {@link Invoices} of docs/services.md, while all instances are restarted in turn. */
+/** Calls an HTTP service by its name while all of its instances are restarted in turn. */
 @Timeout(120)
 class InvoicesTest {
     private static final int CALLERS = 4;

@@ -15,7 +15,8 @@ final class InstanceChooser {
         }
         final List<Instance> eligible = preferZone(all, zone, random);
         final int first = random.nextInt(eligible.size());
-        final int second = eligible.size() == 1 ? first : (first + 1 + random.nextInt(eligible.size() - 1)) % eligible.size();
+        final int second =
+                eligible.size() == 1 ? first : (first + 1 + random.nextInt(eligible.size() - 1)) % eligible.size();
         final Instance one = eligible.get(first);
         final Instance other = eligible.get(second);
         return Optional.of(other.openRequests() < one.openRequests() ? other : one);
@@ -25,7 +26,8 @@ final class InstanceChooser {
      * Returns the local instances, or the remote ones for the share of requests that would overload the local zone. Assuming that callers
      * are spread evenly, a zone with half the average number of instances keeps half of its callers' requests.
      */
-    private static List<Instance> preferZone(final List<Instance> all, final String zone, final RandomGenerator random) {
+    private static List<Instance> preferZone(
+            final List<Instance> all, final String zone, final RandomGenerator random) {
         final List<Instance> local = new ArrayList<>();
         final List<Instance> remote = new ArrayList<>();
         all.forEach(one -> (one.zone().equals(zone) ? local : remote).add(one));

@@ -49,7 +49,8 @@ final class RendezvousTable {
 
     private List<NodeId> computeOwners(final int slot) {
         final List<Ranked> ranked = new ArrayList<>();
-        members.forEach((node, record) -> ranked.add(new Ranked(node, record.zone(), score(slot, node, record.weight()))));
+        members.forEach(
+                (node, record) -> ranked.add(new Ranked(node, record.zone(), score(slot, node, record.weight()))));
         ranked.sort(Comparator.comparingDouble(Ranked::score).thenComparing(Ranked::node));
         final List<NodeId> owners = new ArrayList<>();
         final Set<String> zones = new HashSet<>();

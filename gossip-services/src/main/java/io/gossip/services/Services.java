@@ -91,8 +91,9 @@ public final class Services {
 
     /** A durable store restores the offers of an earlier process, whose servers no longer run. */
     private void removeStaleOffers() {
-        localServices().forEach(service ->
-                ProcessId.removeIfStale(node.store(), ServiceRecord.key(service), ServiceRecord::process));
+        localServices()
+                .forEach(service ->
+                        ProcessId.removeIfStale(node.store(), ServiceRecord.key(service), ServiceRecord::process));
     }
 
     /** Returns the names of the services for which this member has a record. */
@@ -159,7 +160,9 @@ public final class Services {
         node.onNextStart(this::resumeOffers);
         CompletableFuture.allOf(localServices().stream()
                         .map(ServiceOffer::key)
-                        .flatMap(key -> localOffer(key).filter(offer -> offer.record().isUp()).stream()
+                        .flatMap(key -> localOffer(key)
+                                .filter(offer -> offer.record().isUp())
+                                .stream()
                                 .map(offer -> suspend(key, offer)))
                         .toArray(CompletableFuture[]::new))
                 .join();
@@ -176,7 +179,8 @@ public final class Services {
 
     /** Restores the suspended offers, except those that the application has changed since, through any object of this class. */
     private void resumeOffers() {
-        suspended.keySet()
+        suspended
+                .keySet()
                 .forEach(each -> suspended.computeIfPresent(each, (key, offer) -> {
                     if (localOffer(key).equals(Optional.of(offer.draining()))) {
                         node.store().updateSelf(key, offer);

@@ -48,7 +48,7 @@ class PlacesTest {
         for (final String key : List.of("", "a", "account 7", "Überweisung", "x".repeat(1_000))) {
             found.append(table.owners(key.hashCode())).append(' ');
         }
-        found.append(table.owners(-1)).append(' ').append(table.of(Long.MAX_VALUE));
+        found.append(table.owners(-1)).append(' ').append(table.owners(Long.MAX_VALUE));
         assertEquals("[n1, n2] [n5, n2] [n4, n5] [n1, n2] [n4, n5] [n0, n5] [n5, n2]", found.toString());
     }
 
@@ -71,8 +71,8 @@ class PlacesTest {
     @Test
     void shouldSayWhoHasAKey() {
         try (Gossiper node = Gossiper.node("a").build()) {
-            final Places places = Places.of(node, "accounts", 2); // each key at two members
-            places.join(1, "eu-1"); // this one takes a usual share; copies are in different zones
+            final Places places = Places.of(node, "accounts", 2); // each key has two owners
+            places.join(1, "eu-1"); // this member's weight and zone
             assertEquals(List.of(A), places.members("account 7"));
             places.close();
         }

@@ -11,6 +11,7 @@ import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.StoreKey;
 import io.gossip.micrometer.GossipMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -45,6 +46,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.support.SpringFactoriesLoader;
@@ -422,6 +424,19 @@ class GossipAutoConfigurationTest {
             assertTrue(node.await(
                     seen -> heard.stream().anyMatch(GossipEvent.SelfStatusChanged.class::isInstance), PATIENCE));
             assertTrue(heard.get(0) instanceof GossipEvent.Snapshot, heard::toString);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @Import(ClusterLog.class)
+    static class OfTheManual {}
+
+    @Test
+    void shouldRunTheComponentOfTheManual() {
+        try (ConfigurableApplicationContext context = run(OfTheManual.class)) {
+            final Gossiper node = context.getBean(Gossiper.class);
+            assertEquals(Optional.of("shop"), node.value(node.nodeId(), StoreKey.utf8("role")));
         }
     }
 

@@ -46,6 +46,7 @@ class NodeIdCheckTest {
                         "--management.health.gossip.enabled=false",
                         "--gossip.bind=127.0.0.1:0",
                         "--gossip.seeds=" + seed,
+                        "--gossip.expected-members=2",
                         "--gossip.node-id=" + nodeId);
     }
 

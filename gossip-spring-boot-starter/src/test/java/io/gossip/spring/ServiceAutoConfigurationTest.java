@@ -151,6 +151,7 @@ class ServiceAutoConfigurationTest {
                 "server.address=127.0.0.2",
                 "local.management.port=8124",
                 "management.server.address=127.0.0.3",
+                "spring.application.version=2.3",
                 "gossip.zone=eu-1")) {
             final Registration registration = context.getBean(Registration.class);
             assertEquals(List.of(registration), registered);
@@ -163,7 +164,15 @@ class ServiceAutoConfigurationTest {
                 assertEquals("orders", instance.getServiceId());
                 assertEquals(URI.create("http://127.0.0.2:8123"), instance.getUri());
                 assertEquals(
-                        Map.of("zone", "eu-1", "management.port", "8124", "management.address", "127.0.0.3"),
+                        Map.of(
+                                "zone",
+                                "eu-1",
+                                "version",
+                                "2.3",
+                                "management.port",
+                                "8124",
+                                "management.address",
+                                "127.0.0.3"),
                         instance.getMetadata());
             }
         }

@@ -12,6 +12,7 @@ import io.gossip.services.Instance;
 import io.gossip.services.Services;
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -167,7 +168,7 @@ class SpringCloudClientsIT {
 
     /** Starts an instance of billing that answers with its node id. */
     private void serve(final String id, final String zone) throws IOException {
-        final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        final HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/invoice", exchange -> {
             final byte[] body = id.getBytes(StandardCharsets.UTF_8);
             exchange.sendResponseHeaders(200, body.length);
@@ -200,6 +201,7 @@ class SpringCloudClientsIT {
                 "--gossip.node-id=" + name,
                 "--gossip.bind=127.0.0.1:0",
                 "--gossip.seeds=" + peer.address(),
+                "--gossip.expected-members=2",
                 // Beside other tests, an application may not get the processor for seconds.
                 "--gossip.tolerated-pause=10s"));
         command.addAll(List.of(properties));
