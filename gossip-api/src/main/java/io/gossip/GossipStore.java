@@ -1,11 +1,13 @@
 package io.gossip;
 
+import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
 
 /**
  * Reads the values of all nodes from local memory, and writes this node's own. Reading never blocks and never waits for a writer; every
@@ -34,6 +36,46 @@ public interface GossipStore {
      * @throws LimitExceededException when the value is too long or this node has too many keys
      */
     <T> void updateSelf(StoreKey<T> key, T value);
+
+    /**
+     * Writes a {@code long}. With the codec {@link ValueCodec#int64} it neither boxes nor allocates.
+     *
+     * @param key the key
+     * @param value the value
+     * @throws InvalidValueException if the key is null
+     * @throws LimitExceededException if the value is too long or this node has too many keys
+     */
+    default void updateSelf(final StoreKey<Long> key, final long value) {
+        updateSelf(key, Long.valueOf(value));
+    }
+
+    /**
+     * Writes a {@code double}. With the codec {@link ValueCodec#float64} it neither boxes nor allocates.
+     *
+     * @param key the key
+     * @param value the value
+     * @throws InvalidValueException if the key is null
+     * @throws LimitExceededException if the value is too long or this node has too many keys
+     */
+    default void updateSelf(final StoreKey<Double> key, final double value) {
+        updateSelf(key, Double.valueOf(value));
+    }
+
+    /**
+     * Writes a value that is encoded already, without allocating. The bytes are copied before this returns.
+     *
+     * @param key the key; its codec is not used, so the bytes must be in the form that readers of the key expect
+     * @param buffer holds the value
+     * @param offset where the value starts
+     * @param length the length of the value in bytes
+     * @throws InvalidValueException if an argument is null or the range is outside the buffer
+     * @throws LimitExceededException if the value is too long or this node has too many keys
+     */
+    default void updateSelf(final StoreKey<?> key, final DirectBuffer buffer, final int offset, final int length) {
+        updateSelf(
+                StoreKey.bytes(Arguments.notNull(key, "key").name()),
+                ValueCodec.bytes().decode(buffer, offset, length));
+    }
 
     /**
      * Writes one key of this node that it deletes again after a time, unless the key is written anew before. Only a running node deletes:
@@ -184,6 +226,19 @@ public interface GossipStore {
      * @throws CodecException when the bytes do not decode
      */
     <T> Optional<T> value(NodeId node, StoreKey<T> key);
+
+    /**
+     * Returns a handle that reads one node's value repeatedly, without a lookup and without allocating.
+     *
+     * @param node the node, which may be this one and need not be known yet
+     * @param key the key
+     * @param <T> type of the value
+     * @return a new handle, for use by one thread at a time
+     * @throws InvalidValueException if an argument is null
+     */
+    default <T> ValueHandle<T> handle(final NodeId node, final StoreKey<T> key) {
+        return new VisitingHandle<>(this, node, key);
+    }
 
     /**
      * Reads one node's value as bytes; allocates nothing once the calling thread has read one as long before.

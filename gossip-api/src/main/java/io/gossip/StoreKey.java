@@ -92,11 +92,35 @@ public final class StoreKey<T> {
      * @throws InvalidValueException when an argument is null, or the place outside of the buffer
      */
     public T decode(final NodeId owner, final DirectBuffer buffer, final int offset, final int length) {
+        return decodeOrReuse(owner, buffer, offset, length, null);
+    }
+
+    /**
+     * Does the same as {@link #decode}, but into an existing object if the codec {@linkplain ValueCodec#decodeUsing supports that}.
+     *
+     * @param owner the owner of the value, for the error message
+     * @param buffer holds the value
+     * @param offset where it starts
+     * @param length its length in bytes
+     * @param reused an object that may be overwritten and returned
+     * @return the value, never null
+     * @throws CodecException if the bytes are no such value
+     * @throws InvalidValueException if an argument is null or the range is outside the buffer
+     */
+    public T decodeUsing(
+            final NodeId owner, final DirectBuffer buffer, final int offset, final int length, final T reused) {
+        return decodeOrReuse(owner, buffer, offset, length, Arguments.notNull(reused, "reused"));
+    }
+
+    private T decodeOrReuse(
+            final NodeId owner, final DirectBuffer buffer, final int offset, final int length, final T reusedOrNull) {
         Arguments.notNull(owner, "owner");
         PlainCodecs.checkPlace(buffer, offset, length);
         final T value;
         try {
-            value = codec.decode(buffer, offset, length);
+            value = reusedOrNull == null
+                    ? codec.decode(buffer, offset, length)
+                    : codec.decodeUsing(buffer, offset, length, reusedOrNull);
         } catch (final Throwable e) {
             throw undecodable(owner, length, e.getMessage() == null ? e.toString() : e.getMessage(), e);
         }

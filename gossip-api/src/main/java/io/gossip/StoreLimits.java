@@ -8,7 +8,7 @@ import io.gossip.spi.Arguments;
  *
  * @param maxKeyLength bytes of one key in UTF-8. <p>1 to 255. Writes above it are refused
  * @param maxValueLength bytes of one value, up to 16 MiB. <p>The reliable lane's {@code maxReliableLength} must hold a value and 4 KiB
- * @param maxKeysPerOwner keys of one node. <p>1 to 1,000,000; deleted ones count until they are purged
+ * @param maxKeysPerOwner live keys of one node. <p>1 to 1,000,000. Tombstones use the rest, and the oldest are purged when room is needed
  * @param maxOwners nodes in all. Joiners above it are refused as {@code FULL}. <p>1 to 1,000,000, this node included
  * @param maxUndeclaredOwners MANAGED only: nodes that are met before they are declared. Others are refused as {@code FULL}. <p>0 to {@code
  *     maxOwners}. They are hidden until they are declared. 0: declare nodes before they join

@@ -114,4 +114,20 @@ public interface ValueCodec<T> {
      * @throws RuntimeException when the bytes are no such value; the caller reports it as a decode error of that entry
      */
     T decode(DirectBuffer buffer, int offset, int length);
+
+    /**
+     * Decodes into an existing object, for {@link ValueHandle#getUsing}. A codec of a mutable type overrides this to avoid
+     * allocating. By default it returns the result of {@link #decode}.
+     *
+     * @param buffer bytes of a peer: not to be trusted, valid only during the call
+     * @param offset where the value begins
+     * @param length its bytes
+     * @param reused an object that may be overwritten and returned
+     * @return the value, never null
+     * @throws RuntimeException if the bytes are no such value
+     */
+    default T decodeUsing(final DirectBuffer buffer, final int offset, final int length, final T reused) {
+        Arguments.notNull(reused, "reused");
+        return decode(buffer, offset, length);
+    }
 }

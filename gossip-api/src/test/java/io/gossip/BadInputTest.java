@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.spi.AbstractValueHandle;
 import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.NodeAccess;
@@ -166,6 +167,8 @@ class BadInputTest {
             entry(QuorumMembership.class, QuorumMembership.of(Samples.A, 0, List.of())),
             entry(ClusterDomainState.class, ClusterDomainState.ACTIVE),
             entry(StoreKey.class, StoreKey.utf8("key")),
+            entry(ValueHandle.class, new VisitingHandle<>(null, Samples.A, StoreKey.utf8("key"))),
+            entry(AbstractValueHandle.class, new VisitingHandle<>(null, Samples.A, StoreKey.utf8("key"))),
             entry(SignHandler.class, new SignHandler() {}),
             entry(Topic.class, Topic.utf8("topic")),
             entry(Question.class, Question.utf8("question")),

@@ -52,6 +52,7 @@ class SmokeTest {
                         .measurementTime(TimeValue.milliseconds(5))
                         .param("owners", "128")
                         .param("nodes", "16")
+                        .param("record", "8")
                         .addProfiler(GCProfiler.class)
                         .shouldFailOnError(true)
                         .verbosity(VerboseMode.SILENT)
@@ -126,8 +127,17 @@ class SmokeTest {
                 .map(Row::subject)
                 .collect(Collectors.toCollection(TreeSet::new));
         assertEquals(
-                new TreeSet<>(
-                        List.of("ContendedRead", "Delta", "Digest", "Merge", "Place", "Read", "Replication", "Visit")),
+                new TreeSet<>(List.of(
+                        "ContendedRead",
+                        "Delta",
+                        "Digest",
+                        "Merge",
+                        "Place",
+                        "Read",
+                        "RecordDelta",
+                        "RecordWrite",
+                        "Replication",
+                        "Visit")),
                 gated);
     }
 

@@ -41,12 +41,12 @@ final class ChunkCutter {
             final int flags,
             final boolean isAllOrNothing,
             final ChunkSink sink) {
-        if (!sink.tryBegin(
-                owner.hash(), view.counter(), view.nonce(), from, view.version(), view.purgeFloor(), flags)) {
+        final long version = view.version();
+        if (!sink.tryBegin(owner.hash(), view.counter(), view.nonce(), from, version, view.purgeFloor(), flags)) {
             return CutOutcome.NO_ROOM;
         }
         final long to = rules.fill(view, from, sink);
-        final boolean isComplete = to == view.version();
+        final boolean isComplete = to == version;
         if (to == CutRules.NOTHING_FITTED || !isComplete && isAllOrNothing) {
             sink.abort();
             return CutOutcome.NO_ROOM;
@@ -56,14 +56,16 @@ final class ChunkCutter {
     }
 
     static boolean tryAdd(final View view, final int row, final ChunkSink sink) {
+        final int entry = view.entry(row);
+        final int keyLength = EntryDescriptor.keyLength(view.bytes(), entry);
         return sink.tryAdd(
-                view.rowVersion(row),
-                view.kind(row),
+                EntryDescriptor.version(view.bytes(), entry),
+                EntryDescriptor.kind(view.bytes(), entry),
                 view.buffer(),
-                view.keyIndex(row),
-                view.keyLength(row),
+                EntryDescriptor.keyIndex(entry),
+                keyLength,
                 view.buffer(),
-                view.valueIndex(row),
-                view.valueLength(row));
+                EntryDescriptor.valueIndex(entry, keyLength),
+                EntryDescriptor.valueLength(view.bytes(), entry, keyLength));
     }
 }

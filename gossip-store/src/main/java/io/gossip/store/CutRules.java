@@ -35,11 +35,12 @@ class CutRules {
      * @return last version sent; the view's when all fitted; or {@link #NOTHING_FITTED}
      */
     long fill(final View view, final long fromVersionExclusive, final ChunkSink sink) {
-        final int first = view.firstAfter(fromVersionExclusive);
-        for (int row = first; row < view.count(); row++) {
+        int last = View.ABSENT;
+        for (int row = view.firstAfter(fromVersionExclusive); row < view.rows(); row = view.currentFrom(row + 1)) {
             if (!ChunkCutter.tryAdd(view, row, sink)) {
-                return row == first ? NOTHING_FITTED : view.rowVersion(row - 1);
+                return last == View.ABSENT ? NOTHING_FITTED : view.rowVersion(last);
             }
+            last = row;
         }
         return view.version();
     }

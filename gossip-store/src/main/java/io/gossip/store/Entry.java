@@ -84,11 +84,6 @@ final class Entry {
         return length - keyLength;
     }
 
-    /** Adds this to a run of writes. */
-    void addTo(final Writes writes) {
-        writes.add(version, kind, buffer, 0, keyLength, keyLength, valueLength());
-    }
-
     @Override
     public String toString() {
         return version + ":" + kind + ":" + keyLength + "B=" + valueLength() + "B";

@@ -5,7 +5,6 @@ import io.gossip.LifecycleException;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeId;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.NioBuffer;
 import java.time.Duration;
 
 /**
@@ -86,7 +85,9 @@ public final class EventLog {
 
     /** A publish begins, and may come to nothing. */
     void begin() {
-        nextLengths = lengths;
+        if (isChanged()) {
+            nextLengths = lengths;
+        }
         nextLast = last;
     }
 
@@ -152,25 +153,10 @@ public final class EventLog {
     private long clean(final Writes writes, final long version, final long number, final int length) {
         final int slot = slotOf(number);
         setLength(slot, length);
-        final NioBuffer bytes = NioBuffer.allocate(EventDescriptor.KEY_LENGTH + length);
-        putSlot(bytes, slot);
-        if (length > 0) {
-            putNumber(bytes, run, number);
-        }
-        writes.add(
-                version + 1, EntryKind.EVENT, bytes, 0, EventDescriptor.KEY_LENGTH, EventDescriptor.KEY_LENGTH, length);
+        final SelfWrite empty = new SelfWrite().emptyEvent(length);
+        empty.number(slot, run, number);
+        empty.addTo(writes, version + 1);
         return version + 1;
-    }
-
-    static void putSlot(final NioBuffer bytes, final int slot) {
-        bytes.putByte(0, (byte) 0);
-        bytes.putShort(1, (short) slot, EventDescriptor.BYTE_ORDER);
-    }
-
-    static void putNumber(final NioBuffer bytes, final long run, final long number) {
-        final int value = EventDescriptor.KEY_LENGTH;
-        bytes.putLong(value + EventDescriptor.RUN_OFFSET, run, EventDescriptor.BYTE_ORDER);
-        bytes.putLong(value + EventDescriptor.NUMBER_OFFSET, number, EventDescriptor.BYTE_ORDER);
     }
 
     private BackPressureException full(final String limit) {

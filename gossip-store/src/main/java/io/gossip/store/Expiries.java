@@ -2,118 +2,188 @@ package io.gossip.store;
 
 import io.gossip.StoreKey;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Which of this node's keys are to be deleted when. A time to live begins to run when {@link #due} first sees it, so that
- * writing needs no clock; another write of the key ends it. Bounded by the keys there are. Used in turn, by the record's
- * writers; only {@link #changes} is for any thread.
+ * The deadlines of this node's keys that have a time to live, in a binary heap: a write, a cancellation or an expiry
+ * costs the logarithm of their number. A time to live starts when {@link #due} first sees it, so a write needs no clock.
+ * The next write of the key cancels it.
+ *
+ * <p>Guarded by the writers' lock, except for {@link #changes}.
  */
 final class Expiries {
+    private static final int NOT_QUEUED = -1;
+
     private final Map<StoreKey<?>, Expiry> byKey = new LinkedHashMap<>();
+    // Those that have not started come first, then the others by deadline.
+    private Expiry[] heap = {};
+    private int size;
+    private long nextSequence;
     private volatile long changes;
 
-    /** One key's: the time to live, and from when it is seen on the deadline. Without one it only keeps the place. */
+    /** The time to live of one key. It is outside the heap between {@link #makeRoom} and {@link #onWritten}. */
     private static final class Expiry {
-        private long ttlNs;
-        private boolean isRunning;
-        private long deadlineNs;
+        final StoreKey<?> key;
+        final long sequence;
+        int position = NOT_QUEUED;
+        long ttlNs;
+        boolean isStarted;
+        long deadlineNs;
 
-        void begin(final long ofTtlNs) {
-            ttlNs = ofTtlNs;
-            isRunning = false;
+        Expiry(final StoreKey<?> key, final long sequence) {
+            this.key = key;
+            this.sequence = sequence;
         }
 
-        boolean isThere() {
-            return ttlNs > 0;
+        boolean isBefore(final Expiry other) {
+            return other.isStarted && (!isStarted || deadlineNs - other.deadlineNs < 0);
         }
 
-        /**
-         * The same without beginning: all of it where it was not seen by {@link #due} yet. Never more than it was, though
-         * the caller's time may be of before it began.
-         */
-        long leftUnseenNs(final long nowNs) {
-            return isRunning ? Math.min(ttlNs, deadlineNs - nowNs) : ttlNs;
-        }
-
-        /** Times differ by less than 2^63, wherever they begin. */
+        /** Another thread may ask with a time from before the start, so the result is capped. */
         long leftNs(final long nowNs) {
-            if (!isRunning) {
-                isRunning = true;
-                deadlineNs = nowNs + ttlNs;
-            }
-            return deadlineNs - nowNs;
+            return Math.max(1, isStarted ? Math.min(ttlNs, deadlineNs - nowNs) : ttlNs);
         }
     }
 
-    /** Takes the memory that {@link #onWritten} needs, which must not fail. */
+    /** Allocates what {@link #onWritten} needs, because that runs after the publish and must not fail. */
     void makeRoom(final List<SelfWrite> writes) {
         for (int i = 0; i < writes.size(); i++) {
             if (writes.get(i).ttlNs() > 0) {
-                makeRoom(writes.get(i).key());
+                makeRoomFor(writes.get(i).key());
             }
         }
     }
 
-    private Expiry makeRoom(final StoreKey<?> key) {
-        return byKey.computeIfAbsent(key, absent -> new Expiry());
+    private Expiry makeRoomFor(final StoreKey<?> key) {
+        Expiry expiry = byKey.get(key);
+        if (expiry == null) {
+            if (byKey.size() >= heap.length) {
+                heap = Arrays.copyOf(heap, 2 * byKey.size() + 1);
+            }
+            expiry = new Expiry(key, nextSequence++);
+            byKey.put(key, expiry);
+        }
+        return expiry;
     }
 
-    /**
-     * Notes the times of what is visible now, or forgets what room was made for. Allocates nothing: a loop over an iterator
-     * would.
-     */
+    /** Applies the writes of a publish, or undoes {@link #makeRoom} if it failed. Does not allocate. */
     void onWritten(final List<SelfWrite> writes, final boolean isVisible) {
-        if (byKey.isEmpty()) {
-            return;
-        }
-        for (int i = 0; i < writes.size(); i++) {
+        for (int i = 0; i < writes.size() && !byKey.isEmpty(); i++) {
             final SelfWrite write = writes.get(i);
             final Expiry expiry = byKey.get(write.key());
             if (isVisible && write.ttlNs() > 0) {
-                expiry.begin(write.ttlNs());
-                changes = changes + 1;
-            } else if (expiry != null && (isVisible || !expiry.isThere())) {
-                byKey.remove(write.key());
+                restart(expiry, write.ttlNs());
+            } else if (expiry != null && (isVisible || expiry.position == NOT_QUEUED)) {
+                cancel(expiry);
             }
         }
     }
 
-    /** Notes the time of a value that was there before. */
+    boolean contains(final StoreKey<?> key) {
+        return size > 0 && byKey.containsKey(key);
+    }
+
+    /** Gives a time to live to a value that exists already. */
     void limit(final StoreKey<?> key, final long ttlNs) {
-        makeRoom(key).begin(ttlNs);
-        changes = changes + 1;
+        restart(makeRoomFor(key), ttlNs);
     }
 
-    /** @return keys whose time is over; they stay noted until they are deleted */
-    List<StoreKey<?>> due(final long nowNs) {
-        final List<StoreKey<?>> due = new ArrayList<>();
-        for (final Map.Entry<StoreKey<?>, Expiry> entry : byKey.entrySet()) {
-            if (entry.getValue().leftNs(nowNs) <= 0) {
-                due.add(entry.getKey());
+    @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock only
+    private void restart(final Expiry expiry, final long ttlNs) {
+        expiry.ttlNs = ttlNs;
+        expiry.isStarted = false;
+        if (expiry.position == NOT_QUEUED) {
+            place(expiry, size++);
+        }
+        siftUp(expiry);
+        changes++;
+    }
+
+    private void cancel(final Expiry expiry) {
+        byKey.remove(expiry.key);
+        if (expiry.position != NOT_QUEUED) {
+            final Expiry last = heap[--size];
+            place(last, expiry.position);
+            heap[size] = null;
+            if (last.position < size) {
+                siftUp(last);
+                siftDown(last);
             }
         }
-        return due;
     }
 
-    /** @return nanoseconds until the next is due, or {@link Long#MAX_VALUE} */
-    long leftNs(final long nowNs) {
-        long shortestNs = Long.MAX_VALUE;
-        for (final Expiry expiry : byKey.values()) {
-            shortestNs = Math.min(shortestNs, expiry.leftNs(nowNs));
+    /** Starts the new times to live and returns the expired keys, oldest first. They stay queued until they are deleted. */
+    List<StoreKey<?>> due(final long nowNs) {
+        while (size > 0 && !heap[0].isStarted) {
+            heap[0].isStarted = true;
+            heap[0].deadlineNs = nowNs + heap[0].ttlNs;
+            siftDown(heap[0]);
         }
-        return shortestNs;
+        if (leftNs(nowNs) > 0) {
+            return List.of();
+        }
+        final List<Expiry> due = new ArrayList<>();
+        collectDue(0, nowNs, due);
+        due.sort(Comparator.comparingLong(expiry -> expiry.sequence));
+        return due.stream().<StoreKey<?>>map(expiry -> expiry.key).toList();
     }
 
-    /** @param visitor called for each key that has a time to live, with what is left of it, from 1 */
+    private void collectDue(final int position, final long nowNs, final List<Expiry> due) {
+        if (position < size && heap[position].deadlineNs - nowNs <= 0) {
+            due.add(heap[position]);
+            collectDue(2 * position + 1, nowNs, due);
+            collectDue(2 * position + 2, nowNs, due);
+        }
+    }
+
+    /** Returns the nanoseconds until the next deadline, or {@link Long#MAX_VALUE}. Valid after {@link #due}. */
+    long leftNs(final long nowNs) {
+        return size == 0 ? Long.MAX_VALUE : heap[0].deadlineNs - nowNs;
+    }
+
+    /** Returns the remaining time to live of a key, at least 1, or 0 if it has none. */
+    long leftNs(final StoreKey<?> key, final long nowNs) {
+        final Expiry expiry = byKey.get(key);
+        return expiry == null ? 0 : expiry.leftNs(nowNs);
+    }
+
     void forEach(final long nowNs, final TimeLeftVisitor visitor) {
-        byKey.forEach((key, expiry) -> visitor.onTimeLeft(key.name(), Math.max(1, expiry.leftUnseenNs(nowNs))));
+        byKey.forEach((key, expiry) -> visitor.onTimeLeft(key.name(), expiry.leftNs(nowNs)));
     }
 
-    /** @return rises with every write that has a time to live */
+    /** Returns a count that rises with every write that has a time to live. Any thread. */
     long changes() {
         return changes;
+    }
+
+    private void siftUp(final Expiry expiry) {
+        while (expiry.position > 0 && expiry.isBefore(heap[(expiry.position - 1) / 2])) {
+            swap(expiry, heap[(expiry.position - 1) / 2]);
+        }
+    }
+
+    private void siftDown(final Expiry expiry) {
+        for (int left = 2 * expiry.position + 1; left < size; left = 2 * expiry.position + 1) {
+            final Expiry child = left + 1 < size && heap[left + 1].isBefore(heap[left]) ? heap[left + 1] : heap[left];
+            if (!child.isBefore(expiry)) {
+                return;
+            }
+            swap(expiry, child);
+        }
+    }
+
+    private void swap(final Expiry a, final Expiry b) {
+        final int position = a.position;
+        place(a, b.position);
+        place(b, position);
+    }
+
+    private void place(final Expiry expiry, final int position) {
+        heap[position] = expiry;
+        expiry.position = position;
     }
 }

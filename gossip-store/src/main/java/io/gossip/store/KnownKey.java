@@ -42,16 +42,20 @@ final class KnownKey {
     }
 
     /**
-     * Looks where it was found last. Safe on memory that may be in other use.
+     * Tries the row in which the key was found last. Safe on a block that may have been reused.
      *
-     * @param bytes where the view is
-     * @param base where it begins
-     * @return where the entry that sets the key begins, from the begin of the view, or {@link View#ABSENT}
+     * @param bytes the segment of the block
+     * @param base where the block starts
+     * @param rows its committed rows
+     * @return the offset in the block of the entry that sets the key, or {@link View#ABSENT}
      */
-    int findAgain(final ByteBuffer bytes, final int base) {
+    int findAgain(final ByteBuffer bytes, final int base, final int rows) {
         final int limit = bytes.capacity() - base;
-        final int rowOffset = ViewDescriptor.HEADER_LENGTH + row * ViewDescriptor.ROW_LENGTH;
-        if (rowOffset > limit - ViewDescriptor.ROW_LENGTH || row >= bytes.getInt(base + ViewDescriptor.COUNT_OFFSET)) {
+        final int rowOffset = ViewDescriptor.rowOffset(row);
+        if (rowOffset > limit - ViewDescriptor.ROW_LENGTH
+                || row >= rows
+                || !ViewDescriptor.isCurrent(
+                        bytes.getInt(base + rowOffset + ViewDescriptor.ROW_RETIRED_OFFSET), rows)) {
             return View.ABSENT;
         }
         final int entryOffset = ViewDescriptor.entryOffset(bytes.getLong(base + rowOffset));
@@ -82,14 +86,13 @@ final class KnownKey {
         return true;
     }
 
-    /** Looks everywhere. @return as {@link #findAgain}, also of an entry that does not set it; or {@link View#TORN} */
+    /** Returns the current row of the key, whatever the kind of its entry, or {@link View#ABSENT}. */
     int findIn(final View view) {
         final int found = view.find(slot, entry, EntryDescriptor.KEY_OFFSET, row);
-        if (found < 0) {
-            return found;
+        if (found != View.ABSENT) {
+            row = found;
         }
-        row = found;
-        return view.entryOffset(found);
+        return found;
     }
 
     int length() {

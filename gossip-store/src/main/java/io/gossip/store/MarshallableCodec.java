@@ -5,7 +5,7 @@ import io.gossip.GossipException;
 import io.gossip.InvalidValueException;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
-import io.gossip.store.chronicle.HeapBytes;
+import io.gossip.store.chronicle.ReusedBytes;
 import java.util.function.Supplier;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.bytes.BytesMarshallable;
@@ -21,13 +21,13 @@ import org.agrona.MutableDirectBuffer;
  * need {@code --sun-misc-unsafe-memory-access=allow}. Where the JVM denies it, each encode and decode throws a {@link
  * GossipException} that names this flag. Nothing else of gossip depends on it.
  *
- * <p>Any thread, if the type's own methods change nothing that is shared. Allocates the bytes anew at each call.
+ * <p>Thread-safe if the type's own methods change no shared state. Each thread reuses its buffers, so encoding and {@link
+ * #decodeUsing} allocate only what the type's methods do. A write calls {@code writeMarshallable} twice, first for the
+ * length, and both calls must write the same bytes.
  *
  * @param <T> type of the value
  */
 public final class MarshallableCodec<T extends BytesMarshallable> implements ValueCodec<T> {
-    private static final int FIRST_CAPACITY = 256;
-
     private final Supplier<? extends T> instances;
 
     private MarshallableCodec(final Supplier<? extends T> instances) {
@@ -47,32 +47,33 @@ public final class MarshallableCodec<T extends BytesMarshallable> implements Val
 
     @Override
     public int encodedLength(final T value) {
-        final Bytes<byte[]> bytes = written(value);
+        final ReusedBytes reused = ReusedBytes.take();
         try {
-            return Math.toIntExact(bytes.readRemaining());
+            return Math.toIntExact(written(value, reused).readRemaining());
         } finally {
-            bytes.releaseLast();
+            reused.release();
         }
     }
 
     @Override
     public void encode(final T value, final MutableDirectBuffer buffer, final int offset) {
         Arguments.notNull(buffer, "buffer");
-        final Bytes<byte[]> bytes = written(value);
+        final ReusedBytes reused = ReusedBytes.take();
         try {
+            final Bytes<byte[]> bytes = written(value, reused);
             final int length = Math.toIntExact(bytes.readRemaining());
             if (!buffer.isExpandable()) {
                 Arguments.inRange(offset, 0, buffer.capacity() - length, "offset");
             }
             buffer.putBytes(offset, bytes.underlyingObject(), 0, length);
         } finally {
-            bytes.releaseLast();
+            reused.release();
         }
     }
 
-    private Bytes<byte[]> written(final T value) {
+    private Bytes<byte[]> written(final T value, final ReusedBytes reused) {
         Arguments.notNull(value, "value");
-        final Bytes<byte[]> bytes = HeapBytes.elastic(FIRST_CAPACITY);
+        final Bytes<byte[]> bytes = reused.forWriting();
         try {
             value.writeMarshallable(bytes);
             return bytes;
@@ -86,22 +87,26 @@ public final class MarshallableCodec<T extends BytesMarshallable> implements Val
 
     @Override
     public T decode(final DirectBuffer buffer, final int offset, final int length) {
-        final int capacity = Arguments.notNull(buffer, "buffer").capacity();
-        Arguments.inRange(offset, 0, capacity, "offset");
-        Arguments.inRange(length, 0, capacity - offset, "length");
-        final byte[] copy = new byte[length];
-        buffer.getBytes(offset, copy);
         final T value = instances.get();
         if (value == null) {
             throw new CodecException("supplier gave no instance to read into, instance=null");
         }
-        final Bytes<byte[]> bytes = HeapBytes.reading(copy);
+        return decodeUsing(buffer, offset, length, value);
+    }
+
+    @Override
+    public T decodeUsing(final DirectBuffer buffer, final int offset, final int length, final T value) {
+        final int capacity = Arguments.notNull(buffer, "buffer").capacity();
+        Arguments.inRange(offset, 0, capacity, "offset");
+        Arguments.inRange(length, 0, capacity - offset, "length");
+        Arguments.notNull(value, "reused");
+        final ReusedBytes reused = ReusedBytes.take();
         try {
-            read(value, bytes, length);
+            read(value, reused.forReading(buffer, offset, length), length);
+            return value;
         } finally {
-            bytes.releaseLast();
+            reused.release();
         }
-        return value;
     }
 
     private void read(final T value, final Bytes<byte[]> bytes, final int length) {

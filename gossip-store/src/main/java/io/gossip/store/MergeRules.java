@@ -107,11 +107,11 @@ class MergeRules {
     }
 
     /**
-     * Rule C: in a reset stage, tombstones purged by the version of any sender so far may be missing; else those above
-     * the frontier.
+     * Rule C: a stage can do without the tombstones up to its frontier. A reset stage can also do without those up to the
+     * lowest target of its senders, because it never got the values that they delete.
      */
     long stageFloor(final Stage stage, final ChunkSource chunk, final long nextFrontier) {
-        return stage.isReset() ? Math.min(stage.floor(), chunk.targetVersion()) : nextFrontier;
+        return stage.isReset() ? Math.max(nextFrontier, Math.min(stage.floor(), chunk.targetVersion())) : nextFrontier;
     }
 
     /** Rule D: only a whole stage becomes visible. */

@@ -9,16 +9,24 @@ import io.gossip.store.memory.Memory;
  * thread only; allocates nothing on the heap in steady state.
  */
 final class Merger {
+    /**
+     * A stage may hold this many times the entries of a record. While it fills, an owner that is at its limit purges
+     * tombstones and writes new ones, and the stage has to keep both.
+     */
+    private static final int MAX_STAGE_FACTOR = 4;
+
     private final MergeRules rules;
     private final StoreLimits limits;
     private final Publisher publisher;
     private final Writes writes;
-    private final Writes staged;
-    private final ViewBuilder builder = new ViewBuilder();
+    private final ViewChange change;
+    private final ViewAppender appender;
+    private final ViewBuilder builder;
     private final ViewRepeater repeater = new ViewRepeater();
     private final View stagedView = new View();
     private final Stage next = new Stage();
     private ExceededLimit exceeded;
+    private boolean isLastPublishDelta;
 
     /** Hears of each publish, after it. */
     @FunctionalInterface
@@ -32,7 +40,9 @@ final class Merger {
         this.limits = limits;
         this.publisher = publisher;
         this.writes = new Writes(slotHash);
-        this.staged = new Writes(slotHash);
+        this.change = new ViewChange(writes);
+        this.appender = new ViewAppender(change);
+        this.builder = new ViewBuilder(change);
     }
 
     /**
@@ -57,10 +67,11 @@ final class Merger {
         if (!chunk.isReset() && rules.publishesAtOnce(chunk, frontier)) {
             final long repeated = repeater.tryBuild(owner.memory(), base, chunk);
             if (repeated != Memory.NONE) {
+                isLastPublishDelta = true;
                 return publish(owner, repeated, chunk.counter(), chunk.nonce(), chunk.toVersion());
             }
         }
-        writes.begin(owner.memory(), base);
+        writes.begin(owner.memory(), chunk.isReset() ? Memory.NONE : base);
         try {
             return mergeEntries(owner, chunk, isNewLife, frontier);
         } finally {
@@ -96,8 +107,7 @@ final class Merger {
         if (!isOnNothing) {
             writes.skipTo(owner.version());
         }
-        final long base = isOnNothing ? Memory.NONE : owner.address();
-        return publish(owner, base, writes, chunk.counter(), chunk.nonce(), chunk.toVersion());
+        return publishWrites(owner, chunk.counter(), chunk.nonce(), chunk.toVersion());
     }
 
     private MergeOutcome stage(
@@ -137,12 +147,21 @@ final class Merger {
         final long target = rules.stageTarget(next.target(), chunk.targetVersion());
         next.advance(frontier, target, rules.stageFloor(next, chunk, frontier));
         writes.skipTo(before);
-        builder.plan(owner.memory(), next.entries(), writes, false);
-        if (builder.count() > limits.maxKeysPerOwner() + 1) {
+        writes.rebase(owner.memory(), next.entries());
+        change.plan(false);
+        if (change.liveCount() > limits.maxKeysPerOwner() + 1
+                || change.keyCount() > MAX_STAGE_FACTOR * limits.maxKeysPerOwner()) {
             exceeded = ExceededLimit.KEYS;
-            return MergeOutcome.REFUSED; // bounded by what a view may hold, its purge slot included
+            return MergeOutcome.REFUSED;
         }
-        final long entries = builder.build(owner.memory(), next.counter(), next.nonce(), frontier);
+        // The last chunk is never appended, so the open stage is unchanged if the publish is refused.
+        if (!rules.isWhole(next) && appender.canAppend(frontier, 0)) {
+            appender.append();
+            appender.commit();
+            owner.stage(next, true);
+            return MergeOutcome.STAGED;
+        }
+        final long entries = builder.build(owner.memory(), next.counter(), next.nonce(), frontier, 0);
         if (entries == Memory.NONE) {
             return withoutMemory(owner);
         }
@@ -165,34 +184,38 @@ final class Merger {
     /** What was staged together with the chunk that makes it whole; only the view of both stays. */
     private MergeOutcome publishStaged(final PeerRecord owner, final long entries) {
         stagedView.wrap(owner.memory(), entries);
-        staged.clear();
-        for (int row = 0; row < stagedView.count(); row++) {
-            staged.add(stagedView, row, stagedView.rowVersion(row));
+        writes.letGo();
+        writes.begin(owner.memory(), next.isOnVisible() ? owner.address() : Memory.NONE);
+        for (int row = stagedView.firstAfter(next.isOnVisible() ? owner.version() : 0);
+                row < stagedView.rows();
+                row++) {
+            writes.add(stagedView, row, stagedView.rowVersion(row));
         }
-        if (next.isOnVisible()) {
-            staged.skipTo(owner.version());
-        }
-        final long base = next.isOnVisible() ? owner.address() : Memory.NONE;
-        return publish(owner, base, staged, next.counter(), next.nonce(), next.frontier());
+        return publishWrites(owner, next.counter(), next.nonce(), next.frontier());
     }
 
-    private MergeOutcome publish(
-            final PeerRecord owner,
-            final long base,
-            final Writes newer,
-            final long counter,
-            final long nonce,
-            final long version) {
+    private MergeOutcome publishWrites(
+            final PeerRecord owner, final long counter, final long nonce, final long version) {
         if (!rules.isForward(owner, counter, nonce, version)) {
             return MergeOutcome.IGNORED;
         }
-        builder.plan(owner.memory(), base, newer, true);
-        if (builder.keyCount() > limits.maxKeysPerOwner()) {
+        change.plan(true);
+        if (change.keyCount() > limits.maxKeysPerOwner()) {
             exceeded = ExceededLimit.KEYS;
             return MergeOutcome.REFUSED;
         }
-        final long address = builder.build(owner.memory(), counter, nonce, version);
+        isLastPublishDelta = writes.hasBase();
+        if (appender.canAppend(version, 0) && owner.compareLife(counter, nonce) == 0) {
+            appender.append();
+            return publish(owner, owner.address(), counter, nonce, version);
+        }
+        final long address = builder.build(owner.memory(), counter, nonce, version, 0);
         return address == Memory.NONE ? withoutMemory(owner) : publish(owner, address, counter, nonce, version);
+    }
+
+    /** Returns whether the last publish added to the version before it, as opposed to replacing the whole record. */
+    boolean isLastPublishDelta() {
+        return isLastPublishDelta;
     }
 
     private MergeOutcome withoutMemory(final PeerRecord owner) {
@@ -205,19 +228,21 @@ final class Merger {
         return exceeded;
     }
 
+    /** Makes a new block visible, or commits the append to the visible one. */
     private MergeOutcome publish(
             final PeerRecord owner, final long address, final long counter, final long nonce, final long version) {
         final long counterBefore = owner.counter();
         final long nonceBefore = owner.nonce();
         final long versionBefore = owner.version();
-        boolean isVisible = false;
         try {
             rules.beforePublish();
+            if (address == owner.address()) {
+                appender.commit();
+            }
             owner.publish(address, counter, nonce, version);
-            isVisible = true;
         } finally {
-            if (!isVisible) {
-                owner.memory().free(address); // nobody was told of it
+            if (address != owner.address()) {
+                owner.memory().free(address); // it never became visible
             }
         }
         if (owner.stage() != null && isPassed(owner.stage(), owner)) {

@@ -4,14 +4,15 @@ import io.gossip.NodeId;
 import io.gossip.NodeValueVisitor;
 import io.gossip.StoreKey;
 import io.gossip.ValueVisitor;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Reads visible views. Any thread; never blocks, never waits for a writer; what a call tells of an owner is of one
- * version, never a mix of two. Lock-free: a call begins again only when a publish of the same owner was completed
- * meanwhile. All but {@link #snapshot} allocate nothing once a thread has read something as large since the last garbage
- * collection. Visitors may read and write.
+ * Reads the visible records, on any thread. A call never blocks or waits for a writer, and what it reports of an owner
+ * belongs to one version. It is lock-free: it starts again only if the owner's record was compacted or replaced meanwhile.
+ * Except for {@link #snapshot} and {@link #cursor}, no method allocates once the thread has read something as large since
+ * the last garbage collection. Visitors may read and write.
  */
 public interface OwnerReader {
     /** {@return whose store this is} */
@@ -82,6 +83,39 @@ public interface OwnerReader {
             }
         });
         return isRead[0];
+    }
+
+    /**
+     * Reads the values of several keys of one owner at one version. The cost follows the keys, not the record.
+     *
+     * @param owner the owner
+     * @param keys the keys to look up
+     * @param viewVisitor called first, once, with the numbers of that version
+     * @param entryVisitor called for each of the keys that has a value, in their order
+     * @return whether anything is visible of the owner; if not, no visitor is called
+     */
+    default boolean readAll(
+            final NodeId owner,
+            final List<? extends StoreKey<?>> keys,
+            final ViewVisitor viewVisitor,
+            final EntryVisitor entryVisitor) {
+        final OwnerSnapshot snapshot = snapshot(owner);
+        if (snapshot != null) {
+            SnapshotBuilder.replay(snapshot, keys, viewVisitor, entryVisitor);
+        }
+        return snapshot != null;
+    }
+
+    /**
+     * Returns a cursor for repeated reads of one value. The owner need not be held yet.
+     *
+     * @param owner the owner
+     * @param key the key
+     * @return a new cursor
+     * @throws UnsupportedOperationException if this is not the reader of an {@link OwnerStore} of this library
+     */
+    default ValueCursor cursor(final NodeId owner, final StoreKey<?> key) {
+        throw new UnsupportedOperationException("this implementation has no cursors, key=" + key);
     }
 
     /**

@@ -6,34 +6,33 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 
 /**
- * What is held of one owner: above all which view is visible, for any number of readers and one publisher at a time.
+ * The record of one owner: which block is visible, for any number of readers and one publisher at a time.
  *
- * <p>One word says it: the number of the last publish, and the address of the view that it made visible. A publish writes
- * the next view to memory that nobody was told of, and then the next word. The memory of the view before may be in other
- * use from then on. A reader takes the word and whatever it wants of the view at that address, and then looks whether the
- * word is still the same; if not, it begins again.
+ * <p>Most publishes append to the visible block ({@link ViewAppender}). The others build a new block and replace the
+ * visible one by storing one word, which holds the number of the replacement and the new address. The old block may be
+ * reused from then on. A reader loads the word, copies what it needs from the block, and checks that the word is
+ * unchanged. If it has changed, the reader starts again.
  *
  * <p><b>Assumptions</b>
  *
  * <ol>
- *   <li>One thread at a time publishes, and what it did happens before what the next one does.
- *   <li>What readers do with bytes of a view ends, and stays inside of the buffer, whatever the bytes are.
- *   <li>Fences order plain accesses to memory behind a ByteBuffer as they order those to fields.
- *   <li>While one read goes on, fewer than 2<sup>32</sup> publishes of its owner are completed.
+ *   <li>One thread at a time publishes, and its actions happen before those of the next.
+ *   <li>Readers terminate and stay inside the segment, whatever bytes they find in a block.
+ *   <li>Fences order plain accesses to a direct ByteBuffer as they order those to fields, and aligned accesses of up to 8
+ *       bytes are atomic, as they are on 64-bit JVMs.
+ *   <li>The number of replacements between a reader's two loads of the word is not a multiple of 2<sup>32</sup>, other
+ *       than 0.
  * </ol>
  *
  * <b>Guarantees</b>
  *
  * <ol>
- *   <li>If the word is still the same, all that was read is of one view, the one that was visible meanwhile: its memory is
- *       written again only after the next word is stored (a store-store fence stands between), so a reader that saw such a
- *       write sees that word, or a later one, behind its load-load fence.
- *   <li>A publisher that stops anywhere delays no reader: before the store of the word readers find the view before,
- *       after it the next.
- *   <li>A reader begins again only when a publish of this owner was completed meanwhile: lock-free.
- *   <li>The number makes every word another one, also when a view comes to lie where an earlier one did: no ABA. Its 32
- *       bits begin anew after as many publishes, which take minutes at the least; a read takes well below a millisecond.
- *       Sequence counters of the Linux kernel are as long.
+ *   <li>If the word is unchanged, everything that was read belongs to the block that was visible meanwhile. That memory is
+ *       reused only after the next word is stored, with a store-store fence in between. A reader that saw such a write
+ *       therefore sees the new word after its load-load fence.
+ *   <li>A publisher that stalls anywhere delays no reader, and a reader that stalls delays nobody and retains no memory.
+ *   <li>A reader starts again only if the block was replaced meanwhile, so reading is lock-free. Appends do not disturb it.
+ *   <li>The number makes each word different even if a block gets the address of an earlier one, which prevents ABA.
  * </ol>
  */
 abstract class OwnerRecord extends ByHash.Entry {
@@ -83,6 +82,11 @@ abstract class OwnerRecord extends ByHash.Entry {
     final boolean isStill(final long publish) {
         VarHandle.acquireFence();
         return (long) VISIBLE.getOpaque(this) == publish;
+    }
+
+    /** Points a view at the block of a publish, and returns whether that was still visible, so that its length is valid. */
+    final boolean tryShow(final long publish, final View view) {
+        return view.wrap(memory, address(publish)) && isStill(publish);
     }
 
     /** @return address of the visible view; the publisher */

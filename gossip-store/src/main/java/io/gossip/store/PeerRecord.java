@@ -77,7 +77,10 @@ final class PeerRecord extends OwnerRecord {
         return address() != Memory.NONE && view.wrap(memory(), address());
     }
 
-    /** Makes a finished view visible, and frees the one before. An error that it throws comes before all of that. */
+    /**
+     * Records a publish. If the address is that of a new block, it makes that visible and frees the old one. An error is
+     * thrown before any of this, and never after an append, which keeps the generation.
+     */
     void publish(final long address, final long ofCounter, final long ofNonce, final long ofVersion) {
         final boolean hasHeard = hasHeard();
         final long ofHeardCounter = heardCounter();
@@ -87,9 +90,11 @@ final class PeerRecord extends OwnerRecord {
             unsettled(); // where the word will be: there may be no memory for it
         }
         final long before = address();
-        makeVisible(address);
-        if (before != Memory.NONE) {
-            memory().free(before);
+        if (address != before) {
+            makeVisible(address);
+            if (before != Memory.NONE) {
+                memory().free(before);
+            }
         }
         if (compareLife(ofCounter, ofNonce) != 0) {
             lifeTag = KeyedHash.NO_LIFE;
@@ -130,10 +135,12 @@ final class PeerRecord extends OwnerRecord {
         return unsettled == null ? null : unsettled.stage();
     }
 
-    /** Takes over a stage; the entries of the one before are freed. */
+    /** Takes over a stage; the entries of the one before are freed unless it goes on with them. */
     void stage(final Stage next, final boolean isProgress) {
         final Unsettled keeper = unsettled(); // first, since there may be no memory for it
-        freeStaged();
+        if (stage() != null && stage().entries() != next.entries()) {
+            freeStaged();
+        }
         keeper.stage(next, isProgress);
     }
 

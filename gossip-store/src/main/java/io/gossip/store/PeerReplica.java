@@ -293,6 +293,11 @@ final class PeerReplica implements Replica, Merger.Publisher {
     }
 
     @Override
+    public boolean isLastPublishDelta() {
+        return merger.isLastPublishDelta();
+    }
+
+    @Override
     public void onPublish(
             final PeerRecord owner, final long counterBefore, final long nonceBefore, final long versionBefore) {
         if (!owner.isAside()) {

@@ -26,7 +26,7 @@ final class RepeatedSlot {
     }
 
     private boolean hasPairByIndex(final Writes writes) {
-        final int size = ViewDescriptor.indexSize(writes.end());
+        final int size = Integer.highestOneBit(writes.end()) << 2;
         if (places.length < size) {
             places = new int[size];
         } else {

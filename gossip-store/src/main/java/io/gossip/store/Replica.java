@@ -98,6 +98,16 @@ public interface Replica {
     }
 
     /**
+     * Tells a {@link ReplicaListener} whether the publish that it is being notified of added to the version before. If not,
+     * the record was replaced as a whole, and keys may have gone without a tombstone.
+     *
+     * @return true only if the last publish was a delta
+     */
+    default boolean isLastPublishDelta() {
+        return false;
+    }
+
+    /**
      * Cuts what the asker lacks of one owner, from the visible state only, as much as the sink takes.
      *
      * @param asker the asker's digest entry; where {@link OwnerDigest#isComplete} it is all or nothing, and the sink should be of

@@ -7,7 +7,6 @@ import io.gossip.StoreLimits;
 import io.gossip.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,22 +24,22 @@ final class SelfBatch implements Batch {
 
     @Override
     public <T> Batch put(final StoreKey<T> key, final T value) {
-        return add(SelfWrite.put(key, value, 0, limits));
+        return add(new SelfWrite().put(key, value, 0, limits));
     }
 
     @Override
     public <T> Batch put(final StoreKey<T> key, final T value, final Duration ttl) {
-        return add(SelfWrite.put(key, value, SelfWrite.ttlNs(ttl), limits));
+        return add(new SelfWrite().put(key, value, SelfWrite.ttlNs(ttl), limits));
     }
 
     @Override
     public Batch remove(final StoreKey<?> key) {
-        return add(SelfWrite.remove(key, limits));
+        return add(new SelfWrite().remove(key, limits));
     }
 
     @Override
     public <T> Batch publish(final Topic<T> topic, final T value) {
-        final SelfWrite event = SelfWrite.event(topic, value, limits);
+        final SelfWrite event = new SelfWrite().event(topic, value, limits);
         if (isOver) {
             throw new InvalidValueException("batch is over, topic=" + topic);
         }
@@ -57,11 +56,15 @@ final class SelfBatch implements Batch {
         return this;
     }
 
-    /** @return the writes in order, the events behind the values; the batch takes no more */
-    List<SelfWrite> end() {
+    /** Refuses further writes. */
+    void end() {
         isOver = true;
+    }
+
+    /** Returns the writes in order, the events after the values. */
+    List<SelfWrite> writes() {
         final List<SelfWrite> all = new ArrayList<>(writes.values());
         all.addAll(events);
-        return Collections.unmodifiableList(all);
+        return all;
     }
 }

@@ -11,52 +11,44 @@ import io.gossip.Topic;
 import io.gossip.spi.Arguments;
 import io.gossip.store.memory.Memory;
 import io.gossip.store.memory.Segment;
-import java.lang.invoke.VarHandle;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
 
 /**
- * This node's own record. Writers on any thread take turns: each builds the next view from the present one and makes it
- * visible by one store, so that all of a batch appears at once. Values are encoded before the turn. Readers never wait
- * for a writer, and neither does the merging thread: what that wants to write, it tries.
- *
- * <p><b>The pin.</b> The merging thread cuts chunks from the visible view while writers go on and use memory again. It
- * pins the view it looks at: stores its address, and then looks whether that view is still visible. A writer makes the
- * next view visible, and then looks at the pin; a pinned view is put aside and freed later. A full fence stands between
- * the two steps of both, so at least one of them sees the other. At most one view is put aside, since there is one pin.
+ * This node's own record. A writer encodes its values first and then takes a lock, under which it gives them versions and
+ * has {@link SelfLog} publish them. No code of the application runs under the lock. Readers never take it, and the merging
+ * thread only tries it.
  */
 final class SelfRecord extends OwnerRecord implements SelfWriter {
+    /** The merging thread tries again after this time if a writer holds the lock. */
     private static final long RETRY_NS = 1_000_000;
-    /** Until the merging thread tries again when there is no memory for what it wants to write. */
+
+    /** The merging thread tries again after this time if there is no memory for its write. */
     private static final long NO_ROOM_RETRY_NS = 10_000_000_000L;
 
     private final StoreLimits limits;
     private final SelfRules rules;
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
 
-    // In turn.
+    // Guarded by the lock.
     private final Writes writes;
-    private final ViewBuilder builder = new ViewBuilder();
-    private final View present = new View();
+    private final View present;
+    private final SelfLog log;
     private final Expiries expiries = new Expiries();
     private final EventLog events;
-    private long aside = Memory.NONE;
-    private long replaced = Memory.NONE;
-    private boolean isPublishing;
 
-    // Of the merging thread.
+    // Used by the merging thread.
     private final View pinnedView = new View();
 
-    // Written by the merging thread, read in turn.
-    private volatile long pinned = Memory.NONE;
-
-    /** Why nothing may be written, null while something may. */
+    // Why writes are refused, null while they are accepted.
     private volatile String refusal;
 
-    /** @param image its first state: a life, and possibly its writes so far, as a complete chunk from nothing */
+    /** Creates the record from an image: a generation and its writes so far, as a complete chunk from version 0. */
     SelfRecord(
             final NodeId id,
             final long ownerHash,
@@ -68,29 +60,63 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         this.limits = limits;
         this.rules = rules;
         this.writes = new Writes(slotHash);
+        this.present = writes.base();
+        this.log = new SelfLog(this, limits, rules, writes);
         this.events = new EventLog(id, image.nonce(), rules);
-        writes.clear();
         if (!ChunkEntries.read(image, limits, writes)) {
             throw new InvalidValueException("no sound image of this node's record, image=" + image);
         }
-        builder.plan(memory(), Memory.NONE, writes, true);
-        publish(image.counter(), image.nonce(), image.toVersion());
+        log.publishGeneration(image.counter(), image.nonce(), image.toVersion());
         writes.letGo();
     }
 
     @Override
     public <T> void put(final StoreKey<T> key, final T value) {
-        publish(List.of(SelfWrite.put(key, value, 0, limits)));
+        putFor(key, value, 0);
     }
 
     @Override
     public <T> void put(final StoreKey<T> key, final T value, final Duration ttl) {
-        publish(List.of(SelfWrite.put(key, value, SelfWrite.ttlNs(ttl), limits)));
+        putFor(key, value, SelfWrite.ttlNs(ttl));
+    }
+
+    private <T> void putFor(final StoreKey<T> key, final T value, final long ttlNs) {
+        final ThreadScratch scratch = ThreadScratch.take();
+        try {
+            writeValue(scratch.write().put(key, value, ttlNs, limits));
+        } finally {
+            scratch.release();
+        }
+    }
+
+    @Override
+    public void putLong(final StoreKey<?> key, final long bits) {
+        final ThreadScratch scratch = ThreadScratch.take();
+        try {
+            writeValue(scratch.write().putLong(key, bits, limits));
+        } finally {
+            scratch.release();
+        }
+    }
+
+    @Override
+    public void putBytes(final StoreKey<?> key, final DirectBuffer buffer, final int offset, final int length) {
+        final ThreadScratch scratch = ThreadScratch.take();
+        try {
+            writeValue(scratch.write().putBytes(key, buffer, offset, length, limits));
+        } finally {
+            scratch.release();
+        }
     }
 
     @Override
     public boolean remove(final StoreKey<?> key) {
-        return publish(List.of(SelfWrite.remove(key, limits)));
+        final ThreadScratch scratch = ThreadScratch.take();
+        try {
+            return write(scratch.write().remove(key, limits).asBatch());
+        } finally {
+            scratch.release();
+        }
     }
 
     @Override
@@ -102,19 +128,91 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         } finally {
             batch.end();
         }
-        publish(batch.end());
+        write(batch.writes());
     }
 
     @Override
     public <T> long publish(final Topic<T> topic, final T value) {
-        final List<SelfWrite> event = List.of(SelfWrite.event(topic, value, limits));
-        turn.lock();
+        final List<SelfWrite> event =
+                new SelfWrite().event(topic, value, limits).asBatch();
+        lock.lock();
         try {
-            publishInTurn(event);
+            writeLocked(event);
             return events.last();
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
+    }
+
+    private void writeValue(final SelfWrite value) {
+        lock.lock();
+        try {
+            final boolean isPlain = value.ttlNs() == 0 && refusal == null && !expiries.contains(value.key());
+            if (!isPlain || !log.tryOverwrite(value)) {
+                writeLocked(value.asBatch());
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private boolean write(final List<SelfWrite> batch) {
+        lock.lock();
+        try {
+            return writeLocked(batch);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Returns whether anything was written. */
+    private boolean writeLocked(final List<SelfWrite> batch) {
+        boolean isVisible = false;
+        try {
+            assignVersions(batch);
+            if (writes.end() == 0) {
+                return false;
+            }
+            requireWritable();
+            expiries.makeRoom(batch); // before the publish, or a failure would leave a value that never expires
+            log.publish();
+            isVisible = true;
+            events.commit();
+            return true;
+        } finally {
+            expiries.onWritten(batch, isVisible);
+            writes.letGo();
+        }
+    }
+
+    /** Deleting a key that has no value is not a write. */
+    private void assignVersions(final List<SelfWrite> batch) {
+        begin();
+        events.begin();
+        long version = present.version();
+        for (int i = 0; i < batch.size(); i++) {
+            final SelfWrite write = batch.get(i);
+            if (write.isEvent()) {
+                events.add(write, writes, ++version);
+                continue;
+            }
+            write.addTo(writes, version + 1);
+            if (write.isRemoval() && !replacesValue()) {
+                writes.removeLast();
+            } else {
+                version++;
+            }
+        }
+        events.makeRoom(writes, version);
+    }
+
+    private void begin() {
+        writes.begin(memory(), address());
+    }
+
+    private boolean replacesValue() {
+        final int row = writes.replacedRow(writes.end() - 1);
+        return row != View.ABSENT && present.isValue(row);
     }
 
     @Override
@@ -137,79 +235,41 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public boolean tryCleanEvents() {
-        if (!tryBeginTurn()) {
+        if (!tryLock()) {
             return false;
         }
         try {
-            showPresent();
-            writes.begin(memory(), address());
+            begin();
             events.begin();
             if (events.cleanAll(writes, present.version()) > present.version()) {
-                append();
+                log.publish();
                 events.commit();
             }
             return true;
         } catch (final LimitExceededException e) {
             return false;
         } finally {
-            writes.letGo();
-            endTurn();
-        }
-    }
-
-    private boolean publish(final List<SelfWrite> unnumbered) {
-        turn.lock();
-        try {
-            return publishInTurn(unnumbered);
-        } finally {
-            turn.unlock();
-        }
-    }
-
-    private boolean publishInTurn(final List<SelfWrite> unnumbered) {
-        try {
-            showPresent();
-            number(unnumbered);
-            if (writes.end() == 0) {
-                return false;
-            }
-            requireWritable();
-            appendTimed(unnumbered);
-            events.commit();
-            return true;
-        } finally {
-            writes.letGo();
-        }
-    }
-
-    /** What may fail comes before the publish: or a value were visible that never expires. */
-    private void appendTimed(final List<SelfWrite> numbered) {
-        boolean isVisible = false;
-        try {
-            expiries.makeRoom(numbered);
-            append();
-            isVisible = true;
-        } finally {
-            expiries.onWritten(numbered, isVisible);
+            endTry();
         }
     }
 
     @Override
     public long expire(final long nowNs) {
-        if (!tryBeginTurn()) {
+        if (!tryLock()) {
             return RETRY_NS;
         }
         try {
             final List<StoreKey<?>> due = expiries.due(nowNs);
             if (!due.isEmpty()) {
-                publishInTurn(
-                        due.stream().map(key -> SelfWrite.remove(key, limits)).toList());
+                final List<SelfWrite> removals = new ArrayList<>(due.size());
+                due.forEach(key -> removals.add(new SelfWrite().remove(key, limits)));
+                writeLocked(removals);
             }
             return expiries.leftNs(nowNs);
         } catch (final LimitExceededException e) {
             return NO_ROOM_RETRY_NS;
         } finally {
-            endTurn();
+            endTry();
         }
     }
 
@@ -217,41 +277,51 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     public boolean limitTime(final StoreKey<?> key, final long leftNs) {
         Arguments.notNull(key, "key");
         final long ttlNs = SelfWrite.ttlNs(leftNs);
-        turn.lock();
+        lock.lock();
         try {
-            showPresent();
-            writes.clear();
-            SelfWrite.remove(key, limits).addTo(writes, 1); // only to be looked for
-            final boolean isThere = isLive(writes.findIn(present, 0, 0));
-            if (isThere) {
+            begin();
+            new SelfWrite().remove(key, limits).addTo(writes, 1); // only looks the key up
+            final boolean hasValue = replacesValue();
+            if (hasValue) {
                 expiries.limit(key, ttlNs);
             }
-            return isThere;
+            return hasValue;
         } finally {
             writes.letGo();
-            turn.unlock();
+            lock.unlock();
         }
     }
 
     @Override
     public void forEachTimeLeft(final long nowNs, final TimeLeftVisitor visitor) {
         Arguments.notNull(visitor, "visitor");
-        turn.lock();
+        lock.lock();
         try {
             expiries.forEach(nowNs, visitor);
         } finally {
-            turn.unlock();
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public long timeLeftNs(final StoreKey<?> key, final long nowNs) {
+        Arguments.notNull(key, "key");
+        lock.lock();
+        try {
+            return expiries.leftNs(key, nowNs);
+        } finally {
+            lock.unlock();
         }
     }
 
     @Override
     public <T> T inTurn(final Supplier<T> look) {
         Arguments.notNull(look, "look");
-        turn.lock();
+        lock.lock();
         try {
             return look.get();
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
@@ -260,139 +330,34 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         return expiries.changes();
     }
 
-    /** The merging thread waits neither for a writer nor for memory. */
-    private boolean tryBeginTurn() {
-        final boolean isBegun = turn.tryLock();
-        if (isBegun) {
+    /** Takes the lock for the merging thread, which waits neither for a writer nor for memory. */
+    private boolean tryLock() {
+        final boolean isLocked = lock.tryLock();
+        if (isLocked) {
             memory().mayWait(false);
         }
-        return isBegun;
+        return isLocked;
     }
 
-    private void endTurn() {
+    private void endTry() {
+        writes.letGo();
         memory().mayWait(true);
-        turn.unlock();
-    }
-
-    private void showPresent() {
-        present.wrap(memory(), address());
-    }
-
-    /** Deleting what is not there is no write. */
-    private void number(final List<SelfWrite> unnumbered) {
-        writes.begin(memory(), address());
-        events.begin();
-        long version = present.version();
-        for (final SelfWrite write : unnumbered) {
-            if (write.isEvent()) {
-                version++;
-                events.add(write, writes, version);
-                continue;
-            }
-            write.addTo(writes, version + 1);
-            if (write.isRemoval() && !isLive(writes.findIn(present, address(), writes.end() - 1, 0))) {
-                writes.removeLast();
-            } else {
-                version++;
-            }
-        }
-        events.makeRoom(writes, version);
-    }
-
-    private boolean isLive(final int row) {
-        return row >= 0 && present.isValue(row);
-    }
-
-    /** Publishes the numbered writes on top of the present view. */
-    private void append() {
-        builder.plan(memory(), address(), writes, true);
-        if (builder.keyCount() > limits.maxKeysPerOwner()) {
-            throw new LimitExceededException("too many keys, values and tombstones, keys=" + builder.keyCount()
-                    + " maxKeysPerOwner=" + limits.maxKeysPerOwner());
-        }
-        publish(present.counter(), present.nonce(), writes.version(writes.end() - 1));
-    }
-
-    /** Publishes what the builder planned. */
-    private void publish(final long counter, final long nonce, final long version) {
-        mend();
-        replaced = address();
-        isPublishing = true;
-        try {
-            final long next = builder.build(memory(), counter, nonce, version);
-            if (next == Memory.NONE) {
-                isPublishing = false;
-                throw new LimitExceededException(
-                        "too much memory, length=" + builder.length() + " maxMemory=" + limits.maxMemory());
-            }
-            rules.beforePublish();
-            makeVisible(next);
-            VarHandle.fullFence(); // the pin is looked at after the publish
-            if (replaced != Memory.NONE) {
-                freeUnlessPinned(replaced);
-            }
-            isPublishing = false;
-        } finally {
-            mend();
-        }
-    }
-
-    /**
-     * Does nothing but after an error in the middle of a publish. One for want of stack may come out of any call, those that
-     * give out memory and take it back included; then it may also be that there is not enough for this before the next
-     * publish. In use are the visible view, and the one before if the merging thread still looks at it.
-     */
-    private void mend() {
-        if (isPublishing) {
-            VarHandle.fullFence(); // as in a publish
-            final long pin = pinned;
-            final boolean isAside = pin != address() && (pin == replaced || pin == aside);
-            aside = isAside ? pin : Memory.NONE;
-            memory().keepOnly(address(), aside);
-            isPublishing = false;
-        }
-    }
-
-    private void freeUnlessPinned(final long before) {
-        final long pin = pinned;
-        if (aside != Memory.NONE && aside != pin) {
-            memory().free(aside);
-            aside = Memory.NONE;
-        }
-        if (before == pin) {
-            aside = before; // the place is free: what was aside until now cannot be pinned too
-        } else {
-            memory().free(before);
-        }
+        lock.unlock();
     }
 
     @Override
     boolean show(final View view) {
-        return view.wrap(memory(), pin());
-    }
-
-    /** @return address of the visible view, which stays as it is until the next call; merging thread */
-    private long pin() {
-        while (true) {
-            final long publish = lastPublish();
-            final long address = address(publish);
-            if (address == pinned) {
-                return address; // never freed while pinned, so it is the same view
-            }
-            pinned = address;
-            VarHandle.fullFence(); // the word is looked at after the pin
-            if (isStill(publish)) {
-                return address;
-            }
-        }
+        return view.wrap(memory(), log.pin());
     }
 
     @Override
     public Generation generation() {
         while (true) {
             final long publish = lastPublish();
-            final long counter = headerOf(publish, ViewDescriptor.COUNTER_OFFSET);
-            final long nonce = headerOf(publish, ViewDescriptor.NONCE_OFFSET);
+            final Segment segment = memory().segment(address(publish));
+            final int base = segment.offset(address(publish));
+            final long counter = segment.bytes().getLong(base + ViewDescriptor.COUNTER_OFFSET);
+            final long nonce = segment.bytes().getLong(base + ViewDescriptor.NONCE_OFFSET);
             if (isStill(publish)) {
                 return new Generation(counter, nonce);
             }
@@ -403,24 +368,24 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     public long version() {
         while (true) {
             final long publish = lastPublish();
-            final long version = headerOf(publish, ViewDescriptor.VERSION_OFFSET);
+            final Segment segment = memory().segment(address(publish));
+            final int base = segment.offset(address(publish));
+            final int rows = ViewDescriptor.committedRows(View.commitAt(segment.bytes(), base));
+            final long version = View.versionAt(segment.bytes(), base, rows);
             if (isStill(publish)) {
                 return version;
             }
         }
     }
 
-    private long headerOf(final long publish, final int offset) {
-        final long address = address(publish);
-        final Segment segment = memory().segment(address);
-        return segment.bytes().getLong(segment.offset(address) + offset);
-    }
-
     @Override
     public boolean hasTombstoneUpTo(final long version) {
-        show(pinnedView);
-        for (int row = 0; row < pinnedView.count() && pinnedView.rowVersion(row) <= version; row++) {
-            if (pinnedView.isTombstone(row)) {
+        final View view = pinnedView;
+        show(view);
+        for (int row = view.firstAfter(view.purgeFloor());
+                row < view.rows() && view.rowVersion(row) <= version;
+                row = view.currentFrom(row + 1)) {
+            if (view.isTombstone(row)) {
                 return true;
             }
         }
@@ -430,67 +395,61 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     @Override
     public boolean tryPurge(final long upToVersion) {
         Arguments.inRange(upToVersion, 1, version(), "upToVersion");
-        if (!tryBeginTurn()) {
+        if (!tryLock()) {
             return false;
         }
         try {
-            showPresent();
+            begin();
             if (!rules.isPurgeForward(present, upToVersion)) {
                 return false;
             }
-            writes.clear();
-            Entry.purge(present.version() + 1, upToVersion).addTo(writes);
-            append();
+            log.addPurge(upToVersion, present.version() + 1);
+            log.publish();
             return true;
         } catch (final LimitExceededException e) {
             return false;
         } finally {
-            writes.letGo();
-            endTurn();
+            endTry();
         }
     }
 
     @Override
     public void relive(final Generation next) {
         Arguments.notNull(next, "next");
-        turn.lock();
+        lock.lock();
         try {
-            begin(next);
+            beginGeneration(next);
         } finally {
-            turn.unlock();
+            writes.letGo();
+            lock.unlock();
         }
     }
 
     @Override
     public boolean tryRelive(final Generation next) {
         Arguments.notNull(next, "next");
-        if (!tryBeginTurn()) {
+        if (!tryLock()) {
             return false;
         }
         try {
-            begin(next);
+            beginGeneration(next);
             return true;
         } catch (final LimitExceededException e) {
             return false;
         } finally {
-            endTurn();
+            endTry();
         }
     }
 
-    private void begin(final Generation next) {
-        showPresent();
+    private void beginGeneration(final Generation next) {
+        begin();
         if (present.compareLife(next.counter(), next.nonce()) >= 0) {
             throw new InvalidValueException(
                     "not above the present generation, next=" + next + " present=" + present.generation());
         }
-        writes.clear();
-        try {
-            rules.republish(present, writes);
-            builder.plan(memory(), Memory.NONE, writes, true);
-            publish(next.counter(), next.nonce(), writes.end());
-        } finally {
-            writes.letGo();
-        }
+        writes.clear(); // the new generation has no base, and the flyweight keeps showing the old one
+        rules.republish(present, writes);
+        log.publishGeneration(next.counter(), next.nonce(), writes.end());
     }
 
     @Override

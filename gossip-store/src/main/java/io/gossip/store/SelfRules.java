@@ -38,8 +38,8 @@ class SelfRules {
 
     /** Rule G': the live keys as writes 1..n of the new life, sorted by key, for one publish; the events that are there follow. */
     void republish(final View own, final Writes into) {
-        final int[] live = IntStream.range(0, own.count())
-                .filter(own::isValue)
+        final int[] live = IntStream.range(0, own.rows())
+                .filter(row -> own.isCurrent(row) && own.isValue(row))
                 .boxed()
                 .sorted((a, b) -> Arrays.compareUnsigned(key(own, a), key(own, b)))
                 .mapToInt(Integer::intValue)
@@ -48,7 +48,7 @@ class SelfRules {
             into.add(own, live[i], i + 1);
         }
         long version = live.length;
-        for (int row = 0; row < own.count(); row++) {
+        for (int row = own.currentFrom(0); row < own.rows(); row = own.currentFrom(row + 1)) {
             if (own.kind(row) == EntryKind.EVENT && own.valueLength(row) > 0) {
                 into.add(own, row, ++version);
             }

@@ -9,106 +9,144 @@ import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.NioBuffer;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.agrona.DirectBuffer;
 
-/** One write of this node, encoded and checked, that waits for its number. */
+/**
+ * One write of this node, validated and encoded as an entry ({@link EntryDescriptor}) that still lacks its version.
+ * Encoding runs the application's codec, so it happens before the writers' lock is taken.
+ *
+ * <p>Not thread-safe. An instance can be filled again, and then allocates only for a longer entry than before.
+ */
 final class SelfWrite {
     private static final Duration MIN_TTL = Duration.ofMillis(1);
     private static final Duration MAX_TTL = Duration.ofDays(3_650);
+    private static final byte[] EMPTY = {};
 
-    /** Null for an event. */
-    private final StoreKey<?> key;
+    private byte[] array = EMPTY;
+    private final NioBuffer entry = NioBuffer.wrapping(EMPTY);
+    // The part of the entry that a codec may write.
+    private final NioBuffer window = NioBuffer.wrapping(EMPTY);
 
-    private final long ttlNs;
-    private final int kind;
-    // The key, and behind it the value.
-    private final NioBuffer bytes;
+    private final List<SelfWrite> batch = List.of(this);
 
-    private SelfWrite(final StoreKey<?> key, final long ttlNs, final int kind, final NioBuffer bytes) {
-        this.key = key;
-        this.ttlNs = ttlNs;
-        this.kind = kind;
-        this.bytes = bytes;
-    }
+    // Null for an event or a purge.
+    private StoreKey<?> key;
+    private int kind;
+    private int keyLength;
+    private int valueLength;
+    private long ttlNs;
 
-    /** @return a time to live in nanoseconds */
+    /** Validates a time to live and returns it in nanoseconds. */
     static long ttlNs(final Duration ttl) {
         Arguments.inRange(ttl, MIN_TTL, MAX_TTL, "ttl");
         return ttl.toNanos();
     }
 
-    /** @return the same */
+    /** Validates a remaining time to live. */
     static long ttlNs(final long ttlNs) {
         Arguments.inRange(ttlNs, 1, MAX_TTL.toNanos(), "ttlNs");
         return ttlNs;
     }
 
-    /** @param ttlNs 0 for a value that stays */
-    static <T> SelfWrite put(final StoreKey<T> key, final T value, final long ttlNs, final StoreLimits limits) {
-        checkKey(key, limits);
-        if (value == null) {
-            throw new InvalidValueException("must not be null, remove a key instead, key=" + key + " value=null");
-        }
-        final ValueCodec<T> codec = key.codec();
-        final int length = codec.encodedLength(value);
-        if (length < 0) {
-            throw new InvalidValueException("codec gave a negative length, key=" + key + " length=" + length);
-        }
-        if (length > limits.maxValueLength()) {
-            throw new LimitExceededException(
-                    "value too long, key=" + key + " length=" + length + " maxValueLength=" + limits.maxValueLength());
-        }
-        final byte[] both = new byte[key.length() + length];
-        final NioBuffer bytes = NioBuffer.wrapping(both);
-        bytes.wrap(both, key.length(), length); // all that the codec sees
-        try {
-            codec.encode(value, bytes, 0);
-        } catch (final IndexOutOfBoundsException e) {
-            throw new InvalidValueException(
-                    "codec wrote beyond the length it gave, key=" + key + " length=" + length, e);
-        }
-        bytes.wrap(both);
-        key.putUtf8(bytes, 0);
-        return new SelfWrite(key, ttlNs, EntryKind.SET, bytes);
+    /** Returns the time to live in nanoseconds, 0 if there is none. */
+    long ttlNs() {
+        return ttlNs;
     }
 
-    /** @return an event that waits for its slot and number, too */
-    static <T> SelfWrite event(final Topic<T> topic, final T value, final StoreLimits limits) {
+    /** Becomes a value encoded by the key's codec. A {@code timeToLiveNs} of 0 means that it does not expire. */
+    <T> SelfWrite put(final StoreKey<T> to, final T value, final long timeToLiveNs, final StoreLimits limits) {
+        checkKey(to, limits);
+        if (value == null) {
+            throw new InvalidValueException("must not be null, remove a key instead, key=" + to + " value=null");
+        }
+        final int length = to.codec().encodedLength(value);
+        if (length < 0) {
+            throw new InvalidValueException("codec gave a negative length, key=" + to + " length=" + length);
+        }
+        beginValue(to, length, limits);
+        encode(to.codec(), value, valueIndex(), "key", to);
+        ttlNs = timeToLiveNs;
+        return this;
+    }
+
+    /** Becomes a value of 8 bytes, little endian. */
+    SelfWrite putLong(final StoreKey<?> to, final long bits, final StoreLimits limits) {
+        checkKey(to, limits);
+        beginValue(to, Long.BYTES, limits);
+        entry.putLong(valueIndex(), bits, EntryDescriptor.ORDER);
+        return this;
+    }
+
+    /** Becomes a value that is a copy of some bytes. */
+    SelfWrite putBytes(
+            final StoreKey<?> to,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final StoreLimits limits) {
+        checkKey(to, limits);
+        Arguments.inRange(offset, 0, Arguments.notNull(buffer, "buffer").capacity(), "offset");
+        Arguments.inRange(length, 0, buffer.capacity() - offset, "length");
+        beginValue(to, length, limits);
+        buffer.getBytes(offset, array, valueIndex(), length);
+        return this;
+    }
+
+    /** Becomes a tombstone. */
+    SelfWrite remove(final StoreKey<?> from, final StoreLimits limits) {
+        checkKey(from, limits);
+        beginKeyed(from, EntryKind.TOMBSTONE, 0);
+        return this;
+    }
+
+    /** Becomes the purge of all tombstones up to a version. */
+    SelfWrite purge(final long upToVersion) {
+        key = null;
+        begin(EntryKind.PURGE, 0, Entry.PURGE_LENGTH);
+        entry.putLong(valueIndex(), upToVersion, Entry.BYTE_ORDER);
+        return this;
+    }
+
+    /** Becomes an event, which still has to get its slot and {@linkplain #number number}. */
+    <T> SelfWrite event(final Topic<T> topic, final T value, final StoreLimits limits) {
         final byte[] name = Arguments.notNull(topic, "topic").toUtf8();
         if (value == null) {
             throw new InvalidValueException("must not be null, topic=" + topic + " value=null");
         }
-        final ValueCodec<T> codec = topic.codec();
-        final int length = codec.encodedLength(value);
+        final int length = topic.codec().encodedLength(value);
         if (length < 0) {
             throw new InvalidValueException("codec gave a negative length, topic=" + topic + " length=" + length);
         }
-        final int most = limits.maxValueLength() - EventDescriptor.TOPIC_OFFSET - 1 - name.length;
+        final int headLength = EventDescriptor.TOPIC_OFFSET + 1 + name.length;
+        final int most = limits.maxValueLength() - headLength;
         if (length > most) {
             throw new LimitExceededException("event too long, topic=" + topic + " length=" + length + " most=" + most
                     + " maxValueLength=" + limits.maxValueLength());
         }
-        final int topicIndex = EventDescriptor.KEY_LENGTH + EventDescriptor.TOPIC_OFFSET;
-        final int valueIndex = topicIndex + 1 + name.length;
-        final byte[] all = new byte[valueIndex + length];
-        final NioBuffer bytes = NioBuffer.wrapping(all);
-        bytes.wrap(all, valueIndex, length);
-        try {
-            codec.encode(value, bytes, 0);
-        } catch (final IndexOutOfBoundsException e) {
-            throw new InvalidValueException(
-                    "codec wrote beyond the length it gave, topic=" + topic + " length=" + length, e);
-        }
-        bytes.wrap(all);
-        bytes.putByte(topicIndex, (byte) name.length);
-        bytes.putBytes(topicIndex + 1, name);
-        return new SelfWrite(null, 0, EntryKind.EVENT, bytes);
+        emptyEvent(headLength + length);
+        encode(topic.codec(), value, valueIndex() + headLength, "topic", topic);
+        entry.putByte(valueIndex() + EventDescriptor.TOPIC_OFFSET, (byte) name.length);
+        entry.putBytes(valueIndex() + EventDescriptor.TOPIC_OFFSET + 1, name);
+        return this;
     }
 
-    static SelfWrite remove(final StoreKey<?> key, final StoreLimits limits) {
-        checkKey(key, limits);
-        final NioBuffer bytes = NioBuffer.allocate(key.length());
-        key.putUtf8(bytes, 0);
-        return new SelfWrite(key, 0, EntryKind.TOMBSTONE, bytes);
+    /** Becomes an event without topic and content, whose value has room for its number or is empty. */
+    SelfWrite emptyEvent(final int length) {
+        key = null;
+        begin(EntryKind.EVENT, EventDescriptor.KEY_LENGTH, length);
+        return this;
+    }
+
+    /** Gives an event its slot and, unless its value is empty, its number. */
+    void number(final int slot, final long run, final long number) {
+        entry.putByte(EntryDescriptor.KEY_OFFSET, (byte) 0);
+        entry.putShort(EntryDescriptor.KEY_OFFSET + 1, (short) slot, EventDescriptor.BYTE_ORDER);
+        if (valueLength > 0) {
+            entry.putLong(valueIndex() + EventDescriptor.RUN_OFFSET, run, EventDescriptor.BYTE_ORDER);
+            entry.putLong(valueIndex() + EventDescriptor.NUMBER_OFFSET, number, EventDescriptor.BYTE_ORDER);
+        }
     }
 
     private static void checkKey(final StoreKey<?> key, final StoreLimits limits) {
@@ -118,37 +156,105 @@ final class SelfWrite {
         }
     }
 
+    private void beginValue(final StoreKey<?> to, final int length, final StoreLimits limits) {
+        if (length > limits.maxValueLength()) {
+            throw new LimitExceededException(
+                    "value too long, key=" + to + " length=" + length + " maxValueLength=" + limits.maxValueLength());
+        }
+        beginKeyed(to, EntryKind.SET, length);
+    }
+
+    /** A thread often writes one key many times in a row. Then everything before the value is in place already. */
+    @SuppressWarnings("ReferenceEquality")
+    private void beginKeyed(final StoreKey<?> to, final int ofKind, final int length) {
+        if (key != to || kind != ofKind || valueLength != length) {
+            key = null;
+            begin(ofKind, to.length(), length);
+            to.putUtf8(entry, EntryDescriptor.KEY_OFFSET);
+            key = to;
+        }
+        ttlNs = 0;
+    }
+
+    private void begin(final int ofKind, final int ofKeyLength, final int ofValueLength) {
+        final int length = EntryDescriptor.OVERHEAD + ofKeyLength + ofValueLength;
+        if (length > entry.capacity()) {
+            reserve(length);
+        }
+        kind = ofKind;
+        keyLength = ofKeyLength;
+        valueLength = ofValueLength;
+        EntryDescriptor.putHead(entry, 0, 0, ofKind, ofKeyLength);
+        entry.putInt(EntryDescriptor.KEY_OFFSET + ofKeyLength, ofValueLength, EntryDescriptor.ORDER);
+    }
+
+    private void reserve(final int length) {
+        final byte[] larger = new byte[Math.max(length, 2 * array.length)];
+        entry.wrap(larger);
+        array = larger;
+    }
+
+    private <T> void encode(
+            final ValueCodec<T> codec, final T value, final int index, final String label, final Object name) {
+        final int end = valueIndex() + valueLength;
+        Arrays.fill(array, index, end, (byte) 0); // a codec that leaves gaps must not publish an earlier value
+        window.wrap(entry, index, end - index);
+        try {
+            codec.encode(value, window, 0);
+        } catch (final IndexOutOfBoundsException e) {
+            throw new InvalidValueException(
+                    "codec wrote beyond the length it gave, " + label + "=" + name + " length=" + (end - index), e);
+        }
+    }
+
+    private int valueIndex() {
+        return EntryDescriptor.valueIndex(0, keyLength);
+    }
+
+    /** Returns the key, or null for an event or a purge. */
     StoreKey<?> key() {
         return key;
     }
 
-    /** @return time to live, or 0 */
-    long ttlNs() {
-        return ttlNs;
+    /** Returns a batch of this write alone. */
+    List<SelfWrite> asBatch() {
+        return batch;
+    }
+
+    int valueLength() {
+        return valueLength;
     }
 
     boolean isEvent() {
         return kind == EntryKind.EVENT;
     }
 
-    /** Gives an event its place. */
-    void number(final int slot, final long run, final long number) {
-        EventLog.putSlot(bytes, slot);
-        EventLog.putNumber(bytes, run, number);
-    }
-
-    /** @return bytes of an event's value */
-    int valueLength() {
-        return bytes.capacity() - EventDescriptor.KEY_LENGTH;
-    }
-
     boolean isRemoval() {
         return kind == EntryKind.TOMBSTONE;
     }
 
-    /** Adds it to a run of writes, under its number. */
+    /**
+     * Appends this to the visible version if it replaces a value of the same length, which is what most writes do. The
+     * caller commits.
+     */
+    boolean tryOverwrite(final View view, final ViewAppender appender, final SlotHash slotHash) {
+        final int hash = slotHash.of(entry, EntryDescriptor.KEY_OFFSET, keyLength);
+        final int row = view.find(ViewDescriptor.slot(hash, kind, keyLength), entry, EntryDescriptor.KEY_OFFSET, 0);
+        if (row == View.ABSENT) {
+            return false;
+        }
+        final int replaced = view.entry(row);
+        if (EntryDescriptor.kind(view.bytes(), replaced) != EntryKind.SET
+                || EntryDescriptor.valueLength(view.bytes(), replaced, keyLength) != valueLength) {
+            return false;
+        }
+        entry.putLong(0, view.version() + 1, EntryDescriptor.ORDER);
+        return appender.tryOverwrite(row, hash, array, valueIndex() + valueLength);
+    }
+
+    /** Gives this its version and adds it to the writes of a publish. */
     void addTo(final Writes writes, final long version) {
-        final int keyLength = isEvent() ? EventDescriptor.KEY_LENGTH : key.length();
-        writes.add(version, kind, bytes, 0, keyLength, keyLength, bytes.capacity() - keyLength);
+        entry.putLong(0, version, EntryDescriptor.ORDER);
+        writes.addEncoded(version, kind, entry, 0, keyLength);
     }
 }

@@ -4,13 +4,16 @@ import io.gossip.Batch;
 import io.gossip.Generation;
 import io.gossip.StoreKey;
 import io.gossip.Topic;
+import io.gossip.ValueCodec;
+import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.agrona.DirectBuffer;
 
 /**
  * Writes this node's own record. Any thread, where nothing else is said; a write is visible to every reader at return.
- * Writers take turns, and wait for each other while a view is copied; the merging thread and readers never wait for them.
+ * Writers are serialised by a lock, which neither readers nor the merging thread wait for.
  * Validation comes first: a call that throws has changed nothing.
  */
 public interface SelfWriter {
@@ -18,7 +21,7 @@ public interface SelfWriter {
      * Writes a value of this node.
      *
      * @throws io.gossip.InvalidValueException when an argument is null
-     * @throws io.gossip.LimitExceededException when the value is too long, or values and tombstones are too many
+     * @throws io.gossip.LimitExceededException when the value is too long, or there would be too many live keys
      */
     <T> void put(StoreKey<T> key, T value);
 
@@ -27,9 +30,37 @@ public interface SelfWriter {
      *
      * @param ttl 1 millisecond to 3,650 days; counted from the next {@link #expire} on, until another write of the key
      * @throws io.gossip.InvalidValueException when an argument is null or the time out of range
-     * @throws io.gossip.LimitExceededException when the value is too long, or values and tombstones are too many
+     * @throws io.gossip.LimitExceededException when the value is too long, or there would be too many live keys
      */
     <T> void put(StoreKey<T> key, T value, Duration ttl);
+
+    /**
+     * Writes a value of 8 bytes without allocating.
+     *
+     * @param key the key; its codec is not used
+     * @param bits the value, stored little endian
+     * @throws io.gossip.InvalidValueException if the key is null
+     * @throws io.gossip.LimitExceededException if the value is too long, or there would be too many live keys
+     */
+    default void putLong(final StoreKey<?> key, final long bits) {
+        put(StoreKey.int64(Arguments.notNull(key, "key").name()), bits);
+    }
+
+    /**
+     * Writes a copy of some bytes as a value without allocating.
+     *
+     * @param key the key; its codec is not used
+     * @param buffer holds the value
+     * @param offset where the value starts
+     * @param length the length of the value in bytes
+     * @throws io.gossip.InvalidValueException if an argument is null or the range is outside the buffer
+     * @throws io.gossip.LimitExceededException if the value is too long, or there would be too many live keys
+     */
+    default void putBytes(final StoreKey<?> key, final DirectBuffer buffer, final int offset, final int length) {
+        put(
+                StoreKey.bytes(Arguments.notNull(key, "key").name()),
+                ValueCodec.bytes().decode(buffer, offset, length));
+    }
 
     /**
      * Deletes what is over its time, in one publish. Merging thread; never waits.
@@ -56,6 +87,19 @@ public interface SelfWriter {
      * @param visitor called for each key that has a time to live
      */
     void forEachTimeLeft(long nowNs, TimeLeftVisitor visitor);
+
+    /**
+     * Returns what {@link #forEachTimeLeft} reports for one key. Takes the writers' lock.
+     *
+     * @param key the key
+     * @param nowNs the current time, by the clock of {@link #expire}
+     * @return the remaining nanoseconds, at least 1, or 0 if the key has no time to live
+     */
+    default long timeLeftNs(final StoreKey<?> key, final long nowNs) {
+        final long[] found = {0};
+        forEachTimeLeft(nowNs, (name, leftNs) -> found[0] = name.equals(key.name()) ? leftNs : found[0]);
+        return found[0];
+    }
 
     /**
      * Waits for its turn and keeps it: what a look reads of this record, and of its times to live, is one state. Writers wait

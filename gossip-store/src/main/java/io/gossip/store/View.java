@@ -1,72 +1,89 @@
 package io.gossip.store;
 
+import static io.gossip.store.ViewDescriptor.BUILT_ROWS_OFFSET;
+import static io.gossip.store.ViewDescriptor.BUILT_VERSION_OFFSET;
+import static io.gossip.store.ViewDescriptor.COMMIT_OFFSET;
 import static io.gossip.store.ViewDescriptor.COUNTER_OFFSET;
-import static io.gossip.store.ViewDescriptor.COUNT_OFFSET;
 import static io.gossip.store.ViewDescriptor.HEADER_LENGTH;
+import static io.gossip.store.ViewDescriptor.INDEX_SLOTS_OFFSET;
+import static io.gossip.store.ViewDescriptor.INDEX_SLOT_LENGTH;
 import static io.gossip.store.ViewDescriptor.LENGTH_OFFSET;
-import static io.gossip.store.ViewDescriptor.LIVE_COUNT_OFFSET;
 import static io.gossip.store.ViewDescriptor.NONCE_OFFSET;
-import static io.gossip.store.ViewDescriptor.PLACE_LENGTH;
-import static io.gossip.store.ViewDescriptor.PURGE_OFFSET;
+import static io.gossip.store.ViewDescriptor.PURGE_LINK_OFFSET;
 import static io.gossip.store.ViewDescriptor.ROW_LENGTH;
-import static io.gossip.store.ViewDescriptor.VERSION_OFFSET;
+import static io.gossip.store.ViewDescriptor.ROW_PREVIOUS_OFFSET;
+import static io.gossip.store.ViewDescriptor.ROW_RETIRED_OFFSET;
+import static io.gossip.store.ViewDescriptor.rowOffset;
 
 import io.gossip.Generation;
 import io.gossip.spi.NioBuffer;
 import io.gossip.store.memory.Memory;
 import io.gossip.store.memory.Segment;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 
 /**
- * View(g, m) of one owner: per slot the last write among 1..m of life g, without tombstones up to the purge floor. A
- * function of (g, m) alone. This is a flyweight over the bytes described by {@link ViewDescriptor}: pointed at them, it
- * reads them. One thread.
+ * One published version of a record: for each slot the last write up to that version, without purged tombstones. This is
+ * a flyweight over a block ({@link ViewDescriptor}). It shows the version that was committed when {@link #wrap} was
+ * called, whatever is appended afterwards. Not thread-safe.
  *
- * <p>It is safe to point it at memory that may be in other use by now. Then everything it says may be wrong, but it ends,
- * and reads nothing outside of the buffer: {@link #wrap} and {@link #find} check what they go by. Whoever does so must
- * ask afterwards whether the view was still there ({@link OwnerRecord#isStill}).
+ * <p>The block may be freed and reused while it is read. Every method then still terminates and stays inside the segment,
+ * but its result is meaningless. A caller that does not own or pin the block must therefore check {@link
+ * OwnerRecord#isStill} before it trusts a result.
  */
 final class View {
-    /** {@link #find}: no row of that slot. */
+    /** Stands for no row. */
     static final int ABSENT = -1;
-    /** {@link #find}: these bytes are not a view any more. */
-    static final int TORN = -2;
-
-    private static final int FOUND = 0;
 
     private Segment segment;
     private int base;
-    private int limit;
-    private int count;
+    private int length;
+    private int rows;
+    private int liveCount;
 
-    /** @return whether there is something like a view at the address */
+    /** Points this at the last committed version in a block, and returns false if the address holds no plausible block. */
+    @SuppressWarnings("ReferenceEquality")
     boolean wrap(final Memory memory, final long address) {
         final Segment next = memory.segment(address);
         if (next == null) {
             return false;
         }
-        base = next.offset(address);
-        return wrapSegment(next);
-    }
-
-    /** Mostly it is the same as the last time; a collector makes storing a reference dearer than looking, and than loading. */
-    private boolean wrapSegment(final Segment next) {
+        // The collector's write barrier makes storing a reference more expensive than comparing it.
         if (segment != next) {
             segment = next;
         }
         final ByteBuffer bytes = next.bytes();
-        limit = bytes.capacity() - base;
-        if (base < 0 || limit < HEADER_LENGTH) {
-            return false;
-        }
-        count = bytes.getInt(base + COUNT_OFFSET);
-        return count >= 0 && count <= limit / ROW_LENGTH && ViewDescriptor.dataOffset(count) <= limit;
+        base = next.offset(address);
+        final long commit = commitAt(bytes, base);
+        rows = ViewDescriptor.committedRows(commit);
+        liveCount = ViewDescriptor.liveCount(commit);
+        length = bytes.getInt(base + LENGTH_OFFSET);
+        return length >= HEADER_LENGTH && length <= bytes.capacity() - base && fits(rows, length);
     }
 
-    /** Points it at a copy of a whole view that begins at 0. */
-    boolean wrapCopy(final Segment copy) {
-        base = 0;
-        return wrapSegment(copy);
+    private static boolean fits(final int rows, final int length) {
+        return rows >= 0 && rows <= (length - HEADER_LENGTH) / ROW_LENGTH;
+    }
+
+    /** Reads the commit word of a block. Everything that it covers is visible to the reads that follow. */
+    static long commitAt(final ByteBuffer bytes, final int base) {
+        final long commit = bytes.getLong(base + COMMIT_OFFSET);
+        VarHandle.acquireFence();
+        return commit;
+    }
+
+    /** Returns the version of a block at so many committed rows, without a flyweight. */
+    static long versionAt(final ByteBuffer bytes, final int base, final int rows) {
+        final int limit = bytes.capacity() - base;
+        if (rows == bytes.getInt(base + BUILT_ROWS_OFFSET) || rows == 0 || !fits(rows, limit)) {
+            return bytes.getLong(base + BUILT_VERSION_OFFSET);
+        }
+        return EntryDescriptor.version(bytes, base + inside(bytes.getLong(base + rowOffset(rows - 1)), limit));
+    }
+
+    /** Returns the entry offset of a row, forced to where the fixed part of an entry can be read. */
+    private static int inside(final long row, final int length) {
+        return Math.min(ViewDescriptor.entryOffset(row) & Integer.MAX_VALUE, length - EntryDescriptor.OVERHEAD);
     }
 
     long counter() {
@@ -77,68 +94,128 @@ final class View {
         return bytes().getLong(base + NONCE_OFFSET);
     }
 
+    /** Not for a block that may have been reused, because the constructor validates. */
     Generation generation() {
         return new Generation(counter(), nonce());
     }
 
-    long version() {
-        return bytes().getLong(base + VERSION_OFFSET);
-    }
-
-    /** Not for memory that may be in other use. */
-    long purgeFloor() {
-        final int purge = bytes().getInt(base + PURGE_OFFSET);
-        return purge == 0 ? 0 : buffer().getLong(EntryDescriptor.valueIndex(base + purge, 0), Entry.BYTE_ORDER);
-    }
-
-    /** @return bytes of all of it */
-    int length() {
-        return bytes().getInt(base + LENGTH_OFFSET);
-    }
-
-    /** @return the number of rows */
-    int count() {
-        return count;
-    }
-
-    /** @return rows that are live values */
-    int liveCount() {
-        return bytes().getInt(base + LIVE_COUNT_OFFSET);
-    }
-
-    /** @return below, at or above 0 as this view's life is older than, is, or is newer than that one */
+    /** Returns a negative number, 0 or a positive number as this generation is older than, equal to or newer than that. */
     int compareLife(final long otherCounter, final long otherNonce) {
         return Generation.compare(counter(), nonce(), otherCounter, otherNonce);
     }
 
-    /** @return what holds keys and values, and everything else too */
+    long version() {
+        return versionAt(bytes(), base, rows);
+    }
+
+    /** Returns the row of the purge entry, or {@link #ABSENT}. */
+    int purgeRow() {
+        return committed(header(PURGE_LINK_OFFSET) - 1);
+    }
+
+    /** Returns the version up to which tombstones are purged, 0 if none are. */
+    long purgeFloor() {
+        final int row = purgeRow();
+        if (row == ABSENT) {
+            return 0;
+        }
+        final int value = EntryDescriptor.valueIndex(entry(row), 0);
+        return value > base + length - Entry.PURGE_LENGTH ? 0 : buffer().getLong(value, Entry.BYTE_ORDER);
+    }
+
+    /** Returns the number of keys that have a value. */
+    int liveCount() {
+        return liveCount;
+    }
+
+    /** Returns the number of rows, including those that are not {@linkplain #isCurrent current}. */
+    int rows() {
+        return rows;
+    }
+
+    /** Returns the length of the block in bytes. */
+    int length() {
+        return length;
+    }
+
+    /** Returns a 32-bit field of the header. */
+    int header(final int offset) {
+        return bytes().getInt(base + offset);
+    }
+
+    /** Returns the segment as a buffer that may be passed to other code. */
     NioBuffer buffer() {
         return segment.buffer();
     }
 
-    /** @return the same memory; not to be handed out */
+    /** Returns the segment for the store's own use. */
     ByteBuffer bytes() {
         return segment.bytes();
     }
 
-    /** @return where the view begins in its buffer */
+    /** Returns where the block starts in the segment. */
     int base() {
         return base;
     }
 
-    /** @return its {@link ViewDescriptor#row} */
+    /** Returns whether a row belongs to this version: it was neither replaced nor purged. */
+    boolean isCurrent(final int row) {
+        return ViewDescriptor.isCurrent(bytes().getInt(retiredIndex(row)), rows);
+    }
+
+    /** Returns where the retirement mark of a row is in the segment. */
+    int retiredIndex(final int row) {
+        return base + rowOffset(row) + ROW_RETIRED_OFFSET;
+    }
+
+    /** Returns the first current row from that one on, or {@link #rows} if there is none. */
+    int currentFrom(final int first) {
+        int row = first;
+        while (row < rows && !isCurrent(row)) {
+            row++;
+        }
+        return row;
+    }
+
+    /** Returns the first current row above a version, or {@link #rows}. The cost is logarithmic in its distance from the end. */
+    int firstAfter(final long versionExclusive) {
+        int high = rows;
+        int low = rows - 1;
+        for (int step = 1; low >= 0 && rowVersion(low) > versionExclusive; step *= 2) {
+            high = low;
+            low -= step;
+        }
+        low = Math.max(0, low + 1);
+        while (low < high) {
+            final int middle = (low + high) >>> 1;
+            if (rowVersion(middle) <= versionExclusive) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return currentFrom(low);
+    }
+
+    /** Returns the first word of a row. */
     long row(final int row) {
-        return bytes().getLong(base + HEADER_LENGTH + row * ROW_LENGTH);
+        return bytes().getLong(base + rowOffset(row));
     }
 
-    /** @return where its entry begins in the buffer */
+    /** Returns where the entry of a row starts in the segment. */
     int entry(final int row) {
-        return base + ViewDescriptor.entryOffset(row(row));
+        return base + inside(row(row), length);
     }
 
-    /** @return where its entry ends in the buffer; the next one begins there */
-    int entryEnd(final int row) {
-        return row + 1 < count ? entry(row + 1) : base + length();
+    /** Returns where the entry that starts at that index of the segment ends, which is always inside the block. */
+    int endOf(final int entry) {
+        final int keyLength = EntryDescriptor.keyLength(bytes(), entry);
+        final int left = base + length - EntryDescriptor.valueIndex(entry, keyLength);
+        if (left < 0) {
+            return base + length;
+        }
+        final int valueLength = EntryDescriptor.valueLength(bytes(), entry, keyLength) & Integer.MAX_VALUE;
+        return EntryDescriptor.valueIndex(entry, keyLength) + Math.min(valueLength, left);
     }
 
     long rowVersion(final int row) {
@@ -157,145 +234,113 @@ final class View {
         return kind(row) == EntryKind.TOMBSTONE;
     }
 
-    int keyLength(final int row) {
-        return EntryDescriptor.keyLength(bytes(), entry(row));
-    }
-
-    /** @return place of the key in the buffer */
     int keyIndex(final int row) {
         return EntryDescriptor.keyIndex(entry(row));
     }
 
-    /** @return place of the value in the buffer */
+    int keyLength(final int row) {
+        return EntryDescriptor.keyLength(bytes(), entry(row));
+    }
+
     int valueIndex(final int row) {
         final int entry = entry(row);
         return EntryDescriptor.valueIndex(entry, EntryDescriptor.keyLength(bytes(), entry));
     }
 
     int valueLength(final int row) {
-        final int entry = entry(row);
-        return EntryDescriptor.valueLength(bytes(), entry, EntryDescriptor.keyLength(bytes(), entry));
-    }
-
-    /** @return the first row above the version, {@link #count} when there is none */
-    int firstAfter(final long versionExclusive) {
-        int low = 0;
-        int high = count;
-        while (low < high) {
-            final int middle = (low + high) >>> 1;
-            if (rowVersion(middle) <= versionExclusive) {
-                low = middle + 1;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return endOf(entry(row)) - valueIndex(row);
     }
 
     /**
-     * Looks from the end on: the latest writes are few.
+     * Returns the current row of a slot, or {@link #ABSENT}.
      *
-     * @return where the entries above the version begin, from the begin of the view; any number when these bytes are not a view any more
-     */
-    int offsetAfter(final long versionExclusive) {
-        int offset = length();
-        for (int row = count - 1; row >= 0; row--) {
-            final int entryOffset = entryOffset(row);
-            if (entryOffset < 0
-                    || entryOffset > limit - EntryDescriptor.OVERHEAD
-                    || EntryDescriptor.version(bytes(), base + entryOffset) <= versionExclusive) {
-                return offset;
-            }
-            offset = entryOffset;
-        }
-        return offset;
-    }
-
-    /**
-     * @param slot of the key, or of the purge slot, of any kind of entry besides
-     * @param key holds the key
-     * @param offset where it begins
-     * @param guess row to look at first, 0 to the number of rows: slots are written again and again in the same order
-     * @return its row, {@link #ABSENT} or {@link #TORN}
+     * @param slot as made by {@link ViewDescriptor#slot}
+     * @param key holds the bytes of the key at {@code offset}
+     * @param guess the row at which a scan starts if there is no index; any number from 0
      */
     int find(final long slot, final NioBuffer key, final int offset, final int guess) {
-        if (count > ViewDescriptor.MAX_ROWS_WITHOUT_INDEX) {
-            return findByIndex(slot, key, offset);
+        final int indexSlots = header(INDEX_SLOTS_OFFSET);
+        if (indexSlots != 0) {
+            return findByIndex(slot, key, offset, indexSlots);
         }
-        final int hash = ViewDescriptor.hash(slot);
         int row = guess;
-        for (int i = 0; i < count; i++) {
-            row = row < count ? row : 0;
-            final long candidate = row(row);
-            if (ViewDescriptor.hash(candidate) == hash) {
-                final int found = compare(candidate, slot, key, offset);
-                if (found != ABSENT) {
-                    return found == FOUND ? row : found;
-                }
+        for (int i = 0; i < rows; i++) {
+            row = row < rows ? row : 0;
+            if (isOfSlot(row, slot, key, offset)) {
+                return row;
             }
             row++;
         }
         return ABSENT;
     }
 
-    private int findByIndex(final long slot, final NioBuffer key, final int offset) {
-        final int places = base + HEADER_LENGTH + count * ROW_LENGTH;
-        final int indexSize = ViewDescriptor.indexSize(count);
-        final int hash = ViewDescriptor.hash(slot);
-        int place = hash & indexSize - 1;
-        for (int tries = 0; tries < indexSize; tries++) {
-            final int row = bytes().getInt(places + place * PLACE_LENGTH) - 1;
-            if (row < 0 || row >= count) {
-                return row == -1 ? ABSENT : TORN;
-            }
-            final long candidate = row(row);
-            final int found = ViewDescriptor.hash(candidate) == hash ? compare(candidate, slot, key, offset) : ABSENT;
-            if (found != ABSENT) {
-                return found == FOUND ? row : found;
-            }
-            place = place + 1 & indexSize - 1;
+    private int findByIndex(final long slot, final NioBuffer key, final int offset, final int indexSlots) {
+        if (indexSlots < 0 || indexSlots > length / INDEX_SLOT_LENGTH) {
+            return ABSENT;
         }
-        return TORN;
+        final int index = base + length - indexSlots * INDEX_SLOT_LENGTH;
+        int place = ViewDescriptor.firstIndexSlot(ViewDescriptor.hash(slot), indexSlots);
+        for (int probes = 0; probes < indexSlots; probes++) {
+            final int link = bytes().getInt(index + place * INDEX_SLOT_LENGTH);
+            if (link == 0) {
+                break;
+            }
+            final int row = committed(link - 1);
+            if (row != ABSENT && isOfSlot(row, slot, key, offset)) {
+                return row;
+            }
+            place = ViewDescriptor.nextIndexSlot(place, indexSlots);
+        }
+        return ABSENT;
     }
 
-    /** @return {@link #FOUND} when it is of that slot, else {@link #ABSENT}, or {@link #TORN} when it points outside */
-    private int compare(final long row, final long slot, final NioBuffer key, final int offset) {
-        final int entryOffset = ViewDescriptor.entryOffset(row);
-        final int length = ViewDescriptor.keyLength(slot);
-        if (entryOffset < 0 || entryOffset > limit - EntryDescriptor.OVERHEAD - length) {
-            return TORN;
+    /** Follows the links from a row that may be newer than this version back to one that is not. */
+    private int committed(final int newest) {
+        int row = newest;
+        while (row >= rows) {
+            VarHandle.acquireFence(); // a row is written before the link to it
+            final int previous = row < (length - HEADER_LENGTH) / ROW_LENGTH
+                    ? bytes().getInt(base + rowOffset(row) + ROW_PREVIOUS_OFFSET) - 1
+                    : ABSENT;
+            row = previous < row ? previous : ABSENT;
         }
+        return Math.max(row, ABSENT);
+    }
+
+    private boolean isOfSlot(final int row, final long slot, final NioBuffer key, final int offset) {
+        final long word = row(row);
+        if (ViewDescriptor.hash(word) != ViewDescriptor.hash(slot) || !isCurrent(row)) {
+            return false;
+        }
+        final int entryOffset = ViewDescriptor.entryOffset(word);
+        final int keyLength = ViewDescriptor.keyLength(slot);
         final int entry = base + entryOffset;
-        final boolean isSame = EntryDescriptor.keyLength(bytes(), entry) == length
+        return entryOffset >= 0
+                && entryOffset <= length - EntryDescriptor.OVERHEAD - keyLength
+                && EntryDescriptor.keyLength(bytes(), entry) == keyLength
                 && (EntryDescriptor.kind(bytes(), entry) == EntryKind.PURGE)
                         == (ViewDescriptor.kind(slot) == EntryKind.PURGE)
-                && areEqual(EntryDescriptor.keyIndex(entry), key, offset, length);
-        return isSame ? FOUND : ABSENT;
-    }
-
-    /** @return where its entry begins, from the begin of the view */
-    int entryOffset(final int row) {
-        return ViewDescriptor.entryOffset(row(row));
+                && areEqual(EntryDescriptor.keyIndex(entry), key, offset, keyLength);
     }
 
     /**
-     * @param entryOffset that of a row
-     * @param from any bytes
-     * @param entry where an entry begins in them that has at least {@link EntryDescriptor#OVERHEAD} bytes there
-     * @return length of the key when both are values of one key; {@link #ABSENT} when not, or when that takes a closer look
+     * Compares a row with an encoded entry without hashing its key. For the publisher only.
+     *
+     * @param from any bytes, of which at least {@link EntryDescriptor#OVERHEAD} follow {@code entry}
+     * @return the length of the key if the row is current and both are values of that key; {@link #ABSENT} if they are
+     *     not, or if it takes {@link #find} to tell
      */
-    int keyLengthIfSame(final int entryOffset, final NioBuffer from, final int entry) {
-        if (entry >= from.capacity() - EntryDescriptor.OVERHEAD) {
+    int keyLengthIfSame(final int row, final NioBuffer from, final int entry) {
+        if (entry >= from.capacity() - EntryDescriptor.OVERHEAD || !isCurrent(row)) {
             return ABSENT;
         }
-        // Kind, length and begin of the key in one word. Of a key below five bytes the length of the value is in it,
-        // too.
+        // One word holds the kind, the length of the key and its first five bytes.
         final int other = entry + EntryDescriptor.KIND_OFFSET;
         final long head = from.getLong(other, EntryDescriptor.ORDER);
         final int keyLength = EntryDescriptor.keyLength(head);
+        final int entryOffset = ViewDescriptor.entryOffset(row(row));
         if (EntryDescriptor.kind(head) != EntryKind.SET
-                || entryOffset < 0
-                || entryOffset >= limit - EntryDescriptor.OVERHEAD - keyLength
+                || entryOffset >= length - EntryDescriptor.OVERHEAD - keyLength
                 || entry > from.capacity() - EntryDescriptor.OVERHEAD - keyLength
                 || EntryDescriptor.head(bytes(), base + entryOffset) != head) {
             return ABSENT;
@@ -303,17 +348,17 @@ final class View {
         final int held = base + entryOffset + EntryDescriptor.KIND_OFFSET;
         final int last = EntryDescriptor.KEY_OFFSET - EntryDescriptor.KIND_OFFSET + keyLength - Long.BYTES;
         final boolean isSame = last <= 0
-                || bytes().getLong(held + last) == from.getLong(other + last)
-                        && (last <= Long.BYTES || areEqualByWords(held, from, other, last));
+                || (bytes().getLong(held + last) == from.getLong(other + last)
+                        && (last <= Long.BYTES || areEqualByWords(held, from, other, last)));
         return isSame ? keyLength : ABSENT;
     }
 
-    /** Short ones by their first and their last word, which overlap: a loop that runs once is dear. */
-    private boolean areEqual(final int index, final NioBuffer key, final int offset, final int length) {
-        if (length < Long.BYTES) {
-            return areEqualByBytes(index, key, offset, length);
+    /** Keys of up to 16 bytes are compared by their first and last word, which is faster than entering a loop. */
+    private boolean areEqual(final int index, final NioBuffer key, final int offset, final int keyLength) {
+        if (keyLength < Long.BYTES) {
+            return areEqualByBytes(index, key, offset, keyLength);
         }
-        final int last = length - Long.BYTES;
+        final int last = keyLength - Long.BYTES;
         return bytes().getLong(index + last) == key.getLong(offset + last)
                 && (last == 0 || bytes().getLong(index) == key.getLong(offset))
                 && (last <= Long.BYTES || areEqualByWords(index, key, offset, last));
@@ -328,8 +373,8 @@ final class View {
         return true;
     }
 
-    private boolean areEqualByBytes(final int index, final NioBuffer key, final int offset, final int length) {
-        for (int i = 0; i < length; i++) {
+    private boolean areEqualByBytes(final int index, final NioBuffer key, final int offset, final int keyLength) {
+        for (int i = 0; i < keyLength; i++) {
             if (bytes().get(index + i) != key.getByte(offset + i)) {
                 return false;
             }
@@ -339,6 +384,6 @@ final class View {
 
     @Override
     public String toString() {
-        return generation() + ":" + version() + "/" + purgeFloor() + " rows=" + count;
+        return generation() + ":" + version() + "/" + purgeFloor() + " rows=" + rows;
     }
 }

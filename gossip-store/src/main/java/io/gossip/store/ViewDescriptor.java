@@ -1,96 +1,122 @@
 package io.gossip.store;
 
 /**
- * Layout of a view in memory. Numbers are in the byte order of the platform, but for the entries. A view is written once,
- * before anybody is told its address, and never changed; a change is a new view elsewhere.
+ * Layout of the block that holds one record: an append-only log of entries, a table of rows that lists them by rising
+ * version, and a hash index over the rows. Numbers are in the byte order of the platform, except inside entries.
  *
  * <pre>
- *   0                   1                   2                   3
- *   0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1 2 3 4 5 6 7 8 9 0 1
- *  +---------------------------------------------------------------+
- *  | counter of the life                                           |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  | nonce of the life                                             |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  | version: the frontier m                                       |
- *  |                                                               |
- *  +---------------------------------------------------------------+
- *  | length of all of it in bytes                                  |
- *  +---------------------------------------------------------------+
- *  | number of rows n                                              |
- *  +---------------------------------------------------------------+
- *  | live values among them                                        |
- *  +---------------------------------------------------------------+
- *  | offset of the purge entry from the begin of the view, or 0:   |
- *  | its value is the purge floor w                                |
- *  +---------------------------------------------------------------+
- *  | n rows, by rising version                                    ...
- *  +---------------------------------------------------------------+
- *  | p places of an index: number of a row plus 1, or 0; p is 0,  ...
- *  | or a power of two above 2n                                   ...
- *  +---------------------------------------------------------------+
- *  | n entries ({@link EntryDescriptor}), in the order of the rows ...
- *  +---------------------------------------------------------------+
+ *  +--------+-----------------+- - - - - - -+------------------+---------------+-------+
+ *  | header | rows  ---&gt;      |    free     |  &lt;---  appended  | built entries | index |
+ *  +--------+-----------------+- - - - - - -+------------------+---------------+-------+
  * </pre>
  *
- * A row is a word of 64 bits, the upper half first. It says where its entry begins; the entry says the rest.
+ * A block is built with the current entries of a record and some free space. Each later publish appends rows and entries
+ * into that space and then stores a new commit word. When the space is used up, the current entries are compacted into
+ * another block.
+ *
+ * <h2>Header</h2>
  *
  * <pre>
- *  +---------------------------------------------------------------+
- *  | hash of the slot                                              |
- *  | offset of the entry from the begin of the view                |
- *  +---------------------------------------------------------------+
+ *   0  i64  counter of the generation
+ *   8  i64  nonce of the generation
+ *  16  i64  version when the block was built; after an append it is that of the last row
+ *  24  i64  commit word: committed rows (upper half) and live values (lower half)
+ *  32  i32  length of the block
+ *  36  i32  slots of the index, 0 if the rows are few enough to scan
+ *  40  i32  link to the newest purge entry
+ *  44  i32  rows when the block was built
+ *  48  i32  offset of the lowest entry, 0 while an append is in progress       \
+ *  52  i32  current entries                                                     | used by the
+ *  56  i32  bytes of the current entries                                        | publisher only
+ *  60  i32  keys that the index can still take                                 /
  * </pre>
+ *
+ * <h2>Row</h2>
+ *
+ * <pre>
+ *   0  i64  hash of the slot (upper half) and offset of the entry in the block (lower half)
+ *   8  i32  link to the row that this one replaced in the index
+ *  12  i32  committed rows of the publish that replaced or purged this row, 0 until then
+ * </pre>
+ *
+ * A link is the number of a row plus 1, or 0 for none. An index slot is a link to the newest row of a key, which may not
+ * be committed yet. A reader that saw {@code n} committed rows follows links back to a row below {@code n}, and ignores
+ * rows that were retired at {@code n} or earlier. It therefore keeps seeing one version while later ones are appended.
  */
 final class ViewDescriptor {
     static final int COUNTER_OFFSET = 0;
     static final int NONCE_OFFSET = 8;
-    static final int VERSION_OFFSET = 16;
-    static final int LENGTH_OFFSET = 24;
-    static final int COUNT_OFFSET = 28;
-    static final int LIVE_COUNT_OFFSET = 32;
-    static final int PURGE_OFFSET = 36;
-    static final int HEADER_LENGTH = 40;
+    static final int BUILT_VERSION_OFFSET = 16;
+    static final int COMMIT_OFFSET = 24;
+    static final int LENGTH_OFFSET = 32;
+    static final int INDEX_SLOTS_OFFSET = 36;
+    static final int PURGE_LINK_OFFSET = 40;
+    static final int BUILT_ROWS_OFFSET = 44;
+    static final int LOWEST_ENTRY_OFFSET = 48;
+    static final int ENTRY_COUNT_OFFSET = 52;
+    static final int ENTRY_BYTES_OFFSET = 56;
+    static final int INDEX_ROOM_OFFSET = 60;
+    static final int HEADER_LENGTH = 64;
 
-    static final int ROW_LENGTH = Long.BYTES;
+    static final int ROW_PREVIOUS_OFFSET = 8;
+    static final int ROW_RETIRED_OFFSET = 12;
+    static final int ROW_LENGTH = 16;
 
-    static final int PLACE_LENGTH = 4;
+    static final int INDEX_SLOT_LENGTH = Integer.BYTES;
 
-    /** With so few rows going through them is faster than an index, and needs no room. */
-    static final int MAX_ROWS_WITHOUT_INDEX = 16;
+    /** Value of {@link #LOWEST_ENTRY_OFFSET} during an append. It remains if an error interrupts the append. */
+    static final int APPENDING = 0;
 
     private static final int KEY_LENGTH_BITS = 16;
     private static final long KIND_BITS = 0xFFFF_0000L;
 
     private ViewDescriptor() {}
 
-    /** @return places of the index of so many rows: at most half of them are taken */
-    static int indexSize(final int rows) {
-        return rows <= MAX_ROWS_WITHOUT_INDEX ? 0 : Integer.highestOneBit(rows) << 2;
+    /** Returns the offset of a row in its block. */
+    static int rowOffset(final int row) {
+        return HEADER_LENGTH + row * ROW_LENGTH;
     }
 
-    /** @return where entries begin */
-    static long dataOffset(final int rows) {
-        return HEADER_LENGTH + (long) rows * ROW_LENGTH + (long) indexSize(rows) * PLACE_LENGTH;
+    static long commit(final int rows, final int liveCount) {
+        return (long) rows << Integer.SIZE | liveCount;
     }
 
-    /** @return a row */
+    static int committedRows(final long commit) {
+        return (int) (commit >>> Integer.SIZE);
+    }
+
+    static int liveCount(final long commit) {
+        return (int) commit;
+    }
+
+    /** Returns whether a row with that retirement mark belongs to the version that has {@code rows} committed rows. */
+    static boolean isCurrent(final int retiredAt, final int rows) {
+        return retiredAt == 0 || retiredAt > rows;
+    }
+
+    /** Returns the index slot at which the search for a hash starts. The index may have any size. */
+    static int firstIndexSlot(final int hash, final int indexSlots) {
+        return (int) ((Integer.toUnsignedLong(hash) * indexSlots) >>> Integer.SIZE);
+    }
+
+    static int nextIndexSlot(final int slot, final int indexSlots) {
+        return slot + 1 == indexSlots ? 0 : slot + 1;
+    }
+
+    /** Returns the first word of a row. */
     static long row(final int hash, final int entryOffset) {
-        return (long) hash << Integer.SIZE | entryOffset & 0xFFFF_FFFFL;
+        return (long) hash << Integer.SIZE | Integer.toUnsignedLong(entryOffset);
     }
 
     static int entryOffset(final long row) {
         return (int) row;
     }
 
-    /** @return what a slot is looked for by: hash and length of a key, and the kind of the entry */
+    /** Returns the word by which a slot is looked up: the hash and length of its key, and the kind of the entry. */
     static long slot(final int hash, final int kind, final int keyLength) {
         return (long) hash << Integer.SIZE | (long) kind << KEY_LENGTH_BITS | keyLength;
     }
 
-    /** @return hash in a slot or in a row */
     static int hash(final long slotOrRow) {
         return (int) (slotOrRow >>> Integer.SIZE);
     }
@@ -100,10 +126,10 @@ final class ViewDescriptor {
     }
 
     static int keyLength(final long slot) {
-        return (int) slot & (1 << KEY_LENGTH_BITS) - 1;
+        return (int) slot & ((1 << KEY_LENGTH_BITS) - 1);
     }
 
-    /** @return false when the keys differ; true says that only their bytes can tell */
+    /** Returns false if the slots differ, and true if only the bytes of their keys can tell. */
     static boolean maySlotsBeSame(final long a, final long b) {
         return ((a ^ b) & ~KIND_BITS) == 0 && (kind(a) == EntryKind.PURGE) == (kind(b) == EntryKind.PURGE);
     }

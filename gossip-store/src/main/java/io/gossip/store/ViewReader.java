@@ -1,27 +1,27 @@
 package io.gossip.store;
 
+import io.gossip.Generation;
 import io.gossip.NodeId;
-import io.gossip.NodeInfo;
 import io.gossip.NodeValueVisitor;
 import io.gossip.StoreKey;
 import io.gossip.ValueVisitor;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.NioBuffer;
 import io.gossip.store.memory.Memory;
 import io.gossip.store.memory.Segment;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * The role of readers: each call copies what it wants of one view, and hands it on when that view was visible all the
- * while. Lock-free: a call begins again only when a publish of the same owner was completed meanwhile.
+ * Reads records on any thread. Each call copies what it needs of one version, checks that the block was not replaced
+ * meanwhile, and then passes the copy on. It starts again only after such a replacement, so it is lock-free.
  */
 final class ViewReader implements OwnerReader {
     private static final Anybody ANYBODY = new Anybody();
+
+    /** No word of a visible block, because its address is {@link Memory#NONE}. */
+    private static final long NOTHING = 0;
 
     private final OwnerTable owners;
     private final NodeId self;
@@ -81,7 +81,7 @@ final class ViewReader implements OwnerReader {
         if (record == null) {
             return false;
         }
-        final ReadScratch scratch = ReadScratch.take();
+        final ThreadScratch scratch = ThreadScratch.take();
         try {
             return look(record, scratch.view(), visitor);
         } finally {
@@ -90,21 +90,38 @@ final class ViewReader implements OwnerReader {
     }
 
     private static boolean look(final OwnerRecord owner, final View view, final ViewVisitor visitor) {
-        while (true) {
-            final long publish = owner.lastPublish();
-            final long address = OwnerRecord.address(publish);
-            final boolean isView = address != Memory.NONE && view.wrap(owner.memory(), address);
-            final long counter = isView ? view.counter() : 0;
-            final long nonce = isView ? view.nonce() : 0;
-            final long version = isView ? view.version() : 0;
-            final int liveCount = isView ? view.liveCount() : 0;
-            if (owner.isStill(publish)) {
-                if (isView) {
-                    visitor.onView(counter, nonce, version, liveCount);
-                }
-                return isView;
+        for (long publish = show(owner, view); publish != NOTHING; publish = show(owner, view)) {
+            if (tryVisit(owner, publish, view, visitor)) {
+                return true;
             }
         }
+        return false;
+    }
+
+    /** Points the view at the visible version. Returns the word for {@link OwnerRecord#isStill}, or {@link #NOTHING}. */
+    private static long show(final OwnerRecord owner, final View view) {
+        while (true) {
+            final long publish = owner.lastPublish();
+            if (OwnerRecord.address(publish) == Memory.NONE) {
+                return NOTHING;
+            }
+            if (owner.tryShow(publish, view)) {
+                return publish;
+            }
+        }
+    }
+
+    /** Validates everything read so far and, if it is valid, reports the numbers of the version. */
+    private static boolean tryVisit(
+            final OwnerRecord owner, final long publish, final View view, final ViewVisitor visitor) {
+        final long counter = view.counter();
+        final long nonce = view.nonce();
+        final long version = view.version();
+        final boolean isValid = owner.isStill(publish);
+        if (isValid) {
+            visitor.onView(counter, nonce, version, view.liveCount());
+        }
+        return isValid;
     }
 
     @Override
@@ -122,7 +139,7 @@ final class ViewReader implements OwnerReader {
         if (record == null) {
             return false;
         }
-        final ReadScratch scratch = ReadScratch.take();
+        final ThreadScratch scratch = ThreadScratch.take();
         try {
             return read(record, scratch, scratch.key(key, slotHash), isWanted, visitor);
         } finally {
@@ -133,7 +150,7 @@ final class ViewReader implements OwnerReader {
     /** Without a {@link View}, unless the key is not where it was last: this is what readers do most. */
     private boolean read(
             final OwnerRecord owner,
-            final ReadScratch scratch,
+            final ThreadScratch scratch,
             final KnownKey key,
             final LifePredicate isWanted,
             final ValueVisitor visitor) {
@@ -146,50 +163,50 @@ final class ViewReader implements OwnerReader {
             final Segment segment = owner.memory().segment(address);
             final ByteBuffer bytes = segment.bytes();
             final int base = segment.offset(address);
-            final int again = key.findAgain(bytes, base);
-            final int entryOffset = again == View.ABSENT ? findValue(owner, address, key, scratch.view()) : again;
-            final int length =
-                    entryOffset < 0 ? View.ABSENT : copyValue(bytes, base + entryOffset, key.length(), scratch);
+            int rows = ViewDescriptor.committedRows(View.commitAt(bytes, base));
+            int entryOffset = key.findAgain(bytes, base, rows);
+            if (entryOffset == View.ABSENT) {
+                entryOffset = findValue(owner, address, key, scratch.view());
+                rows = scratch.view().rows();
+            }
+            final int length = entryOffset < 0 ? View.ABSENT : valueLength(bytes, base + entryOffset, key.length());
+            final int index = EntryDescriptor.valueIndex(base + entryOffset, key.length());
+            final int offset = length < 0 ? 0 : scratch.copy().copyValue(bytes, index, length);
             final long counter = bytes.getLong(base + ViewDescriptor.COUNTER_OFFSET);
             final long nonce = bytes.getLong(base + ViewDescriptor.NONCE_OFFSET);
-            final long version = bytes.getLong(base + ViewDescriptor.VERSION_OFFSET);
+            final long version = View.versionAt(bytes, base, rows);
             if (owner.isStill(publish)) {
                 if (length < 0 || !isWanted.test(owner.id(), counter, nonce)) {
                     return false;
                 }
-                visitor.onValue(counter, nonce, version, scratch.copy().buffer(), scratch.valueOffset(), length);
+                visitor.onValue(counter, nonce, version, scratch.copy().buffer(), offset, length);
                 return true;
             }
         }
     }
 
-    /** @return where an entry that sets the key begins, from the begin of the view, below 0 when there is none */
+    /** Returns the offset in the block of the entry that sets the key, or {@link View#ABSENT}. */
     private static int findValue(final OwnerRecord owner, final long address, final KnownKey key, final View view) {
-        final int entryOffset = view.wrap(owner.memory(), address) ? key.findIn(view) : View.TORN;
-        final int entry = view.base() + entryOffset;
-        final boolean isValue = entryOffset >= 0
-                && entry >= 0
-                && entry <= view.bytes().capacity() - EntryDescriptor.OVERHEAD - key.length()
-                && EntryDescriptor.kind(view.bytes(), entry) == EntryKind.SET;
-        return isValue ? entryOffset : View.ABSENT;
+        final int row = view.wrap(owner.memory(), address) ? key.findIn(view) : View.ABSENT;
+        if (row == View.ABSENT || !view.isValue(row)) {
+            return View.ABSENT;
+        }
+        final int entryOffset = view.entry(row) - view.base();
+        return entryOffset <= view.length() - EntryDescriptor.OVERHEAD - key.length() ? entryOffset : View.ABSENT;
     }
 
-    /**
-     * Each number is read once, checked, and used: the next read may give another.
-     *
-     * @param entry where it begins in the buffer, in which it has room for its key at the least
-     * @return bytes of the value; copied if they lie inside the buffer, which they do if the view is still there
-     */
-    private int copyValue(final ByteBuffer bytes, final int entry, final int keyLength, final ReadScratch scratch) {
+    /** Returns the length of a value, or a negative number if it cannot be one because the block was reused. */
+    private int valueLength(final ByteBuffer bytes, final int entry, final int keyLength) {
         final int length = EntryDescriptor.valueLength(bytes, entry, keyLength);
-        final int index = EntryDescriptor.valueIndex(entry, keyLength);
-        final boolean lies = length >= 0
-                && length <= maxValueLength // or a torn length makes a large room
-                && index <= bytes.capacity() - length;
-        if (lies) {
-            scratch.copyValue(bytes, index, length);
-        }
-        return length;
+        return length <= maxValueLength && EntryDescriptor.valueIndex(entry, keyLength) <= bytes.capacity() - length
+                ? length
+                : View.ABSENT;
+    }
+
+    @Override
+    public ValueCursor cursor(final NodeId owner, final StoreKey<?> key) {
+        Arguments.notNull(owner, "owner");
+        return new KeyCursor(owners, owner, new KnownKey().of(Arguments.notNull(key, "key"), slotHash));
     }
 
     @Override
@@ -209,7 +226,7 @@ final class ViewReader implements OwnerReader {
             final NodeValueVisitor visitor) {
         Arguments.notNull(key, "key");
         Arguments.notNull(visitor, "visitor");
-        final ReadScratch scratch = ReadScratch.take();
+        final ThreadScratch scratch = ThreadScratch.take();
         try {
             final KnownKey known = scratch.key(key, slotHash);
             int found = 0;
@@ -227,40 +244,7 @@ final class ViewReader implements OwnerReader {
 
     @Override
     public boolean forEachEntry(final NodeId owner, final EntryVisitor visitor) {
-        final OwnerRecord record = owners.byId(Arguments.notNull(owner, "owner"));
-        Arguments.notNull(visitor, "visitor");
-        if (record == null) {
-            return false;
-        }
-        final ReadScratch scratch = ReadScratch.take();
-        try {
-            final View view = scratch.view();
-            if (!copyWhole(record, scratch)) {
-                return false;
-            }
-            for (int row = 0; row < view.count(); row++) {
-                show(view.buffer(), view.entry(row), visitor);
-            }
-            return true;
-        } finally {
-            scratch.release();
-        }
-    }
-
-    /** @return the end of the entry */
-    private static int show(final NioBuffer buffer, final int entry, final EntryVisitor visitor) {
-        final int keyLength = EntryDescriptor.keyLength(buffer, entry);
-        final int valueIndex = EntryDescriptor.valueIndex(entry, keyLength);
-        final int valueLength = EntryDescriptor.valueLength(buffer, entry, keyLength);
-        visitor.onEntry(
-                EntryDescriptor.version(buffer, entry),
-                EntryDescriptor.kind(buffer, entry),
-                buffer,
-                EntryDescriptor.keyIndex(entry),
-                keyLength,
-                valueIndex,
-                valueLength);
-        return valueIndex + valueLength;
+        return forEachEntryAfter(owner, 0, visitor);
     }
 
     @Override
@@ -270,59 +254,60 @@ final class ViewReader implements OwnerReader {
         if (record == null) {
             return false;
         }
-        final ReadScratch scratch = ReadScratch.take();
+        final ThreadScratch scratch = ThreadScratch.take();
         try {
-            final int length = copyAfter(record, versionExclusive, scratch);
-            final NioBuffer copy = scratch.copy().buffer();
-            for (int entry = 0; entry < length; ) {
-                entry = show(copy, entry, visitor);
+            final View view = scratch.view();
+            for (long publish = show(record, view); publish != NOTHING; publish = show(record, view)) {
+                scratch.copy().clear();
+                scratch.copy().addEntriesAfter(view, versionExclusive);
+                if (record.isStill(publish)) {
+                    scratch.copy().forEachEntry(visitor);
+                    return true;
+                }
             }
-            return length >= 0;
+            return false;
         } finally {
             scratch.release();
         }
     }
 
-    /** Copies the entries above a version, which are the last ones of a view. @return their length, below 0 when there is no view */
-    private static int copyAfter(final OwnerRecord owner, final long versionExclusive, final ReadScratch scratch) {
-        final View view = scratch.view();
-        while (true) {
-            final long publish = owner.lastPublish();
-            final long address = OwnerRecord.address(publish);
-            final boolean isView = address != Memory.NONE && view.wrap(owner.memory(), address);
-            final int begin = isView ? view.offsetAfter(versionExclusive) : 0;
-            final int length = isView ? view.length() - begin : View.ABSENT;
-            if (!owner.isStill(publish)) {
-                continue; // before the length is taken for one
+    @Override
+    public boolean readAll(
+            final NodeId owner,
+            final List<? extends StoreKey<?>> keys,
+            final ViewVisitor viewVisitor,
+            final EntryVisitor entryVisitor) {
+        final OwnerRecord record = owners.byId(Arguments.notNull(owner, "owner"));
+        Arguments.notNull(keys, "keys");
+        Arguments.notNull(viewVisitor, "viewVisitor");
+        Arguments.notNull(entryVisitor, "entryVisitor");
+        if (record == null) {
+            return false;
+        }
+        final ThreadScratch scratch = ThreadScratch.take();
+        try {
+            final View view = scratch.view();
+            for (long publish = show(record, view); publish != NOTHING; publish = show(record, view)) {
+                copyValues(keys, scratch);
+                if (tryVisit(record, publish, view, viewVisitor)) {
+                    scratch.copy().forEachEntry(entryVisitor);
+                    return true;
+                }
             }
-            if (!isView) {
-                return length;
-            }
-            scratch.room(length).buffer().putBytes(0, view.buffer(), view.base() + begin, length);
-            if (owner.isStill(publish)) {
-                return length;
-            }
+            return false;
+        } finally {
+            scratch.release();
         }
     }
 
-    /** Copies one whole view, which the scratch's view then shows. @return whether there was one */
-    private static boolean copyWhole(final OwnerRecord owner, final ReadScratch scratch) {
+    private void copyValues(final List<? extends StoreKey<?>> keys, final ThreadScratch scratch) {
         final View view = scratch.view();
-        while (true) {
-            final long publish = owner.lastPublish();
-            final long address = OwnerRecord.address(publish);
-            final boolean isView = address != Memory.NONE && view.wrap(owner.memory(), address);
-            final int length = isView ? view.length() : 0;
-            if (!owner.isStill(publish)) {
-                continue; // before the length is taken for one
-            }
-            if (!isView) {
-                return false;
-            }
-            final Segment copy = scratch.room(length);
-            copy.buffer().putBytes(0, view.buffer(), view.base(), length);
-            if (owner.isStill(publish)) {
-                return view.wrapCopy(copy);
+        scratch.copy().clear();
+        for (int i = 0; i < keys.size(); i++) {
+            final int row =
+                    scratch.key(Arguments.notNull(keys.get(i), "key"), slotHash).findIn(view);
+            if (row != View.ABSENT && view.isValue(row) && view.valueLength(row) <= maxValueLength) {
+                scratch.copy().addEntry(view, row);
             }
         }
     }
@@ -333,72 +318,26 @@ final class ViewReader implements OwnerReader {
         if (record == null) {
             return null;
         }
-        final ReadScratch scratch = ReadScratch.take();
+        final ThreadScratch scratch = ThreadScratch.take();
         try {
-            return copyWhole(record, scratch) ? snapshot(owner, scratch.view()) : null;
+            final View view = scratch.view();
+            for (long publish = show(record, view); publish != NOTHING; publish = show(record, view)) {
+                scratch.copy().clear();
+                scratch.copy().addEntriesAfter(view, 0);
+                final long counter = view.counter();
+                final long nonce = view.nonce();
+                final long version = view.version();
+                final long purgeFloor = view.purgeFloor();
+                if (record.isStill(publish)) {
+                    final SnapshotBuilder builder =
+                            new SnapshotBuilder(hash, new Generation(counter, nonce), version, purgeFloor);
+                    scratch.copy().forEachEntry(builder);
+                    return builder.build(owner);
+                }
+            }
+            return null;
         } finally {
             scratch.release();
         }
-    }
-
-    private OwnerSnapshot snapshot(final NodeId owner, final View view) {
-        return new OwnerSnapshot(
-                owner,
-                view.generation(),
-                view.version(),
-                view.purgeFloor(),
-                purgeVersion(view),
-                entries(view),
-                stateHash(view));
-    }
-
-    private static long purgeVersion(final View view) {
-        for (int row = 0; row < view.count(); row++) {
-            if (view.kind(row) == EntryKind.PURGE) {
-                return view.rowVersion(row);
-            }
-        }
-        return 0;
-    }
-
-    private static Map<String, NodeInfo.Entry> entries(final View view) {
-        final Map<String, NodeInfo.Entry> entries = new TreeMap<>();
-        for (int row = 0; row < view.count(); row++) {
-            if (view.isValue(row)) {
-                final byte[] value = bytes(view, view.valueIndex(row), view.valueLength(row));
-                entries.put(keyText(view, row), NodeInfo.Entry.of(view.rowVersion(row), value));
-            } else if (view.isTombstone(row)) {
-                entries.put(keyText(view, row), NodeInfo.Entry.tombstone(view.rowVersion(row)));
-            }
-        }
-        return entries;
-    }
-
-    private static String keyText(final View view, final int row) {
-        return new String(bytes(view, view.keyIndex(row), view.keyLength(row)), StandardCharsets.UTF_8);
-    }
-
-    private static byte[] bytes(final View view, final int index, final int length) {
-        final byte[] bytes = new byte[length];
-        view.buffer().getBytes(index, bytes);
-        return bytes;
-    }
-
-    /** All that makes up the view, in version order, so that equal views and only they agree. */
-    private long stateHash(final View view) {
-        long state = hash.mix(view.counter(), view.nonce(), view.version(), view.purgeFloor());
-        for (int row = 0; row < view.count(); row++) {
-            final long shape = (long) view.kind(row) << Integer.SIZE | view.keyLength(row);
-            state = hash.mix(state, view.rowVersion(row), shape, hash.hash(keyAndValue(view, row)));
-        }
-        return state;
-    }
-
-    private static byte[] keyAndValue(final View view, final int row) {
-        final int keyLength = view.keyLength(row);
-        final byte[] both = new byte[keyLength + view.valueLength(row)];
-        view.buffer().getBytes(view.keyIndex(row), both, 0, keyLength);
-        view.buffer().getBytes(view.valueIndex(row), both, keyLength, both.length - keyLength);
-        return both;
     }
 }

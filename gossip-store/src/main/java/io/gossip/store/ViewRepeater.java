@@ -29,16 +29,20 @@ final class ViewRepeater {
         final int before = held.offset(address);
         // By the numbers of the chunk, which is in the cache: nothing has to wait for those of the view but the
         // comparison.
-        final int entries = (int) ViewDescriptor.dataOffset(chunk.runCount());
+        final int count = chunk.runCount();
+        final int entries = ViewDescriptor.rowOffset(count);
         final int length = chunk.runLength();
         final NioBuffer from = chunk.entryBuffer();
-        if (known.getInt(before + ViewDescriptor.COUNT_OFFSET) != chunk.runCount()
-                || known.getInt(before + ViewDescriptor.LENGTH_OFFSET) - entries != length
+        // Only a block that was built without free space is known to have its entries in the order of its rows.
+        if (known.getInt(before + ViewDescriptor.BUILT_ROWS_OFFSET) != count
+                || known.getInt(before + ViewDescriptor.LOWEST_ENTRY_OFFSET) != entries
+                || known.getInt(before + ViewDescriptor.ENTRY_BYTES_OFFSET) != length
                 || run < 0
                 || run > from.capacity() - length) {
             return Memory.NONE;
         }
-        final long next = memory.allocate(entries + length);
+        final int indexLength = CompactionPolicy.indexSlots(count, 0) * ViewDescriptor.INDEX_SLOT_LENGTH;
+        final long next = memory.allocate(entries + length + indexLength);
         if (next == Memory.NONE) {
             return Memory.NONE;
         }
@@ -46,13 +50,16 @@ final class ViewRepeater {
         final ByteBuffer out = segment.bytes();
         final int begin = segment.offset(next);
         from.getBytes(run, out, begin + entries, length);
-        final long last = known.getLong(before + ViewDescriptor.VERSION_OFFSET);
+        final long last = known.getLong(before + ViewDescriptor.BUILT_VERSION_OFFSET);
         if (!isRepetition(known, before - begin, last, chunk.toVersion(), out, begin + entries, length)) {
             memory.free(next);
             return Memory.NONE;
         }
         out.put(begin, known, before, entries);
-        out.putLong(begin + ViewDescriptor.VERSION_OFFSET, chunk.toVersion());
+        if (indexLength > 0) {
+            out.put(begin + entries + length, known, before + entries + length, indexLength);
+        }
+        out.putLong(begin + ViewDescriptor.BUILT_VERSION_OFFSET, chunk.toVersion());
         return next;
     }
 

@@ -5,35 +5,39 @@ import io.gossip.store.memory.Memory;
 import java.util.Arrays;
 
 /**
- * Numbered writes of one owner by rising version, one per slot: what a view is built from besides the one before. Keys
- * and values stay where they are; this holds places and lengths, judged once, so that nothing is asked twice of a source
- * that could answer differently. Reused; grows to the largest run it ever held. One thread.
+ * Numbered writes of one owner by rising version, at most one per slot, and the version of the record that they are
+ * based on. Keys and values stay in their source. Offsets and lengths are validated once and kept here, so a source that
+ * would answer differently the second time is never asked again.
+ *
+ * <p>Reused and not thread-safe. Grows to the largest number of writes it ever held.
  */
 final class Writes {
     private static final int FIRST_CAPACITY = 32;
 
     private final SlotHash slotHash;
+    private final RepeatedSlot repeated = new RepeatedSlot();
+    private final View base = new View();
+    private boolean hasBase;
+
     private long[] versions = new long[FIRST_CAPACITY];
     private long[] slots = new long[FIRST_CAPACITY];
     private int[] keyOffsets = new int[FIRST_CAPACITY];
     private int[] valueOffsets = new int[FIRST_CAPACITY];
     private int[] valueLengths = new int[FIRST_CAPACITY];
+    private int[] replacedRows = new int[FIRST_CAPACITY];
     private NioBuffer[] buffers = new NioBuffer[FIRST_CAPACITY];
-    // Of the view they go on top of: which row each replaces, or View.ABSENT.
-    private int[] rows = new int[FIRST_CAPACITY];
-    private final View held = new View();
-    private long heldAddress;
-    private int nextRow;
-    // How many from the first on replace rows that rise, and so are of different slots.
-    private int risingEnd;
-    // How many from the first on are values.
-    private int valuesEnd;
-    // How many from the first on lie behind each other in one buffer, as entries of a view do.
-    private int runEnd;
-    private final RepeatedSlot repeated = new RepeatedSlot();
-    private int count;
+
     private int first;
-    private int purgeRow;
+    private int count;
+    private int purge;
+    // The row after the one that the last write replaces. Owners often write their keys in the same order.
+    private int nextRow;
+    // The writes before this one replace rising rows, and therefore have different slots.
+    private int risingEnd;
+    // The writes before this one are values.
+    private int valuesEnd;
+    // The writes before this one are encoded entries that lie next to each other in one buffer.
+    private int runEnd;
     // Null while the chunk is within all limits.
     private ExceededLimit exceeded;
 
@@ -42,75 +46,76 @@ final class Writes {
         clear();
     }
 
+    /** Removes all writes and the base. */
     void clear() {
         exceeded = null;
-        heldAddress = Memory.NONE;
+        hasBase = false;
+        first = 0;
+        count = 0;
+        purge = -1;
         nextRow = 0;
         risingEnd = 0;
         valuesEnd = 0;
-        count = 0;
-        first = 0;
         runEnd = 0;
-        purgeRow = -1;
     }
 
-    /** @param limit that the chunk is over, null when there is something else wrong with it */
-    void exceeded(final ExceededLimit limit) {
-        exceeded = limit;
-    }
-
-    /** @return as told since it was cleared */
-    ExceededLimit exceeded() {
-        return exceeded;
-    }
-
-    /** Clears it, and lets go of the keys and values: these may be large, and nobody uses their memory again. */
+    /** Clears this and drops the references to the sources, which may be large. */
     void letGo() {
         Arrays.fill(buffers, 0, count, null);
         clear();
     }
 
-    /** Clears it, and looks for each that is added from now on in the view at the address, if there is one. */
+    /** Clears this and bases the following writes on the block at an address, or on nothing for {@link Memory#NONE}. */
     void begin(final Memory memory, final long address) {
         clear();
-        if (address != Memory.NONE && held.wrap(memory, address)) {
-            heldAddress = address;
+        hasBase = address != Memory.NONE && base.wrap(memory, address);
+    }
+
+    /** Bases the writes that are not skipped on another block, or on nothing for {@link Memory#NONE}. */
+    void rebase(final Memory memory, final long address) {
+        hasBase = address != Memory.NONE && base.wrap(memory, address);
+        for (int i = first; i < count; i++) {
+            replacedRows[i] = hasBase ? base.find(slots[i], buffers[i], keyOffsets[i], 0) : View.ABSENT;
         }
     }
 
-    /** @return where the view is that {@link #held} shows, or {@link Memory#NONE} */
-    long heldAddress() {
-        return heldAddress;
+    SlotHash slotHash() {
+        return slotHash;
     }
 
-    /** @return the view they go on top of; not to be pointed elsewhere */
-    View held() {
-        return held;
+    boolean hasBase() {
+        return hasBase;
     }
 
-    /** @return {@link View#keyLengthIfSame} of the row behind that of the last one */
+    /** Returns the flyweight that shows the base while there is one. It is always the same object. */
+    View base() {
+        return base;
+    }
+
+    /** Records the limit that the chunk exceeds, or null if something else is wrong with it. */
+    void exceeded(final ExceededLimit limit) {
+        exceeded = limit;
+    }
+
+    ExceededLimit exceeded() {
+        return exceeded;
+    }
+
+    /** Returns {@link View#keyLengthIfSame} for the row after the one that the last write replaces. */
     int keyLengthIfNext(final NioBuffer buffer, final int entry) {
-        return heldAddress == Memory.NONE || nextRow >= held.count()
-                ? View.ABSENT
-                : held.keyLengthIfSame(held.entryOffset(nextRow), buffer, entry);
+        return hasBase && nextRow < base.rows() ? base.keyLengthIfSame(nextRow, buffer, entry) : View.ABSENT;
     }
 
-    /** Adds a value for which {@link #keyLengthIfNext} has just given that length. */
+    /** Adds an encoded value for which {@link #keyLengthIfNext} has just returned that length. */
     void addNext(
             final long version, final NioBuffer buffer, final int entry, final int keyLength, final int valueLength) {
-        final int hash = ViewDescriptor.hash(held.row(nextRow));
-        add(
-                version,
-                ViewDescriptor.slot(hash, EntryKind.SET, keyLength),
-                buffer,
-                EntryDescriptor.keyIndex(entry),
-                EntryDescriptor.valueIndex(entry, keyLength),
-                valueLength,
-                nextRow);
+        final long slot = ViewDescriptor.slot(ViewDescriptor.hash(base.row(nextRow)), EntryKind.SET, keyLength);
+        final int value = EntryDescriptor.valueIndex(entry, keyLength);
+        store(version, slot, buffer, EntryDescriptor.keyIndex(entry), value, valueLength, nextRow);
         extendRun(buffer, entry);
     }
 
-    /** Adds one, whose key and value lie in one buffer; versions rise. */
+    /** Adds a write whose key and value lie in one buffer. */
     void add(
             final long version,
             final int kind,
@@ -120,14 +125,35 @@ final class Writes {
             final int valueOffset,
             final int valueLength) {
         final long slot = ViewDescriptor.slot(slotHash.of(kind, buffer, keyOffset, keyLength), kind, keyLength);
-        final int row = heldAddress == Memory.NONE ? View.ABSENT : held.find(slot, buffer, keyOffset, nextRow);
-        add(version, slot, buffer, keyOffset, valueOffset, valueLength, row);
+        final int row = hasBase ? base.find(slot, buffer, keyOffset, nextRow) : View.ABSENT;
+        store(version, slot, buffer, keyOffset, valueOffset, valueLength, row);
         if (kind == EntryKind.PURGE) {
-            purgeRow = count - 1;
+            purge = count - 1;
         }
     }
 
-    private void add(
+    /** Adds a write that lies wholly inside its buffer in the form of {@link EntryDescriptor}. */
+    void addEncoded(final long version, final int kind, final NioBuffer buffer, final int entry, final int keyLength) {
+        final int length = EntryDescriptor.valueLength(buffer, entry, keyLength);
+        final int value = EntryDescriptor.valueIndex(entry, keyLength);
+        add(version, kind, buffer, EntryDescriptor.keyIndex(entry), keyLength, value, length);
+        extendRun(buffer, entry);
+    }
+
+    /** Adds a row of a view under its own version or another one. */
+    void add(final View view, final int row, final long version) {
+        final int entry = view.entry(row);
+        final int keyLength = view.keyLength(row);
+        if (version == view.rowVersion(row)) {
+            addEncoded(version, view.kind(row), view.buffer(), entry, keyLength);
+        } else {
+            final int key = EntryDescriptor.keyIndex(entry);
+            add(version, view.kind(row), view.buffer(), key, keyLength, view.valueIndex(row), view.valueLength(row));
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void store(
             final long version,
             final long slot,
             final NioBuffer buffer,
@@ -140,7 +166,7 @@ final class Writes {
         }
         versions[count] = version;
         slots[count] = slot;
-        rows[count] = row;
+        replacedRows[count] = row;
         if (row >= nextRow && risingEnd == count) {
             risingEnd++;
         }
@@ -148,7 +174,7 @@ final class Writes {
             valuesEnd++;
         }
         nextRow = row + 1;
-        // Mostly it is there from the last time; a collector makes storing a reference dearer than looking.
+        // The collector's write barrier makes storing a reference more expensive than comparing it.
         if (buffers[count] != buffer) {
             buffers[count] = buffer;
         }
@@ -158,49 +184,25 @@ final class Writes {
         count++;
     }
 
-    /**
-     * Adds one that lies in its buffer as it would in a view: {@link EntryDescriptor}.
-     *
-     * @param entry where it begins; all of it lies inside the buffer
-     */
-    void addEncoded(final long version, final int kind, final NioBuffer buffer, final int entry, final int keyLength) {
-        final int length = EntryDescriptor.valueLength(buffer, entry, keyLength);
-        final int value = EntryDescriptor.valueIndex(entry, keyLength);
-        add(version, kind, buffer, EntryDescriptor.keyIndex(entry), keyLength, value, length);
-        extendRun(buffer, entry);
-    }
-
+    @SuppressWarnings("ReferenceEquality")
     private void extendRun(final NioBuffer buffer, final int entry) {
         final int i = count - 1;
-        if (runEnd == i && (i == 0 || buffers[i - 1] == buffer && valueOffsets[i - 1] + valueLengths[i - 1] == entry)) {
+        if (runEnd == i
+                && (i == 0 || (buffers[i - 1] == buffer && valueOffsets[i - 1] + valueLengths[i - 1] == entry))) {
             runEnd = count;
         }
     }
 
+    /** The array of versions is replaced last, so an {@link OutOfMemoryError} leaves no array shorter than it. */
     private void grow() {
         final int capacity = 2 * versions.length;
-        versions = Arrays.copyOf(versions, capacity);
         slots = Arrays.copyOf(slots, capacity);
         keyOffsets = Arrays.copyOf(keyOffsets, capacity);
         valueOffsets = Arrays.copyOf(valueOffsets, capacity);
         valueLengths = Arrays.copyOf(valueLengths, capacity);
         buffers = Arrays.copyOf(buffers, capacity);
-        rows = Arrays.copyOf(rows, capacity);
-    }
-
-    /** Adds a row of a view, under its version or another one. */
-    void add(final View view, final int row, final long version) {
-        final int entry = view.entry(row);
-        final NioBuffer buffer = view.buffer();
-        final int kind = EntryDescriptor.kind(buffer, entry);
-        final int keyLength = EntryDescriptor.keyLength(buffer, entry);
-        if (version == EntryDescriptor.version(buffer, entry)) {
-            addEncoded(version, kind, buffer, entry, keyLength);
-        } else {
-            final int length = EntryDescriptor.valueLength(buffer, entry, keyLength);
-            final int value = EntryDescriptor.valueIndex(entry, keyLength);
-            add(version, kind, buffer, EntryDescriptor.keyIndex(entry), keyLength, value, length);
-        }
+        replacedRows = Arrays.copyOf(replacedRows, capacity);
+        versions = Arrays.copyOf(versions, capacity);
     }
 
     void removeLast() {
@@ -211,19 +213,19 @@ final class Writes {
         valuesEnd = Math.min(valuesEnd, count);
     }
 
-    /** Leaves out all up to a version: they are no news. */
+    /** Skips the writes up to a version, which are known already. */
     void skipTo(final long versionInclusive) {
         while (first < count && versions[first] <= versionInclusive) {
             first++;
         }
     }
 
-    /** @return the first that counts */
+    /** Returns the first write that is not skipped. */
     int first() {
         return first;
     }
 
-    /** @return the end of those that count, exclusive */
+    /** Returns the number of writes, including the skipped ones. */
     int end() {
         return count;
     }
@@ -236,9 +238,18 @@ final class Writes {
         return ViewDescriptor.kind(slots[i]);
     }
 
-    /** @return its {@link ViewDescriptor#slot} */
+    boolean isTombstone(final int i) {
+        return kind(i) == EntryKind.TOMBSTONE;
+    }
+
+    /** Returns the {@link ViewDescriptor#slot} of a write. */
     long slot(final int i) {
         return slots[i];
+    }
+
+    /** Returns the row of the base that a write replaces, or {@link View#ABSENT}. */
+    int replacedRow(final int i) {
+        return replacedRows[i];
     }
 
     NioBuffer buffer(final int i) {
@@ -257,56 +268,54 @@ final class Writes {
         return valueOffsets[i];
     }
 
-    int valueLength(final int i) {
-        return valueLengths[i];
-    }
-
-    /** @return bytes of it in a view */
+    /** Returns the length of a write as an entry. */
     int length(final int i) {
         return EntryDescriptor.OVERHEAD + keyLength(i) + valueLengths[i];
     }
 
-    /** @return whether those that count can be copied into a view as they lie, from {@link #entry} of the first on */
+    /** Writes one of them as an entry. */
+    void copy(final int i, final NioBuffer out, final int entry) {
+        if (i < runEnd) {
+            out.putBytes(entry, buffers[i], entry(i), length(i));
+        } else {
+            EntryDescriptor.put(
+                    out,
+                    entry,
+                    versions[i],
+                    kind(i),
+                    buffers[i],
+                    keyOffsets[i],
+                    keyLength(i),
+                    valueOffsets[i],
+                    valueLengths[i]);
+        }
+    }
+
+    /** Returns whether the writes that are not skipped are adjacent encoded entries, from {@link #entry} of the first on. */
     boolean isRun() {
         return runEnd == count && first < count;
     }
 
-    /** @return where it begins in its buffer, if it is part of a run */
-    int entry(final int i) {
-        return keyOffsets[i] - EntryDescriptor.KEY_OFFSET;
-    }
-
-    /** @return whether those that count are a run, and all of them values */
     boolean isRunOfValues() {
         return isRun() && valuesEnd == count;
     }
 
-    /** @return bytes of a run */
+    /** Returns where a write of a run starts in its buffer. */
+    int entry(final int i) {
+        return keyOffsets[i] - EntryDescriptor.KEY_OFFSET;
+    }
+
     int runLength() {
         final int last = count - 1;
         return valueOffsets[last] + valueLengths[last] - entry(first);
     }
 
-    boolean isTombstone(final int i) {
-        return kind(i) == EntryKind.TOMBSTONE;
-    }
-
-    /** @return the purge among those that count, or -1 */
+    /** Returns the purge among the writes that are not skipped, or -1. */
     int purge() {
-        return purgeRow >= first ? purgeRow : -1;
+        return purge >= first ? purge : -1;
     }
 
-    /** @return the row that it replaces in the view at the address, which is looked for from a guess on, or below 0 */
-    int findIn(final View view, final long address, final int i, final int guess) {
-        return address == heldAddress ? rows[i] : findIn(view, i, guess);
-    }
-
-    /** @return the row of that slot in the view, which is looked for from a guess on, or {@link View#ABSENT} */
-    int findIn(final View view, final int i, final int guess) {
-        return view.find(slots[i], buffers[i], keyOffsets[i], guess);
-    }
-
-    /** @return whether two of them are of one slot, which no view has */
+    /** Returns whether two writes have the same slot, which no valid chunk does. */
     boolean hasSlotTwice() {
         return risingEnd < count && repeated.isIn(this);
     }

@@ -10,29 +10,29 @@
  *
  * <h2>Memory</h2>
  *
- * What an owner published is a {@code View}: one block of memory outside the heap, written once and never changed. A publish
- * builds the next view in another block and makes it visible by one store ({@code OwnerRecord} says why readers never wait, and
- * what they see). Nothing of this makes garbage. {@code ViewDescriptor} and {@code EntryDescriptor} draw the layouts. Entries lie in
- * a view as they do in a packet, so a chunk that is all new is copied once.
+ * A record is one block of memory outside the heap: an append-only log of entries with a hash index ({@code
+ * ViewDescriptor}). A publish is planned ({@code ViewChange}) and then either appended to the block ({@code ViewAppender})
+ * or, when the block is full, compacted into a new one ({@code ViewBuilder}, {@code CompactionPolicy}). Either way it
+ * becomes visible by one store, and nothing is allocated on the heap. {@code OwnerRecord} explains why readers never wait
+ * and always see one version. Entries have the same form in a block as in a packet.
  *
- * <p>A view with 8 keys of 8 bytes and values of 64 takes 816 bytes, 240 of them beside keys and values; one with a single key takes
- * 144. On the heap an owner takes some 150 bytes.
- *
- * <p>A publish copies the record: some ten microseconds for 100 KB. Owners with megabytes of values should not write often.
+ * <p>A record of 8 keys of 8 bytes with values of 64 bytes takes 888 bytes without free space. On the heap an owner takes
+ * about 150 bytes.
  *
  * <h2>Errors</h2>
  *
- * An {@code OutOfMemoryError} may come out of any line that allocates. So a publish takes all its memory before the view becomes
- * visible, and until then an error leaves everything as it was. If the listener gets no memory, the replica calls it again before it
- * merges anything else. After a {@code StackOverflowError} of a thread that writes, the next writer takes back all blocks but those in use.
+ * An {@code OutOfMemoryError} may come out of any line that allocates. A publish therefore takes all its memory before it
+ * becomes visible, and until then an error changes nothing. If the listener gets no memory, the replica calls it again
+ * before it merges anything else. After a {@code StackOverflowError} in a writer, the next writer compacts the record and
+ * frees all blocks but those in use.
  *
- * <h2>Who waits for whom</h2>
+ * <h2>Blocking</h2>
  *
  * <ul>
- *   <li>Reading is lock-free, and waits for nobody.
- *   <li>Merging waits for nobody, but for new memory from the system.
- *   <li>Writers of the own record wait for each other while a view is copied. The merging thread never does: it <em>tries</em> to purge,
- *       to expire and to begin a generation, and tries again later.
+ *   <li>Reading is lock-free.
+ *   <li>Merging and encoding deltas take no lock, and wait only for new memory from the system.
+ *   <li>Writers of the own record share a lock. The merging thread never waits for it: it <em>tries</em> to purge, to expire
+ *       and to begin a generation, and tries again later.
  * </ul>
  */
 package io.gossip.store;

@@ -14,7 +14,9 @@ final class AdversaryPeer implements ReplicaListener {
     private final OwnRecordStore store;
     private final List<String> heard = new ArrayList<>();
     private int merges;
+    private final View view = new View();
     private long shownNumber = -1;
+    private int shownRows;
     private OwnerSnapshot snapshot;
 
     AdversaryPeer(final String id, final OwnRecordStore.Rules rules) {
@@ -37,8 +39,11 @@ final class AdversaryPeer implements ReplicaListener {
 
     /** @return what readers see; asked anew only when there is another view */
     OwnerSnapshot snapshot() {
-        final long now = store.record(MergeAdversary.OWNER).lastPublish();
-        if (now != shownNumber) {
+        final OwnerRecord record = store.record(MergeAdversary.OWNER);
+        final long now = record.lastPublish();
+        final int rows = record.tryShow(now, view) ? view.rows() : 0;
+        if (now != shownNumber || rows != shownRows) {
+            shownRows = rows;
             shownNumber = now;
             snapshot = store.reader().snapshot(MergeAdversary.OWNER);
         }

@@ -61,7 +61,8 @@ enum Mutation {
         @Override
         long fill(final View view, final long from, final ChunkSink sink) {
             final int room = ((ChunkBuffer) sink).maxEntries();
-            final List<Integer> above = IntStream.range(view.firstAfter(from), view.count())
+            final List<Integer> above = IntStream.range(view.firstAfter(from), view.rows())
+                    .filter(view::isCurrent)
                     .boxed()
                     .sorted(Comparator.comparing(row -> key(view, row)))
                     .toList();

@@ -1,5 +1,6 @@
 package io.gossip.store;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -116,18 +118,83 @@ final class SelfWriterTest {
     }
 
     @Test
-    void shouldRefuseWhenThereAreTooManyKeysUntilTombstonesArePurged() {
+    void shouldRefuseOnlyWhenThereAreTooManyLiveKeys() {
         self.batch(batch -> batch.put(A, "1").put(B, "2"));
-        self.remove(A);
         assertMessage(
                 LimitExceededException.class,
-                "too many keys, values and tombstones, keys=3 maxKeysPerOwner=2",
+                "too many keys, keys=3 maxKeysPerOwner=2: remove keys, or raise the limit on all nodes",
                 () -> self.put(C, "3"));
-        assertEquals(3, self.version());
+        assertEquals(2, self.version());
 
-        assertTrue(self.tryPurge(self.version()));
+        self.remove(A);
         self.put(C, "3");
-        assertEquals(5, self.version());
+        assertEquals(5, self.version(), "the purge is a write of the same publish");
+        assertEquals(3, store.reader().snapshot(SELF).purgeFloor());
+        assertEquals(Set.of("b", "c"), entries().keySet());
+    }
+
+    @Test
+    void shouldPurgeOnlyTheOldestTombstoneWhenThatMakesRoom() {
+        self.batch(batch -> batch.put(A, "1").put(B, "2"));
+        self.remove(B);
+        self.remove(A);
+        self.put(C, "3");
+        assertEquals(Set.of("a", "c"), entries().keySet());
+    }
+
+    @Test
+    void shouldPurgeTombstonesOfTheSameBatchWhenItReplacesAllKeys() {
+        self.batch(batch -> batch.put(A, "1").put(B, "2"));
+        self.batch(batch -> batch.remove(A).put(C, "3").remove(B).put(StoreKey.utf8("d"), "4"));
+        assertEquals(Set.of("c", "d"), entries().keySet());
+    }
+
+    @Test
+    void shouldPurgeTombstonesOfExpiredKeysWhenRoomIsNeeded() {
+        for (int i = 0; i < 10; i++) {
+            self.put(StoreKey.utf8("job" + i), "1", Duration.ofMillis(1));
+            self.expire(i * 2_000_000L);
+            self.expire(i * 2_000_000L + 1_000_000);
+        }
+        assertEquals(Set.of("job8", "job9"), entries().keySet());
+    }
+
+    @Test
+    void shouldPublishZerosWhenACodecLeavesBytesUnwritten() {
+        self.put(A, "1234");
+        self.put(StoreKey.of("a", new SilentCodec()), 4);
+        assertArrayEquals(new byte[4], entries().get("a").value().orElseThrow());
+    }
+
+    /** Claims as many bytes as the value says, and writes none. */
+    private static final class SilentCodec implements ValueCodec<Integer> {
+        @Override
+        public int encodedLength(final Integer value) {
+            return value;
+        }
+
+        @Override
+        public void encode(final Integer value, final MutableDirectBuffer buffer, final int offset) {}
+
+        @Override
+        public Integer decode(final DirectBuffer buffer, final int offset, final int length) {
+            return length;
+        }
+    }
+
+    @Test
+    void shouldWriteBothValuesWhenACodecWritesToTheStore() {
+        final StoreKey<String> nesting = StoreKey.of(
+                "b",
+                ValueCodec.text(
+                        (String value) -> {
+                            self.put(A, "in");
+                            return value;
+                        },
+                        text -> text));
+        self.put(nesting, "out");
+        assertArrayEquals(new byte[] {'i', 'n'}, entries().get("a").value().orElseThrow());
+        assertArrayEquals(new byte[] {'o', 'u', 't'}, entries().get("b").value().orElseThrow());
     }
 
     @Test
@@ -358,6 +425,12 @@ final class SelfWriterTest {
             }
         }
         assertTrue(isFull);
+        // Small writes fit as long as the block has free space.
+        assertThrows(LimitExceededException.class, () -> {
+            for (int i = 0; i < 100_000; i++) {
+                writer.put(C, "");
+            }
+        });
         final long version = writer.version();
         assertEquals(Duration.ofMillis(1).toNanos(), writer.expire(0));
         assertEquals(

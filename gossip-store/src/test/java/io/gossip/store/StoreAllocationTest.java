@@ -11,6 +11,7 @@ import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.ValueVisitor;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
@@ -90,6 +91,26 @@ final class StoreAllocationTest {
     @Test
     void shouldAllocateNothingWhenNewerDeltasAreMerged() {
         assertNoGarbage(this::mergeAll);
+    }
+
+    @Test
+    void shouldAllocateNothingWhenSingleEntriesAreAppendedAndCompacted() {
+        final SteadyChunk one = new SteadyChunk(1, 64);
+        assertNoGarbage(
+                () -> assertEquals(MergeOutcome.PUBLISHED, store.replica().merge(one.of(hashes[0], version++))));
+    }
+
+    @Test
+    void shouldAllocateNothingWhenKeysAreWrittenDeletedAndPurgedEarly() {
+        final List<StoreKey<Long>> keys = IntStream.range(0, 3_000)
+                .mapToObj(i -> StoreKey.int64("job" + i))
+                .toList();
+        assertNoGarbage(() -> {
+            version++;
+            store.self().putLong(keys.get((int) ((version + 100) % keys.size())), version);
+            store.self().remove(keys.get((int) (version % keys.size())));
+        });
+        assertTrue(store.reader().snapshot(SELF).purgeFloor() > 0);
     }
 
     @Test

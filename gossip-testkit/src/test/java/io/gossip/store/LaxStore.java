@@ -84,7 +84,7 @@ public enum LaxStore {
         @Override
         void republish(final View own, final Writes into) {
             long version = 0;
-            for (int row = 0; row < own.count(); row++) {
+            for (int row = own.currentFrom(0); row < own.rows(); row = own.currentFrom(row + 1)) {
                 if (own.kind(row) == EntryKind.EVENT && own.valueLength(row) > 0) {
                     final int length = own.valueLength(row);
                     final int key = EventDescriptor.KEY_LENGTH;

@@ -28,6 +28,19 @@ public interface KeyListener {
      */
     void onValues(OwnerValues values);
 
+    /** {@return whether this wants {@link #onChanges} where possible; otherwise it gets {@link #onValues} only} */
+    default boolean wantsChanges() {
+        return false;
+    }
+
+    /**
+     * Reports a publish of a peer that wrote or deleted some of the keys, within the generation reported before. Publishes
+     * that touch none of the keys are not reported. Called on the merging thread; must not throw.
+     *
+     * @param changes only the values and tombstones that this publish brought under the keys
+     */
+    default void onChanges(final OwnerValues changes) {}
+
     /** This node's own values are others now. On the thread that wrote them; must cost next to nothing, and not throw. */
     default void onOwnWrite() {}
 }

@@ -5,53 +5,42 @@ import io.gossip.Generation;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
+import io.gossip.ValueVisitor;
 import io.gossip.core.counters.NodeCounters;
+import io.gossip.store.EntryVisitor;
 import io.gossip.store.OwnerReader;
+import io.gossip.store.ViewVisitor;
+import java.util.List;
 import java.util.Optional;
 import org.agrona.DirectBuffer;
 
-/**
- * Looks one key up in one owner's view: the value decoded, or the error, or that there is none, and of which version. One
- * call, one thread.
- */
-final class KeyLookup<T> {
+/** The result of looking up one key of one owner: the decoded value, a decoding error, or neither. For one lookup. */
+final class KeyLookup<T> implements ValueVisitor, ViewVisitor, EntryVisitor {
     private final StoreKey<T> key;
     private final NodeId owner;
     private final NodeCounters counters;
-    /** Life of what was seen, {@link Generation#NONE} when nothing is visible. */
+
+    /** The generation of the version that was read, {@link Generation#NONE} if nothing is visible. */
     Generation generation = Generation.NONE;
 
     long version;
-    /** Keys with a value that the owner has, when this one has none. */
     int liveKeys;
-
     boolean hasBytes;
     private T value;
     private CodecException error;
 
-    /** @param counters where bytes are counted that do not decode */
     KeyLookup(final StoreKey<T> key, final NodeId owner, final NodeCounters counters) {
         this.key = key;
         this.owner = owner;
         this.counters = counters;
     }
 
-    /** Looks until what it saw of the key and of the view is of one version. */
+    /** Reads the key together with the numbers of the version, which are also wanted if the key is absent. */
     void in(final OwnerReader reader) {
-        Generation lookedAt;
-        long versionLookedAt;
-        do {
-            reader.look(owner, this::onView);
-            lookedAt = generation;
-            versionLookedAt = version;
-            if (reader.read(owner, key, this::onValue)) {
-                return;
-            }
-            reader.look(owner, this::onView);
-        } while (version != versionLookedAt || !generation.equals(lookedAt));
+        reader.readAll(owner, List.of(key), this, this);
     }
 
-    /** Whatever it has found is not to be shown: as if nothing were visible of the owner. */
+    /** Discards the result, as if nothing were visible of the owner. */
     void clear() {
         generation = Generation.NONE;
         version = 0;
@@ -61,21 +50,37 @@ final class KeyLookup<T> {
         error = null;
     }
 
-    private void onView(final long counter, final long nonce, final long ofVersion, final int live) {
+    @Override
+    public void onView(final long counter, final long nonce, final long ofVersion, final int live) {
         generation = new Generation(counter, nonce);
         version = ofVersion;
         liveKeys = live;
     }
 
-    private void onValue(
+    @Override
+    public void onEntry(
+            final long entryVersion,
+            final int kind,
+            final DirectBuffer buffer,
+            final int keyOffset,
+            final int keyLength,
+            final int valueOffset,
+            final int valueLength) {
+        decode(buffer, valueOffset, valueLength);
+    }
+
+    @Override
+    public void onValue(
             final long counter,
             final long nonce,
             final long ofVersion,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        generation = new Generation(counter, nonce);
-        version = ofVersion;
+        decode(buffer, offset, length);
+    }
+
+    private void decode(final DirectBuffer buffer, final int offset, final int length) {
         hasBytes = true;
         try {
             value = key.decode(owner, buffer, offset, length);
@@ -87,6 +92,13 @@ final class KeyLookup<T> {
 
     Optional<T> value() {
         return Optional.ofNullable(value);
+    }
+
+    Optional<T> valueOrThrow() {
+        if (error != null) {
+            throw error;
+        }
+        return value();
     }
 
     Optional<CodecException> error() {

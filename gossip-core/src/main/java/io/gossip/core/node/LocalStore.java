@@ -13,6 +13,8 @@ import io.gossip.NodeValue;
 import io.gossip.NodeValueVisitor;
 import io.gossip.StoreKey;
 import io.gossip.UnknownNodeException;
+import io.gossip.ValueCodec;
+import io.gossip.ValueHandle;
 import io.gossip.ValueVisitor;
 import io.gossip.spi.Arguments;
 import io.gossip.store.LifePredicate;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
 
 /**
  * The store as users see it: records from the owner store, who is shown and with which status from the view. A record of another life than
@@ -62,6 +65,32 @@ final class LocalStore implements GossipStore, LifePredicate {
     @Override
     public <T> void updateSelf(final StoreKey<T> key, final T value) {
         self.put(key, value);
+        memory.onOwnWrite();
+    }
+
+    @Override
+    public void updateSelf(final StoreKey<Long> key, final long value) {
+        if (ValueCodec.int64().equals(Arguments.notNull(key, "key").codec())) {
+            self.putLong(key, value);
+        } else {
+            self.put(key, value);
+        }
+        memory.onOwnWrite();
+    }
+
+    @Override
+    public void updateSelf(final StoreKey<Double> key, final double value) {
+        if (ValueCodec.float64().equals(Arguments.notNull(key, "key").codec())) {
+            self.putLong(key, Double.doubleToRawLongBits(value));
+        } else {
+            self.put(key, value);
+        }
+        memory.onOwnWrite();
+    }
+
+    @Override
+    public void updateSelf(final StoreKey<?> key, final DirectBuffer buffer, final int offset, final int length) {
+        self.putBytes(key, buffer, offset, length);
         memory.onOwnWrite();
     }
 
@@ -172,14 +201,13 @@ final class LocalStore implements GossipStore, LifePredicate {
             return Optional.empty();
         }
         final KeyLookup<T> found = new KeyLookup<>(key, node, memory.counters);
-        found.in(reader);
-        if (!memory.snapshots.isShownIn(node, found.generation.counter(), found.generation.nonce())) {
-            return Optional.empty();
-        }
-        found.error().ifPresent(error -> {
-            throw error;
-        });
-        return found.value();
+        reader.read(node, key, isShownLife, found);
+        return found.valueOrThrow();
+    }
+
+    @Override
+    public <T> ValueHandle<T> handle(final NodeId node, final StoreKey<T> key) {
+        return new CursorHandle<>(memory, node, key);
     }
 
     @Override

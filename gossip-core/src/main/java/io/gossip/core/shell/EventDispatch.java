@@ -129,9 +129,23 @@ final class EventDispatch implements GossipListener, KeyListener {
 
     @Override
     public void onValues(final OwnerValues values) {
+        offer(values, false);
+    }
+
+    @Override
+    public boolean wantsChanges() {
+        return true;
+    }
+
+    @Override
+    public void onChanges(final OwnerValues changes) {
+        offer(changes, true);
+    }
+
+    private void offer(final OwnerValues values, final boolean isChanges) {
         for (final EventQueue queue : queues) {
             if (!queue.feed.keys.isEmpty()) {
-                queue.offer(values);
+                queue.offer(values, isChanges);
                 queue.schedule();
             }
         }

@@ -20,7 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class EventQueue implements Subscription, Runnable, UserCode.Steps {
     /** This node's own values may be others. */
-    private static final Item OWN_WRITE = new Item(null, null);
+    private static final Item OWN_WRITE = new Item(null, null, false);
 
     private final GossipListener listener;
     /** What it is told of keys. */
@@ -39,7 +39,7 @@ final class EventQueue implements Subscription, Runnable, UserCode.Steps {
     private long dropped;
 
     /** Something to be told; one of the two is there, but for {@link #OWN_WRITE}. */
-    private record Item(GossipEvent event, OwnerValues values) {}
+    private record Item(GossipEvent event, OwnerValues values, boolean isChanges) {}
 
     EventQueue(final GossipListener listener, final KeyFeed feed, final EventDispatch dispatch) {
         this.listener = listener;
@@ -49,12 +49,12 @@ final class EventQueue implements Subscription, Runnable, UserCode.Steps {
 
     /** Adds an event; to be followed by {@link #schedule}. */
     void offer(final GossipEvent event) {
-        offer(new Item(event, null));
+        offer(new Item(event, null, false));
     }
 
-    /** Adds a peer's values under keys of all subscriptions; to be followed by {@link #schedule}. */
-    void offer(final OwnerValues values) {
-        offer(new Item(null, values));
+    /** Adds all of a peer's values under the keys of all subscriptions, or only the changes; to be followed by {@link #schedule}. */
+    void offer(final OwnerValues values, final boolean isChanges) {
+        offer(new Item(null, values, isChanges));
     }
 
     /** From now on it hears of this node's own writes. */
@@ -186,14 +186,17 @@ final class EventQueue implements Subscription, Runnable, UserCode.Steps {
             begin(item.event());
             return;
         }
-        final GossipEvent event = item.event() != null ? item.event() : feed.next(valuesOf(item));
+        final GossipEvent event = item.event() != null ? item.event() : keysChanged(item);
         if (event != null) {
             listener.onEvent(event);
         }
     }
 
-    private OwnerValues valuesOf(final Item item) {
-        return item.values() != null ? item.values() : feed.own();
+    private GossipEvent keysChanged(final Item item) {
+        if (item.values() == null) {
+            return feed.next(feed.own());
+        }
+        return item.isChanges() ? feed.apply(item.values()) : feed.next(item.values());
     }
 
     /** What was told before is void; what there is of keys follows, before everything that is queued. */

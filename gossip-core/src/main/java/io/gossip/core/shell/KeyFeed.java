@@ -86,6 +86,40 @@ final class KeyFeed {
         return last != null && last.isAtLeast(state) ? null : advance(last, state);
     }
 
+    /**
+     * Applies the values and tombstones of one publish, at a cost that follows their number.
+     *
+     * @return what is new in them, or null
+     */
+    GossipEvent.KeysChanged apply(final OwnerValues changes) {
+        final Told last = told.get(changes.node());
+        if (last != null && last.isAtLeast(changes)) {
+            return null;
+        }
+        if (last == null || !last.generation().equals(changes.generation())) {
+            // The subscription began while this generation was not shown, so there is nothing to apply them to.
+            final OwnerValues all = OwnerValues.read(reader, changes.node(), keys);
+            return all.generation().equals(changes.generation()) ? next(all) : null;
+        }
+        final Map<String, NodeInfo.Entry> values = new TreeMap<>();
+        final Set<String> removed = new HashSet<>();
+        changes.values().forEach((key, entry) -> {
+            if (!keys.contains(key) || entry.version() <= last.version()) {
+                return;
+            }
+            if (!entry.isTombstone()) {
+                last.writes().put(key, entry.version());
+                values.put(key, entry);
+            } else if (last.writes().remove(key) != null) {
+                removed.add(key);
+            }
+        });
+        told.put(changes.node(), new Told(last.generation(), changes.version(), last.writes()));
+        return values.isEmpty() && removed.isEmpty()
+                ? null
+                : new GossipEvent.KeysChanged(changes.node(), changes.generation(), changes.version(), values, removed);
+    }
+
     private GossipEvent.KeysChanged advance(final Told last, final OwnerValues state) {
         final boolean isSameLife = last != null && last.generation().equals(state.generation());
         final Map<String, Long> writes = new HashMap<>();

@@ -15,7 +15,6 @@ import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.StoreLayer;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -28,7 +27,7 @@ import java.util.function.Consumer;
 /**
  * What a gossiper answers out of its node's memory: the same in every phase of its life, whoever drives the node. Any thread.
  */
-abstract class MemoryGossiper extends StoreLayer implements Gossiper {
+abstract class MemoryGossiper extends DirectStore implements Gossiper {
     final GossiperConfiguration configuration;
     final NodeMemory memory;
 

@@ -8,14 +8,13 @@ import io.gossip.NodeInfo;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.node.Updates;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.StoreLayer;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import org.agrona.concurrent.EpochClock;
 
 /** A store that no node runs on: threads take turns at merging. */
-public final class StandaloneStore extends StoreLayer {
+public final class StandaloneStore extends DirectStore {
     /** Shown as its own, as of a gossiper that was not started. */
     private static final NodeAddress NOWHERE = new NodeAddress("127.0.0.1", 0);
 

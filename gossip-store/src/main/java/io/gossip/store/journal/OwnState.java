@@ -8,11 +8,7 @@ import io.gossip.store.OwnerReader;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
-/**
- * Goes over this node's own view, in turn with its writers, so that it is one view. The version is that of the last entry,
- * because the last write of a view is always in it: a value or tombstone nobody could have overwritten or purged yet, or
- * the purge. One thread.
- */
+/** Visits the entries of this node's own record under the writers' lock, and keeps the numbers of that version. */
 final class OwnState implements EntryVisitor {
     private final NodeId self;
     private Generation life = Generation.NONE;
@@ -24,13 +20,15 @@ final class OwnState implements EntryVisitor {
         this.self = self;
     }
 
-    /** @param visitor called for each entry of the view */
-    void visit(final OwnerReader reader, final EntryVisitor visitor) {
+    /** Calls the visitor for each entry above a version. */
+    void visitAfter(final OwnerReader reader, final long versionExclusive, final EntryVisitor visitor) {
         target = visitor;
-        version = 0;
         purgeFloor = 0;
-        reader.look(self, (counter, nonce, frontier, liveKeys) -> life = new Generation(counter, nonce));
-        reader.forEachEntry(self, this);
+        reader.look(self, (counter, nonce, frontier, liveKeys) -> {
+            life = new Generation(counter, nonce);
+            version = frontier;
+        });
+        reader.forEachEntryAfter(self, versionExclusive, this);
     }
 
     /** @return life of the view visited last */
@@ -47,7 +45,6 @@ final class OwnState implements EntryVisitor {
             final int keyLength,
             final int valueOffset,
             final int valueLength) {
-        version = entryVersion;
         if (kind == EntryKind.PURGE) {
             purgeFloor = buffer.getLong(valueOffset, ByteOrder.LITTLE_ENDIAN);
         }
@@ -59,7 +56,7 @@ final class OwnState implements EntryVisitor {
         return version;
     }
 
-    /** @return tombstones up to that version were not in it */
+    /** @return the floor of a purge among the visited entries, or 0 */
     long purgeFloor() {
         return purgeFloor;
     }

@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
-import org.agrona.DirectBuffer;
 
 /**
  * The file of counter, values and peers. A write appends what changed as one record; where that is not known (another
@@ -133,41 +132,24 @@ final class StateLog {
     /** @return whether the entries now are all that changed; if not, nobody knows what was deleted meanwhile */
     private boolean tryCollectChanges(final OwnSource source) {
         entries.clear();
-        times.look(source);
-        own.visit(source.reader(), this::collectIfNew);
-        times.noteHalved(entries);
+        times.advanceTo(source.nowNs());
+        own.visitAfter(
+                source.reader(),
+                version,
+                (entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
+                    if (entries.length() > MAX_APPENDED_LENGTH) {
+                        return; // a new file is written anyway
+                    }
+                    if (kind == EntryKind.SET) {
+                        entries.value(buffer, keyOffset, keyLength, valueOffset, valueLength);
+                        times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), source, entries);
+                    } else if (kind == EntryKind.TOMBSTONE) {
+                        entries.removed(buffer, keyOffset, keyLength);
+                        times.onRemoved(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength));
+                    }
+                });
+        times.noteHalved(source, entries);
         return own.life().equals(life) && own.purgeFloor() <= version && entries.length() <= MAX_APPENDED_LENGTH;
-    }
-
-    private void collectIfNew(
-            final long entryVersion,
-            final int kind,
-            final DirectBuffer buffer,
-            final int keyOffset,
-            final int keyLength,
-            final int valueOffset,
-            final int valueLength) {
-        if (entryVersion <= version || entries.length() > MAX_APPENDED_LENGTH) {
-            return; // known, or it will be written to a new file anyway
-        }
-        if (kind == EntryKind.SET) {
-            encode(entries, buffer, keyOffset, keyLength, valueOffset, valueLength);
-        } else if (kind == EntryKind.TOMBSTONE) {
-            entries.removed(buffer, keyOffset, keyLength);
-        }
-    }
-
-    private void encode(
-            final EntryEncoder into,
-            final DirectBuffer buffer,
-            final int keyOffset,
-            final int keyLength,
-            final int valueOffset,
-            final int valueLength) {
-        into.value(buffer, keyOffset, keyLength, valueOffset, valueLength);
-        if (!times.isEmpty()) {
-            times.note(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), into);
-        }
     }
 
     private void append(final EntryEncoder record) throws IOException {
@@ -197,12 +179,16 @@ final class StateLog {
     /** In turn: writers wait for the copy, and not for the disk. */
     private Records encodeAll(final OwnSource source, final long counter) {
         final Records records = new Records(counter);
-        times.look(source);
-        own.visit(source.reader(), (entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
-            if (kind == EntryKind.SET) {
-                encode(records.next(), buffer, keyOffset, keyLength, valueOffset, valueLength);
-            }
-        });
+        times.clear();
+        times.advanceTo(source.nowNs());
+        own.visitAfter(
+                source.reader(), 0, (entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
+                    if (kind == EntryKind.SET) {
+                        final EntryEncoder record =
+                                records.next().value(buffer, keyOffset, keyLength, valueOffset, valueLength);
+                        times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), source, record);
+                    }
+                });
         return records;
     }
 

@@ -1,59 +1,100 @@
 package io.gossip.store.journal;
 
+import io.gossip.StoreKey;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /**
- * Which values have a time to live: what is left of it now, and what the file says. The file is told with each value, and
- * again when half of what it says has passed. One thread.
+ * Tracks the remaining times to live that the journal file holds. The file gets one with each value that has one, and
+ * again when half of it has passed. The notes are sorted by when that is, so a write of the journal costs only those that
+ * changed or are due. Not thread-safe; the methods that take a source are called under the writers' lock.
  */
 final class TimesLeft {
-    private final SortedMap<String, Long> now = new TreeMap<>();
-    private final Map<String, Long> noted = new HashMap<>();
+    private final Map<String, Note> byKey = new HashMap<>();
+    private final NavigableSet<Note> byDue =
+            new TreeSet<>(Comparator.comparingLong(Note::dueNs).thenComparing(Note::key));
 
-    /** Takes what the file says that a life begins with. */
+    // Times are kept relative to the first one seen, because a nanosecond clock may overflow.
+    private boolean hasOrigin;
+    private long originNs;
+    private long elapsedNs;
+
+    /** The file says that the key has {@code leftNs} to live, and half of that has passed at {@code dueNs} or later. */
+    private record Note(String key, long leftNs, long dueNs) {}
+
+    /** Starts a generation with the times that were recovered. They are checked at the next write. */
     void begin(final Map<String, Long> recovered) {
-        noted.clear();
-        noted.putAll(recovered);
+        clear();
+        recovered.forEach((key, leftNs) -> add(new Note(key, leftNs, Long.MIN_VALUE)));
     }
 
-    /** Looks at what is left now; in turn, together with the values. */
-    void look(final OwnSource source) {
-        now.clear();
-        source.self().forEachTimeLeft(source.nowNs(), now::put);
-        noted.keySet().retainAll(now.keySet());
+    /** Forgets all notes, because a new file is written. */
+    void clear() {
+        byKey.clear();
+        byDue.clear();
     }
 
-    /** Whether no value has such a time: then {@link #note} does nothing. */
-    boolean isEmpty() {
-        return now.isEmpty();
+    /** Sets the time of the write that begins. */
+    void advanceTo(final long nowNs) {
+        if (!hasOrigin) {
+            hasOrigin = true;
+            originNs = nowNs;
+        }
+        elapsedNs = nowNs - originNs;
     }
 
-    /** Notes the time of a value that was just written, if it has one. */
-    void note(final String key, final EntryEncoder entries) {
-        final Long leftNs = now.get(key);
-        if (leftNs != null) {
-            entries.timeLeft(key, leftNs);
-            noted.put(key, leftNs);
+    /** Adds the time to live of a value that was just added to a record, if it has one. */
+    void onValue(final String key, final OwnSource source, final EntryEncoder entries) {
+        onRemoved(key);
+        final long leftNs = leftNs(key, source);
+        if (leftNs > 0) {
+            note(key, leftNs, entries);
         }
     }
 
-    /** Notes those again of which half has passed since. */
-    void noteHalved(final EntryEncoder entries) {
-        now.forEach((key, leftNs) -> {
-            if (leftNs <= noted.getOrDefault(key, Long.MAX_VALUE) / 2) {
-                note(key, entries);
-            }
-        });
+    void onRemoved(final String key) {
+        final Note note = byKey.remove(key);
+        if (note != null) {
+            byDue.remove(note);
+        }
     }
 
-    /** @return nanoseconds from the last look until half of one has passed, or {@link Long#MAX_VALUE} */
+    /** Adds the times to live of which half has passed since they were noted. */
+    void noteHalved(final OwnSource source, final EntryEncoder entries) {
+        while (!byDue.isEmpty() && byDue.first().dueNs() <= elapsedNs) {
+            final Note note = byDue.first();
+            onRemoved(note.key());
+            final long leftNs = leftNs(note.key(), source);
+            if (leftNs > note.leftNs() / 2) {
+                // A time to live runs only while the node does.
+                add(new Note(note.key(), note.leftNs(), elapsedNs + leftNs - note.leftNs() / 2));
+            } else if (leftNs > 0) {
+                note(note.key(), leftNs, entries);
+            }
+        }
+    }
+
+    /** Returns the nanoseconds from the last write until the next note is due, or {@link Long#MAX_VALUE}. */
     long untilNextNs() {
-        return now.entrySet().stream()
-                .mapToLong(entry -> entry.getValue() - noted.get(entry.getKey()) / 2)
-                .min()
-                .orElse(Long.MAX_VALUE);
+        return byDue.isEmpty()
+                ? Long.MAX_VALUE
+                : Math.max(elapsedNs, byDue.first().dueNs()) - elapsedNs;
+    }
+
+    private static long leftNs(final String key, final OwnSource source) {
+        return source.self().timeLeftNs(StoreKey.bytes(key), source.nowNs());
+    }
+
+    private void note(final String key, final long leftNs, final EntryEncoder entries) {
+        entries.timeLeft(key, leftNs);
+        add(new Note(key, leftNs, elapsedNs + leftNs - leftNs / 2));
+    }
+
+    private void add(final Note note) {
+        byKey.put(note.key(), note);
+        byDue.add(note);
     }
 }

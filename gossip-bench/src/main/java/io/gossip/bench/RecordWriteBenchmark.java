@@ -1,0 +1,145 @@
+package io.gossip.bench;
+
+import io.gossip.Gossiper;
+import io.gossip.StoreKey;
+import io.gossip.bench.baseline.OverlayRecord;
+import io.gossip.bench.baseline.PagedRecord;
+import io.gossip.bench.report.Baseline;
+import io.gossip.bench.report.GarbageFree;
+import io.gossip.bench.workload.RecordShape;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.annotations.Threads;
+
+/**
+ * Overwrites one {@code long} through {@link Gossiper}, by the size of the record. Compactions are included. The node is
+ * not started, so this is the cost to the writing thread without a protocol thread that competes for its cache lines.
+ */
+@GarbageFree
+@BenchmarkMode(Mode.AverageTime)
+@OutputTimeUnit(TimeUnit.NANOSECONDS)
+public class RecordWriteBenchmark {
+    /** A node with a record, and the baselines with the same keys. */
+    @State(Scope.Benchmark)
+    public static class Node {
+        @Param({"8", "1000", "10000", "1MB"})
+        public String record;
+
+        final Map<String, Long> map = new ConcurrentHashMap<>();
+        Gossiper gossiper;
+        List<StoreKey<Long>> keys;
+        PagedRecord paged;
+        OverlayRecord overlay;
+
+        @Setup(Level.Trial)
+        public void setUp() {
+            final RecordShape shape = RecordShape.parse(record);
+            gossiper = Gossiper.node("owner")
+                    .transport("udp")
+                    .limits(shape.limits())
+                    .build();
+            shape.fill(gossiper);
+            keys = shape.keys();
+            keys.forEach(key -> map.put(key.name(), 1L));
+            final List<String> names = keys.stream().map(StoreKey::name).toList();
+            paged = new PagedRecord(names);
+            overlay = new OverlayRecord(names);
+            for (final String name : names) {
+                BenchmarkChecks.equal(1, paged.get(name), "value");
+                BenchmarkChecks.equal(1, overlay.get(name), "value");
+            }
+        }
+
+        @TearDown(Level.Trial)
+        public void tearDown() {
+            gossiper.close();
+        }
+    }
+
+    /** What one thread writes next. */
+    @State(Scope.Thread)
+    public static class Writer {
+        // Above the values for which boxing is cached.
+        long value = 1_000;
+        private int index;
+
+        StoreKey<Long> nextKey(final Node node) {
+            index = index + 1 == node.keys.size() ? 0 : index + 1;
+            return node.keys.get(index);
+        }
+    }
+
+    @Benchmark
+    public void sameKey(final Node node, final Writer writer) {
+        node.gossiper.updateSelf(node.keys.get(0), writer.value++);
+    }
+
+    /** Writes all keys in a random order, so a large record does not stay in the cache. */
+    @Benchmark
+    public void anyKey(final Node node, final Writer writer) {
+        node.gossiper.updateSelf(writer.nextKey(node), writer.value++);
+    }
+
+    @Benchmark
+    @Threads(2)
+    public void twoThreads(final Node node, final Writer writer) {
+        anyKey(node, writer);
+    }
+
+    @Benchmark
+    @Baseline(value = "ConcurrentHashMap", of = "sameKey")
+    public Long mapSameKey(final Node node, final Writer writer) {
+        return node.map.put(node.keys.get(0).name(), writer.value++);
+    }
+
+    @Benchmark
+    @Baseline(value = "ConcurrentHashMap", of = "anyKey")
+    public Long mapAnyKey(final Node node, final Writer writer) {
+        return node.map.put(writer.nextKey(node).name(), writer.value++);
+    }
+
+    @Benchmark
+    @Threads(2)
+    @Baseline(value = "ConcurrentHashMap", of = "twoThreads")
+    public Long mapTwoThreads(final Node node, final Writer writer) {
+        return mapAnyKey(node, writer);
+    }
+
+    @Benchmark
+    @Baseline(value = "lock-free paged index", of = "anyKey")
+    public void pagedAnyKey(final Node node, final Writer writer) {
+        node.paged.put(writer.nextKey(node).name(), writer.value++);
+    }
+
+    @Benchmark
+    @Threads(2)
+    @Baseline(value = "lock-free paged index", of = "twoThreads")
+    public void pagedTwoThreads(final Node node, final Writer writer) {
+        pagedAnyKey(node, writer);
+    }
+
+    @Benchmark
+    @Baseline(value = "lock-free overlay", of = "anyKey")
+    public void overlayAnyKey(final Node node, final Writer writer) {
+        node.overlay.put(writer.nextKey(node).name(), writer.value++);
+    }
+
+    @Benchmark
+    @Threads(2)
+    @Baseline(value = "lock-free overlay", of = "twoThreads")
+    public void overlayTwoThreads(final Node node, final Writer writer) {
+        overlayAnyKey(node, writer);
+    }
+}

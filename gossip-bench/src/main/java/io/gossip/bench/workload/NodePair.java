@@ -1,0 +1,56 @@
+package io.gossip.bench.workload;
+
+import io.gossip.Gossiper;
+import io.gossip.NodeStatus;
+import io.gossip.StoreKey;
+import java.time.Duration;
+
+/** Two running nodes on the loopback interface. The reader holds a copy of the owner's record. */
+public final class NodePair implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private final Gossiper owner;
+    private final Gossiper reader;
+
+    /**
+     * Starts both nodes and waits until the record is replicated.
+     *
+     * @param transport name of the transport
+     * @param shape the owner's record
+     */
+    public NodePair(final String transport, final RecordShape shape) {
+        owner = Gossiper.node("owner")
+                .transport(transport)
+                .limits(shape.limits())
+                .build();
+        reader = Gossiper.node("reader")
+                .transport(transport)
+                .limits(shape.limits())
+                .build();
+        shape.fill(owner);
+        owner.start();
+        reader.start(owner.address());
+        final StoreKey<Long> key = shape.keys().get(0);
+        if (!reader.await(store -> store.value(owner.nodeId(), key).isPresent(), TIMEOUT)
+                || !owner.awaitStatus(NodeStatus.UP, TIMEOUT)) {
+            close();
+            throw new IllegalStateException("the record was not replicated, timeout=" + TIMEOUT);
+        }
+    }
+
+    /** {@return the node that has written the record} */
+    public Gossiper owner() {
+        return owner;
+    }
+
+    /** {@return the other node} */
+    public Gossiper reader() {
+        return reader;
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+        owner.close();
+    }
+}

@@ -1,0 +1,76 @@
+package io.gossip.core.node;
+
+import io.gossip.NodeCounter;
+import io.gossip.NodeId;
+import io.gossip.StoreKey;
+import io.gossip.core.view.Declaration;
+import io.gossip.core.view.Snapshots;
+import io.gossip.spi.AbstractValueHandle;
+import io.gossip.store.ValueCursor;
+import org.agrona.DirectBuffer;
+
+/**
+ * The handle of {@link LocalStore}. A cursor follows the value, and this hides it while the node is not shown in the
+ * generation that wrote it. That decision is repeated only after the membership or the generation has changed.
+ */
+final class CursorHandle<T> extends AbstractValueHandle<T> {
+    private final NodeMemory memory;
+    private final Snapshots snapshots;
+    private final NodeId node;
+    private final ValueCursor cursor;
+
+    // The state in which the value was last found to be shown. The declaration is null while it is not.
+    private Declaration declaration;
+    private long tableNumber;
+    private long counter;
+    private long nonce;
+
+    CursorHandle(final NodeMemory memory, final NodeId node, final StoreKey<T> key) {
+        super(node, key);
+        this.memory = memory;
+        this.snapshots = memory.snapshots;
+        this.node = node;
+        this.cursor = memory.reader().cursor(node, key);
+    }
+
+    @Override
+    protected int refresh() {
+        return cursor.refresh() && (isStillShown() || isShown()) ? cursor.length() : ABSENT;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each change makes a new declaration
+    private boolean isStillShown() {
+        return declaration == snapshots.declaration()
+                && tableNumber == snapshots.table().changeNumber()
+                && counter == cursor.counter()
+                && nonce == cursor.nonce();
+    }
+
+    /** Notes the state before it decides, so that a concurrent change causes another check. */
+    private boolean isShown() {
+        final Declaration current = snapshots.declaration();
+        tableNumber = snapshots.table().changeNumber();
+        counter = cursor.counter();
+        nonce = cursor.nonce();
+        declaration = null;
+        if (snapshots.isShown(node, current) && snapshots.isShownIn(node, counter, nonce)) {
+            declaration = current;
+        }
+        return declaration != null;
+    }
+
+    @Override
+    protected DirectBuffer buffer() {
+        return cursor.buffer();
+    }
+
+    @Override
+    protected int offset() {
+        return cursor.offset();
+    }
+
+    @Override
+    protected void onUndecodable() {
+        memory.counters.increment(NodeCounter.VALUES_UNDECODED);
+    }
+}

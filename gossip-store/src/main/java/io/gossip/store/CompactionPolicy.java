@@ -1,0 +1,68 @@
+package io.gossip.store;
+
+import static io.gossip.store.ViewDescriptor.HEADER_LENGTH;
+import static io.gossip.store.ViewDescriptor.INDEX_SLOT_LENGTH;
+import static io.gossip.store.ViewDescriptor.ROW_LENGTH;
+
+/**
+ * Decides how much free space a block gets, and when it is too large for its record.
+ *
+ * <p>A compacted block gets half its content again as free space. Filling that space pays for the next compaction, which
+ * copies at most three bytes for each byte appended. A block is also compacted when deletions have left it more than
+ * twice as large as its record.
+ */
+final class CompactionPolicy {
+    /** Copying fewer bytes than this costs no more than appending to them. */
+    private static final int MIN_SPARE_LENGTH = 128;
+
+    // Limits of a block without an index. Scanning so few rows is faster, and needs no memory.
+    private static final int MAX_SCANNED_ROWS = 16;
+    private static final int MAX_SCANNED_SPARE_LENGTH = 1 << 10;
+
+    /** The index takes a new key for so many free bytes, so that small new keys do not force a large record to be copied. */
+    private static final int SPARE_BYTES_PER_KEY = 128;
+
+    /** The index is at most half full. */
+    private static final int INDEX_SLOTS_PER_KEY = 2;
+
+    private CompactionPolicy() {}
+
+    /** Returns the free space of the block that results from a change, at least {@code minSpareLength} bytes. */
+    static long spareLength(final ViewChange change, final int minSpareLength) {
+        final long half = contentLength(change) / 2;
+        // If the next change is like this one and cannot be appended, free space would be wasted.
+        final boolean isUseful = half >= Math.max(MIN_SPARE_LENGTH, appendedLength(change));
+        return Math.max(minSpareLength, isUseful ? half : 0);
+    }
+
+    /** Returns the free bytes that appending the change takes. */
+    static long appendedLength(final ViewChange change) {
+        return change.addedBytes() + (long) change.addedCount() * ROW_LENGTH;
+    }
+
+    /** Returns the number of new keys that a block with that much free space takes. */
+    static int indexRoom(final int entryCount, final long spareLength) {
+        return spareLength == 0 ? 0 : (int) Math.max(entryCount / 2, spareLength / SPARE_BYTES_PER_KEY);
+    }
+
+    static int indexSlots(final int entryCount, final long spareLength) {
+        return entryCount <= MAX_SCANNED_ROWS && spareLength <= MAX_SCANNED_SPARE_LENGTH
+                ? 0
+                : INDEX_SLOTS_PER_KEY * (entryCount + indexRoom(entryCount, spareLength));
+    }
+
+    /** Returns the length of the block that results from a change. */
+    static long blockLength(final ViewChange change, final long spareLength) {
+        final long indexLength = (long) indexSlots(change.entryCount(), spareLength) * INDEX_SLOT_LENGTH;
+        return HEADER_LENGTH + contentLength(change) + spareLength + indexLength;
+    }
+
+    /** Returns whether a block would be more than twice as large as its record after the change. */
+    static boolean isOversized(final int blockLength, final ViewChange change, final int minSpareLength) {
+        return blockLength > 2 * (blockLength(change, 0) + minSpareLength);
+    }
+
+    private static long contentLength(final ViewChange change) {
+        return change.entryBytes() + (long) change.entryCount() * ROW_LENGTH;
+    }
+}

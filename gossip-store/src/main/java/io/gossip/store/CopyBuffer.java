@@ -1,0 +1,104 @@
+package io.gossip.store;
+
+import io.gossip.spi.NioBuffer;
+import io.gossip.store.memory.Segment;
+import java.nio.ByteBuffer;
+
+/**
+ * A reader's private copy of a value or of some entries. A reader copies first, then checks that the block was not
+ * reused meanwhile, and only then lets other code see the bytes. Grows as needed. Not thread-safe.
+ */
+final class CopyBuffer {
+    private static final int FIRST_LENGTH = 64;
+
+    private Segment memory = Segment.onHeap(FIRST_LENGTH);
+    private int length;
+
+    NioBuffer buffer() {
+        return memory.buffer();
+    }
+
+    /**
+     * Copies a value together with the rest of its first and last word. The JVM picks a copy routine by alignment, and a
+     * constant alignment keeps that branch predictable.
+     *
+     * @param bytes a segment, whose length is a multiple of 8
+     * @return where the value starts in {@link #buffer}
+     */
+    int copyValue(final ByteBuffer bytes, final int index, final int valueLength) {
+        final int begin = index & -Long.BYTES;
+        final int copied = (index + valueLength - begin + Long.BYTES - 1) & -Long.BYTES;
+        length = 0;
+        if (valueLength == Long.BYTES) {
+            memory.bytes().putLong(0, bytes.getLong(index));
+            return 0;
+        }
+        add(bytes, begin, copied);
+        return index - begin;
+    }
+
+    void clear() {
+        length = 0;
+    }
+
+    /** Returns the number of bytes added since {@link #clear}. */
+    int length() {
+        return length;
+    }
+
+    /** Adds the entry of a row. */
+    void addEntry(final View view, final int row) {
+        final int entry = view.entry(row);
+        add(view.bytes(), entry, view.endOf(entry) - entry);
+    }
+
+    /** Adds the current entries above a version. Stops early if the block turns out to have been reused. */
+    void addEntriesAfter(final View view, final long versionExclusive) {
+        int row = view.firstAfter(versionExclusive);
+        while (row < view.rows() && length <= view.length()) {
+            // Consecutive rows have adjacent entries if the second lies higher.
+            final int begin = view.entry(row);
+            int last = begin;
+            while (++row < view.rows() && view.isCurrent(row)) {
+                final int next = view.entry(row);
+                if (next < last) {
+                    break;
+                }
+                last = next;
+            }
+            add(view.bytes(), begin, view.endOf(last) - begin);
+            row = view.currentFrom(row);
+        }
+    }
+
+    private void add(final ByteBuffer bytes, final int index, final int count) {
+        if (count > memory.capacity() - length) {
+            final long capacity = Math.max((long) length + count, 2L * memory.capacity());
+            final Segment larger = Segment.onHeap((int) Math.min(capacity, Integer.MAX_VALUE - Long.BYTES));
+            larger.bytes().put(0, memory.bytes(), 0, length);
+            memory = larger;
+        }
+        bytes.get(index, memory.bytes().array(), length, count);
+        length += count;
+    }
+
+    /** Passes each added entry to a visitor. The copy must have been validated. */
+    void forEachEntry(final EntryVisitor visitor) {
+        final NioBuffer buffer = buffer();
+        int entry = 0;
+        while (entry < length) {
+            final int keyLength = EntryDescriptor.keyLength(buffer, entry);
+            final int valueIndex = EntryDescriptor.valueIndex(entry, keyLength);
+            final int valueLength = EntryDescriptor.valueLength(buffer, entry, keyLength);
+            visitor.onEntry(
+                    EntryDescriptor.version(buffer, entry),
+                    EntryDescriptor.kind(buffer, entry),
+                    buffer,
+                    EntryDescriptor.keyIndex(entry),
+                    keyLength,
+                    valueIndex,
+                    valueLength);
+            entry = valueIndex + valueLength;
+        }
+    }
+}

@@ -1,0 +1,212 @@
+package io.gossip.store;
+
+import io.gossip.LimitExceededException;
+import io.gossip.StoreLimits;
+import io.gossip.store.memory.Memory;
+import java.lang.invoke.VarHandle;
+
+/**
+ * Publishes numbered writes to this node's own record. It enforces the limits, purges tombstones when their room is
+ * needed, appends or compacts, and frees replaced blocks. Guarded by the writers' lock, except for {@link #pin}.
+ *
+ * <p><b>The pin</b> is a hazard pointer. The merging thread encodes chunks straight from the visible block while writers
+ * continue. It stores the block's address and then checks that the block is still visible. A writer makes the next block
+ * visible and then reads the pin; it keeps a pinned block and frees it later. Both have a full fence between their two
+ * steps, so at least one of them sees the other. There is one pin, so at most one block is kept.
+ */
+final class SelfLog {
+    /** A small record that is written often gets this much free space, so that it is rarely compacted. */
+    private static final int MAX_EXTRA_SPARE_LENGTH = 4 << 10;
+
+    private static final int EXTRA_SPARE_LENGTH_PER_WRITE = 8;
+
+    /** An early purge takes this fraction of the tombstones beyond what it must, so that it is not needed for each key. */
+    private static final int EARLY_PURGE_DIVISOR = 16;
+
+    private final OwnerRecord record;
+    private final Memory memory;
+    private final StoreLimits limits;
+    private final SelfRules rules;
+    private final Writes writes;
+    private final ViewChange change;
+    private final ViewAppender appender;
+    private final ViewBuilder builder;
+    private final SelfWrite purge = new SelfWrite();
+
+    private long kept = Memory.NONE;
+    private long replaced = Memory.NONE;
+    private boolean isReplacing;
+
+    // Written by the merging thread.
+    private volatile long pinned = Memory.NONE;
+
+    SelfLog(final OwnerRecord record, final StoreLimits limits, final SelfRules rules, final Writes writes) {
+        this.record = record;
+        this.memory = record.memory();
+        this.limits = limits;
+        this.rules = rules;
+        this.writes = writes;
+        this.change = new ViewChange(writes);
+        this.appender = new ViewAppender(change);
+        this.builder = new ViewBuilder(change);
+    }
+
+    /** Adds the purge of all tombstones up to a version to the writes. */
+    void addPurge(final long upToVersion, final long version) {
+        purge.purge(upToVersion).addTo(writes, version);
+    }
+
+    /**
+     * Publishes the writes, of which there is at least one, on top of the visible version.
+     *
+     * @throws LimitExceededException if there would be too many live keys, or there is no memory; nothing has changed
+     */
+    void publish() {
+        change.plan(true);
+        if (change.keyCount() > limits.maxKeysPerOwner()) {
+            addPurge(earlyPurgeFloor(), lastVersion() + 1);
+            change.plan(true);
+        }
+        final long version = lastVersion();
+        if (appender.canAppend(version, minSpareLength(version))) {
+            appender.append();
+            rules.beforePublish();
+            appender.commit();
+        } else {
+            replace(writes.base().counter(), writes.base().nonce(), version);
+        }
+    }
+
+    /** Publishes a value if it replaces one of the same length and fits into the visible block. */
+    boolean tryOverwrite(final SelfWrite value) {
+        final View view = writes.base();
+        view.wrap(memory, record.address());
+        if (!value.tryOverwrite(view, appender, writes.slotHash())) {
+            return false;
+        }
+        rules.beforePublish();
+        appender.commit();
+        return true;
+    }
+
+    /** Publishes the writes, which have no base, as the whole state of a generation. */
+    void publishGeneration(final long counter, final long nonce, final long version) {
+        change.plan(true);
+        replace(counter, nonce, version);
+    }
+
+    private long lastVersion() {
+        return writes.version(writes.end() - 1);
+    }
+
+    private static int minSpareLength(final long version) {
+        return EXTRA_SPARE_LENGTH_PER_WRITE
+                * (int) Math.min(version, MAX_EXTRA_SPARE_LENGTH / EXTRA_SPARE_LENGTH_PER_WRITE);
+    }
+
+    /**
+     * Returns the version up to which tombstones must go for the planned change to fit. A peer that has not seen a purged
+     * tombstone has to reload the record, so only the oldest go, and those of the change itself last.
+     */
+    private long earlyPurgeFloor() {
+        final int max = limits.maxKeysPerOwner();
+        if (change.liveCount() > max) {
+            throw tooManyKeys(change.liveCount());
+        }
+        final int needed = change.keyCount() - max;
+        final int wanted = needed + (max - change.liveCount()) / EARLY_PURGE_DIVISOR;
+        final View base = writes.base();
+        long floor = 0;
+        int found = 0;
+        for (int row = base.firstAfter(base.purgeFloor());
+                row < base.rows() && found < wanted;
+                row = base.currentFrom(row + 1)) {
+            if (base.isTombstone(row) && !change.isRetired(row)) {
+                floor = base.rowVersion(row);
+                found++;
+            }
+        }
+        for (int i = 0; i < writes.end() && found < needed; i++) {
+            if (writes.isTombstone(i)) {
+                floor = writes.version(i);
+                found++;
+            }
+        }
+        if (found < needed) {
+            throw tooManyKeys(change.keyCount() - found); // slots of events count too
+        }
+        return floor;
+    }
+
+    private LimitExceededException tooManyKeys(final int keys) {
+        return new LimitExceededException("too many keys, keys=" + keys + " maxKeysPerOwner=" + limits.maxKeysPerOwner()
+                + ": remove keys, or raise the limit on all nodes");
+    }
+
+    private void replace(final long counter, final long nonce, final long version) {
+        repair();
+        replaced = record.address();
+        isReplacing = true;
+        try {
+            final long next = builder.build(memory, counter, nonce, version, minSpareLength(version));
+            if (next == Memory.NONE) {
+                isReplacing = false;
+                throw new LimitExceededException("too much memory, length=" + CompactionPolicy.blockLength(change, 0)
+                        + " maxMemory=" + limits.maxMemory());
+            }
+            rules.beforePublish();
+            record.makeVisible(next);
+            VarHandle.fullFence(); // the pin is read after the publish
+            if (replaced != Memory.NONE) {
+                freeUnlessPinned(replaced);
+            }
+            isReplacing = false;
+        } finally {
+            repair();
+        }
+    }
+
+    /**
+     * Restores the allocator after an error in {@link #replace}. A {@link StackOverflowError} may come out of any call, also
+     * out of this one, so it runs again before the next replacement. Only the visible block and a pinned one stay in use.
+     */
+    private void repair() {
+        if (isReplacing) {
+            VarHandle.fullFence(); // as in a replacement
+            final long pin = pinned;
+            final boolean isKept = pin != record.address() && (pin == replaced || pin == kept);
+            kept = isKept ? pin : Memory.NONE;
+            memory.keepOnly(record.address(), kept);
+            isReplacing = false;
+        }
+    }
+
+    private void freeUnlessPinned(final long block) {
+        final long pin = pinned;
+        if (kept != Memory.NONE && kept != pin) {
+            memory.free(kept);
+            kept = Memory.NONE;
+        }
+        if (block == pin) {
+            kept = block;
+        } else {
+            memory.free(block);
+        }
+    }
+
+    /** Returns the address of the visible block, which is not freed before the next call. For the merging thread. */
+    long pin() {
+        while (true) {
+            final long publish = record.lastPublish();
+            final long address = OwnerRecord.address(publish);
+            if (address == pinned) {
+                return address; // a pinned block is never freed, so it is the same one
+            }
+            pinned = address;
+            VarHandle.fullFence(); // the visible block is read after the pin is stored
+            if (record.isStill(publish)) {
+                return address;
+            }
+        }
+    }
+}
