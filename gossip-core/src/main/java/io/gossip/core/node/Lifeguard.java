@@ -3,7 +3,7 @@ package io.gossip.core.node;
 /**
  * Which parts of Lifeguard a node has (Lifeguard: Dadgar, Phillips and Currey, 2018, section IV), and with each what this
  * implementation adds to it. Users have all of it; simulations take parts out to show what each is worth. What finds failures
- * faster than that (package {@code examination}) relies on all three, and is there only with them.
+ * faster than that (the checks of package {@code probe}) relies on all three, and is there only with them.
  *
  * @param localHealth probes are slower while this node itself seems to be, by what others answer and by its own timers; stalls
  *     are not held against others

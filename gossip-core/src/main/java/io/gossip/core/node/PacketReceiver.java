@@ -105,7 +105,7 @@ final class PacketReceiver implements MessageHandler {
             parts.pulls.flush(sender);
             parts.sharedWrites.endPacket(sender);
             parts.silence.onHeard(sender, nowNs);
-            parts.examiner.onHeard(sender);
+            parts.detector.ports().onPacketFrom(sender);
         } else {
             parts.pulls.discard();
         }
@@ -175,10 +175,10 @@ final class PacketReceiver implements MessageHandler {
         onRootHash(from, ack.rootHash());
         parts.denials.onAck(from.senderHash(), sequence, isDenied && denied == sequence, nowNs);
         switch (kind) {
-            case PROBE -> parts.prober.onAck(from.lane(), from.senderHash(), sequence, nowNs);
+            case PROBE -> parts.detector.prober().onAck(from.lane(), from.senderHash(), sequence, nowNs);
             case REQUEST -> parts.pinger.onAck(sequence, nowNs);
             case RELAY -> parts.responder.onAck(sequence);
-            case EXAMINATION -> parts.examiner.onAck(from.senderHash(), sequence, nowNs);
+            case CHECK -> parts.detector.verifier().onAck(from.senderHash(), sequence, nowNs);
             case ARRIVAL -> {} // as above
         }
     }
@@ -271,7 +271,7 @@ final class PacketReceiver implements MessageHandler {
         if (isFirst(NackDecoder.TEMPLATE_ID)) {
             denied = (int) nack.sequence();
             isDenied = true;
-            parts.prober.onNack(from.senderHash(), (int) nack.sequence());
+            parts.detector.prober().onNack(from.senderHash(), (int) nack.sequence());
         }
     }
 

@@ -9,7 +9,7 @@ package io.gossip.core.probe;
  *    0  1  0  number    REQUEST
  *    0  1  1  number    ARRIVAL
  *    1  0  number       RELAY
- *    1  1  number       EXAMINATION
+ *    1  1  number       CHECK
  * </pre>
  */
 public enum PingKind {
@@ -21,12 +21,12 @@ public enum PingKind {
     ARRIVAL(0b011, 3),
     /** Of the {@link Responder}, in the stead of somebody else. */
     RELAY(0b10, 2),
-    /** Of the {@link Examiner}. */
-    EXAMINATION(0b11, 2);
+    /** Of the {@link CheckPinger}. */
+    CHECK(0b11, 2);
 
     private static final int MOST_BITS = 3;
     /** By the upper three bits. */
-    private static final PingKind[] BY_BITS = {PROBE, PROBE, REQUEST, ARRIVAL, RELAY, RELAY, EXAMINATION, EXAMINATION};
+    private static final PingKind[] BY_BITS = {PROBE, PROBE, REQUEST, ARRIVAL, RELAY, RELAY, CHECK, CHECK};
 
     private final int prefix;
     private final int prefixLength;

@@ -3,225 +3,116 @@ package io.gossip.core.probe;
 import io.gossip.Incarnation;
 import io.gossip.core.membership.Member;
 
-/** How the present probe stands; used again for the next. Protocol thread only. */
+/** State of the {@link Prober}'s current probe. The instance is reused, so probing allocates nothing. Protocol thread only. */
 final class Probe {
-    /** Datagrams to one target, each with a number of its own: there is no doubt which of them an answer is to. */
+    /** Datagram pings per probe. Each has its own sequence number, so every ack gives an unambiguous round trip. */
     static final int MAX_DATAGRAMS = 8;
-
-    /** As many may be configured. */
-    static final int MAX_HELPERS = 16;
-
-    /** No id has that hash. */
+    /** The largest value of {@code indirectProbes}. */
+    static final int MAX_RELAYS = 16;
+    /** A hash that no member has. */
     static final long NOBODY = 0;
 
-    private static final int NONE = -1;
+    /** The target's hash. Its {@code Member} may be removed or replaced during the probe. */
+    long target;
+    /** The target's incarnation at the start of the probe. */
+    Incarnation incarnation;
+    /** Sequence number of the first ping, which the relays use too. */
+    int sequence;
+    /** The end of the probe interval. */
+    long endNs;
+    /** When to start the indirect probe if no ack has arrived. */
+    long indirectAtNs;
 
-    private final long[] sentNs = new long[MAX_DATAGRAMS];
-    /** By its hash: it may be forgotten, or met anew, before the probe is over. */
-    private long target;
+    boolean isAnswered;
+    boolean isDatagramAnswered;
+    boolean isReliableSent;
+    boolean isReliableAnswered;
 
-    private Incarnation incarnation;
-    private int sequence;
-    private int datagrams;
-    private long askNs;
-    private long endNs;
-    private long waitNs;
-    private long lastSentNs;
-    private int asked;
+    final long[] sentNs = new long[MAX_DATAGRAMS];
+    int datagrams;
+    /** Hashes of the relays, with {@link #NOBODY} in place of each that has sent a nack. */
+    final long[] relays = new long[MAX_RELAYS];
+
+    int relayCount;
     private int nacks;
-    /** Who was asked, by hash; {@link #NOBODY} in place of who has sent a nack. */
-    private final long[] helpers = new long[MAX_HELPERS];
-
-    private boolean areOthersAsked;
-    private boolean isAnswered;
-    private boolean isDatagramAnswered;
-    private boolean isReliableTried;
-    private boolean isReliableAnswered;
+    private long lastSentNs;
+    private boolean isIndirect;
+    private long indirectEndNs;
     private boolean isPostponed;
 
-    /**
-     * @param next who is probed now, null for nobody
-     * @param first number of its first ping, which relays use, too
-     * @param nowNs the present
-     * @param intervalNs how long the probe lasts
-     */
-    void begin(final Member next, final int first, final long nowNs, final long intervalNs) {
-        target = next == null ? NOBODY : next.hash();
-        sequence = first;
-        datagrams = 0;
-        incarnation = next == null ? null : next.incarnation();
+    void start(final Member targetOrNull, final int firstSequence, final long nowNs, final long intervalNs) {
+        target = targetOrNull == null ? NOBODY : targetOrNull.hash();
+        incarnation = targetOrNull == null ? null : targetOrNull.incarnation();
+        sequence = firstSequence;
         endNs = nowNs + intervalNs;
-        askNs = endNs;
-        waitNs = endNs;
-        asked = 0;
+        indirectAtNs = endNs;
+        indirectEndNs = endNs;
+        datagrams = 0;
+        relayCount = 0;
         nacks = 0;
-        areOthersAsked = false;
+        isIndirect = false;
         isAnswered = false;
         isDatagramAnswered = false;
-        isReliableTried = false;
+        isReliableSent = false;
         isReliableAnswered = false;
         isPostponed = false;
     }
 
-    /** @return whether somebody is being probed */
-    boolean isOn() {
-        return target != NOBODY;
-    }
-
-    /** @return hash of who is probed */
-    long target() {
-        return target;
-    }
-
-    /** @return that of the target when the probe began */
-    Incarnation incarnation() {
-        return incarnation;
-    }
-
-    /** @return number of its first ping */
-    int sequence() {
-        return sequence;
-    }
-
-    /** @return number of the next datagram to the target */
-    int nextSequence() {
-        return sequence + datagrams;
-    }
-
-    /** @return which ping of this probe has that number, negative when none has */
+    /** Returns the index of this probe's ping with that sequence number, or -1. */
     int attemptOf(final int number) {
         final int attempt = number - sequence;
-        return isOn() && attempt >= 0 && attempt < Math.max(1, datagrams) ? attempt : NONE;
+        return target != NOBODY && attempt >= 0 && attempt < Math.max(1, datagrams) ? attempt : -1;
     }
 
-    /** @return when that datagram left */
-    long sentNs(final int attempt) {
-        return sentNs[attempt];
+    /** Returns whether the probe is unanswered and has not timed out. */
+    boolean isPending(final long nowNs) {
+        return target != NOBODY && !isAnswered && (!isIndirect || nowNs < indirectEndNs);
     }
 
-    /** @return when the interval is over */
-    long endNs() {
-        return endNs;
+    boolean isIndirectDue(final long nowNs) {
+        return !isIndirect && nowNs >= indirectAtNs;
     }
 
-    /** @param timeNs when others are to be asked if there is no answer by then */
-    void askAt(final long timeNs) {
-        askNs = timeNs;
+    /** Returns when to retransmit, start the indirect probe or time out, whichever comes first. */
+    long deadlineNs(final long retransmitNs) {
+        final long phaseEndNs = isIndirect ? indirectEndNs : indirectAtNs;
+        return datagrams > 0 && datagrams < MAX_DATAGRAMS
+                ? Math.min(phaseEndNs, lastSentNs + retransmitNs)
+                : phaseEndNs;
     }
 
-    /** @return whether there still may be an answer, or others have not had their time yet */
-    boolean isAwaited(final long nowNs) {
-        return isOn() && !isAnswered && (!areOthersAsked || nowNs < waitNs);
-    }
-
-    boolean isTimeToAsk(final long nowNs) {
-        return !areOthersAsked && nowNs >= askNs;
-    }
-
-    /**
-     * @param spacingNs between two datagrams
-     * @return when there is something to do for want of an answer
-     */
-    long nextNs(final long spacingNs) {
-        final long stepNs = areOthersAsked ? waitNs : askNs;
-        return datagrams > 0 && datagrams < MAX_DATAGRAMS ? Math.min(stepNs, lastSentNs + spacingNs) : stepNs;
-    }
-
-    boolean isAnswered() {
-        return isAnswered;
-    }
-
-    /** @return whether it was not answered before */
-    boolean tryAnswered() {
-        final boolean isFirst = !isAnswered;
-        isAnswered = true;
-        return isFirst;
-    }
-
-    void onDatagramTried(final long nowNs) {
+    void onDatagramSent(final long nowNs) {
         sentNs[datagrams++] = nowNs;
         lastSentNs = nowNs;
     }
 
-    /** @return whether the target had not answered a datagram before: a packet may come twice */
-    boolean tryDatagramAnswered() {
-        final boolean isFirst = datagrams > 0 && !isDatagramAnswered;
-        isDatagramAnswered |= datagrams > 0;
-        return isFirst;
-    }
-
-    void onReliableTried() {
-        isReliableTried = true;
-    }
-
-    /** @return whether the reliable lane was not tried before; now it was */
-    boolean tryReliable() {
-        final boolean isFirst = !isReliableTried;
-        isReliableTried = true;
-        return isFirst;
-    }
-
-    void onReliableAnswered() {
-        isReliableAnswered = true;
-    }
-
-    /** @return whether the target itself has answered nothing, whatever others say of it */
-    boolean isSilent() {
-        return !isDatagramAnswered && !isReliableAnswered;
-    }
-
-    /** @return whether the target answered on the reliable lane, and a datagram was in vain */
-    boolean isOnlyReliableAnswered() {
-        return isReliableAnswered && datagrams > 0 && !isDatagramAnswered;
-    }
-
-    /** A relay was asked. */
-    void onAsked(final long helper) {
-        helpers[asked++] = helper;
-    }
-
-    /**
-     * @param nowNs the present
-     * @param untilNs how long relays that were asked, and the target, have to answer
-     */
-    void onOthersAsked(final long nowNs, final long untilNs) {
+    void onIndirectStarted(final long nowNs, final long untilNs) {
         lastSentNs = nowNs;
-        areOthersAsked = true;
-        waitNs = untilNs;
+        isIndirect = true;
+        indirectEndNs = untilNs;
         isPostponed = false;
     }
 
-    /** @return relays that can answer */
-    int asked() {
-        return asked;
-    }
-
-    void onNack(final long helper) {
+    void onNack(final long relay) {
         nacks++;
-        for (int i = 0; i < asked; i++) {
-            helpers[i] = helpers[i] == helper ? NOBODY : helpers[i];
+        for (int i = 0; i < relayCount; i++) {
+            relays[i] = relays[i] == relay ? NOBODY : relays[i];
         }
     }
 
-    /** @return hash of a relay that was asked, {@link #NOBODY} when it has sent a nack */
-    long silentHelper(final int index) {
-        return helpers[index];
+    int missingNacks() {
+        return Math.max(0, relayCount - nacks);
     }
 
-    /** @return nacks so far, of as many relays at the most as were asked */
-    int nacks() {
-        return Math.min(asked, nacks);
-    }
-
-    /** @return whether the present wait was lengthened: it is awaited still, and was not lengthened before */
+    /** Extends an unanswered probe, at most once in its direct phase and once in its indirect phase. */
     boolean tryPostpone(final long stallNs) {
-        if (isAnswered || isPostponed) {
+        if (target == NOBODY || isAnswered || isPostponed) {
             return false;
         }
         isPostponed = true;
         endNs += stallNs;
-        askNs += stallNs;
-        waitNs += stallNs;
+        indirectAtNs += stallNs;
+        indirectEndNs += stallNs;
         return true;
     }
 }

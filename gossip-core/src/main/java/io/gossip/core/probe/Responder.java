@@ -69,7 +69,7 @@ public final class Responder implements TimedTask {
                 send(from.lane(), destination, isMember);
                 return;
             }
-            if (isMember && PingKind.of(sequence) == PingKind.EXAMINATION) {
+            if (isMember && PingKind.of(sequence) == PingKind.CHECK) {
                 // Where half of a cluster is gone all ask everybody: neither writes nor news wait for that.
                 parts.outbox().sendCheck(from.lane(), destination);
                 return;

@@ -1,7 +1,7 @@
 /**
- * Checks whether members are alive (SWIM with Lifeguard). Five classes ask, or answer: {@code Prober} asks one member in each
- * interval; {@code Examiner} a member as soon as somebody doubts it; {@code ArrivalCheck} a node that would come in, come back or move, before
- * that is believed; {@code Pinger} a node that the application or another package names; {@code Responder} answers them all, and asks on
- * behalf of others. {@code PingKind} says whose ack it is.
+ * Checks whether members are alive (SWIM with Lifeguard). Start reading at {@code FailureDetector}, which lists the classes that detect a
+ * failure. Four other classes send or answer pings: {@code ArrivalCheck} verifies a node that joins, returns or moves; {@code Denials}
+ * questions members that report this node as down; {@code Pinger} pings on behalf of the application and other packages; and
+ * {@code Responder} answers all pings and relays indirect probes. {@code PingKind} routes each ack to the class that sent the ping.
  */
 package io.gossip.core.probe;

@@ -23,12 +23,11 @@ class ArrivalCheckTest {
 
     private final Parts parts = new Parts().withMembers(1);
     private final List<Incarnation> reached = new ArrayList<>();
-    private final Examiner examiner = parts.examiner();
     private final ArrivalCheck arrivals = new ArrivalCheck(
             parts.probeParts(),
             parts.random,
             Cluster.intervals(),
-            examiner,
+            parts.detector().ports(),
             Parts.MAX_MEMBERS,
             new ArrivalCheck.Listener() {
                 @Override

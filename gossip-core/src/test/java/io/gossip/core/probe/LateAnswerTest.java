@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A late answer may come from a process that stood still, or over a way that is long, or full. */
 class LateAnswerTest {
     private final Parts parts = new Parts().withMembers(99);
-    private final Examiner examiner = parts.examiner();
+    private final SuspicionVerifier verifier = parts.detector().verifier();
     private final Member suspect = parts.member(1);
 
     private List<Sent> pingsToSuspect() {
@@ -28,11 +28,11 @@ class LateAnswerTest {
     private int askedAfter(final long ms) {
         parts.outbox.at(0);
         parts.membership.suspect(suspect, 0);
-        examiner.onAccused(suspect, 0);
-        examiner.run(0);
+        verifier.onAccused(suspect, 0);
+        verifier.run(0);
         final Heard.Ping ping = Packets.all(pingsToSuspect(), Heard.Ping.class).get(0);
         parts.outbox.at(ms * Cluster.MS);
-        examiner.onAck(ping.target(), ping.sequence(), ms * Cluster.MS);
+        verifier.onAck(ping.target(), ping.sequence(), ms * Cluster.MS);
         return pingsToSuspect().size();
     }
 
@@ -51,13 +51,13 @@ class LateAnswerTest {
         parts.outbox.congestion().onAnswered(suspect.link(), 1_000 * Cluster.MS, 0);
         tell(MemberState.SUSPECT, 2);
         tell(MemberState.SUSPECT, 3);
-        assertEquals(Long.MAX_VALUE, examiner.deadlineNs());
+        assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
         tell(MemberState.DEAD, 4);
-        assertEquals(0, examiner.deadlineNs());
+        assertEquals(0, verifier.deadlineNs());
     }
 
     private void tell(final MemberState state, final int accuser) {
         parts.membership.apply(Cluster.claim(state, 1, suspect.incarnation(), Cluster.hash(accuser), false), false, 0);
-        examiner.onAccused(suspect, 0);
+        verifier.onAccused(suspect, 0);
     }
 }

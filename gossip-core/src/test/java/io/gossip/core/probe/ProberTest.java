@@ -1,6 +1,7 @@
 package io.gossip.core.probe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -167,7 +168,6 @@ class ProberTest {
     @Test
     void shouldTellOfDoubtsWhereNoPacketsGetLost() {
         final List<Member> doubted = new ArrayList<>();
-        final List<Boolean> lost = new ArrayList<>();
         prober.listener(new Prober.Listener() {
             @Override
             public void onUnanswered(final Member target, final long nowNs) {
@@ -180,12 +180,7 @@ class ProberTest {
             }
 
             @Override
-            public void onHelpMissing(final Member helper, final long nowNs) {}
-
-            @Override
-            public void onProbed(final boolean isFirstLost) {
-                lost.add(isFirstLost);
-            }
+            public void onRelaySilent(final Member helper, final long nowNs) {}
         });
         final Member target = probeFirst();
         runUntil(at(399));
@@ -194,9 +189,10 @@ class ProberTest {
         assertEquals(List.of(target), doubted);
         prober.onAck(Lane.BEST_EFFORT, 77, sequence, at(401)); // from a relay
         assertEquals(List.of(), doubted);
-        assertEquals(List.of(true), lost);
+        assertFalse(parts.loss.isLossy());
         parts.transport.take();
         probeWithLoss(1);
+        assertTrue(parts.loss.isLossy(), "the relayed ack was the first of two losses");
         probeWithLoss(2);
         runUntil(at(3_900));
         assertEquals(List.of(), doubted, "one packet in vain says little");

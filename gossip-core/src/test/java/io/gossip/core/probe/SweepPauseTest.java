@@ -12,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A tenth of the members is silent. That is a reason to check all, unless the packets of this node get lost. */
-class SweepPauseTest extends ExaminerCase {
+class SweepPauseTest extends FailureDetectorCase {
     private static final int ANSWERS = 16;
     private static final List<Integer> SILENT = List.of(20, 21, 22, 23, 24, 25, 26, 27, 28, 29);
 

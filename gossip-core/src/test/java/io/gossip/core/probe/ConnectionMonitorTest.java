@@ -20,10 +20,17 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The system of a member says that its port is open, or refuses, or that a connection has ended. */
-class ExaminerPortsTest extends ExaminerCase {
+class ConnectionMonitorTest extends FailureDetectorCase {
+    private final ConnectionMonitor connections = detector.connections();
+
+    private void update(final long nowNs) {
+        connections.update(nowNs);
+        detector.ports().update(nowNs);
+    }
+
     private void refuse(final int times) {
         for (int i = 0; i < times; i++) {
-            examiner.onRefused(suspect.address());
+            connections.onRefused(suspect.address());
             runUntil(nowMs);
         }
     }
@@ -32,7 +39,7 @@ class ExaminerPortsTest extends ExaminerCase {
     private void tellDeath() {
         parts.membership.apply(
                 Cluster.claim(MemberState.DEAD, 1, suspect.incarnation(), Cluster.hash(5), false), false, nowNs());
-        examiner.onAccused(suspect, nowNs());
+        verifier.onAccused(suspect, nowNs());
         runUntil(nowMs);
     }
 
@@ -69,7 +76,7 @@ class ExaminerPortsTest extends ExaminerCase {
         accuse(suspect);
         tellDeath();
         refuse(1);
-        examiner.onAccepted(suspect.address());
+        connections.onAccepted(suspect.address());
         refuse(1);
         assertEquals(Evidence.NONE, suspect.suspicion().evidence());
         refuse(1);
@@ -105,10 +112,10 @@ class ExaminerPortsTest extends ExaminerCase {
 
     @Test
     void shouldLookAtAMemberWhoseConnectionEndedAndAccuseItOfNothingWhenItAnswers() {
-        examiner.look(0);
+        update(0);
         final NodeAddress neighbour =
                 parts.transport.takeWatched().get(1).iterator().next();
-        examiner.onEnded(neighbour);
+        connections.onEnded(neighbour);
         runUntil(0);
         final Sent ping = parts.transport.take().stream()
                 .filter(packet -> packet.destination().equals(neighbour))
@@ -116,21 +123,21 @@ class ExaminerPortsTest extends ExaminerCase {
                 .orElseThrow();
         assertEquals(List.of(), Packets.all(List.of(ping), Heard.Member.class), "the end accuses nobody");
         answer(ping);
-        assertEquals(Long.MAX_VALUE, examiner.deadlineNs());
+        assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
         assertEquals(List.of(), parts.table.suspects());
     }
 
     @Test
     void shouldAccuseAMemberWhoseConnectionEndedAndWhosePortRefuses() {
-        examiner.look(0);
+        update(0);
         final NodeAddress neighbour =
                 parts.transport.takeWatched().get(1).iterator().next();
-        examiner.onAccepted(neighbour);
-        examiner.onEnded(neighbour);
+        connections.onAccepted(neighbour);
+        connections.onEnded(neighbour);
         runUntil(0);
-        examiner.onRefused(neighbour);
+        connections.onRefused(neighbour);
         runUntil(50);
-        examiner.onRefused(neighbour);
+        connections.onRefused(neighbour);
         runUntil(50);
         final Member ended = parts.table.suspects().get(0);
         assertEquals(neighbour, ended.address());
@@ -142,14 +149,14 @@ class ExaminerPortsTest extends ExaminerCase {
         final List<Member> next = List.copyOf(new Successors(parts.table, parts.identity.hash(), 3).next());
         final Set<NodeAddress> all =
                 new HashSet<>(next.stream().map(Member::address).toList());
-        examiner.look(0);
+        update(0);
         assertEquals(List.of(Set.of(), all), parts.transport.takeWatched());
-        examiner.look(2_000 * Cluster.MS);
+        update(2_000 * Cluster.MS);
         assertEquals(List.of(), parts.transport.takeWatched(), "nothing has changed");
         final int restarted = numberOf(next.get(1));
         parts.membership.apply(
                 Cluster.claim(MemberState.ALIVE, restarted, Cluster.inc(Cluster.FIRST_COUNTER + 1, 0)), true, 0);
-        examiner.look(4_000 * Cluster.MS);
+        update(4_000 * Cluster.MS);
         final Set<NodeAddress> others = new HashSet<>(all);
         others.remove(next.get(1).address());
         assertEquals(List.of(others, all), parts.transport.takeWatched());
@@ -162,11 +169,11 @@ class ExaminerPortsTest extends ExaminerCase {
         others.removeAll(new Successors(parts.table, parts.identity.hash(), 3).next());
         final Member once = others.get(1);
         final Member often = others.get(2);
-        examiner.onLetIn(once, 0);
+        connections.onAdmitted(once, 0);
         for (int i = 0; i < 20; i++) {
-            examiner.onLetIn(often, 0);
+            connections.onAdmitted(often, 0);
         }
-        examiner.look(0);
+        update(0);
         final Set<NodeAddress> watched = parts.transport.takeWatched().get(1);
         assertTrue(watched.containsAll(List.of(once.address(), often.address())), watched.toString());
     }
@@ -182,15 +189,15 @@ class ExaminerPortsTest extends ExaminerCase {
     @Test
     void shouldAskEachPortOnceWhetherItIsOpen() {
         final Parts many = new Parts().withMembers(25);
-        final Examiner other = many.examiner();
+        final FailureDetector other = many.detector();
         final Set<NodeAddress> asked = new HashSet<>();
         for (int i = 0; i < 5; i++) {
-            other.look(i * 1_000L * Cluster.MS);
+            other.ports().update(i * 1_000L * Cluster.MS);
             final List<NodeAddress> knocks = many.transport.takeKnocks();
             assertTrue(knocks.size() <= 16, "a few at a time: " + knocks.size());
             for (final NodeAddress address : knocks) {
                 assertTrue(asked.add(address), "twice: " + address);
-                other.onAccepted(address);
+                other.connections().onAccepted(address);
             }
         }
         assertEquals(25, asked.size());
@@ -201,11 +208,11 @@ class ExaminerPortsTest extends ExaminerCase {
 
     @Test
     void shouldKnowWhoIsNearByHowSoonTheirSystemsAnswer() {
-        examiner.look(0);
+        update(0);
         final List<NodeAddress> knocks = parts.transport.takeKnocks();
-        examiner.onAccepted(knocks.get(0), Cluster.MS);
-        examiner.onAccepted(knocks.get(1), 80 * Cluster.MS);
-        examiner.onAccepted(knocks.get(2));
+        connections.onAccepted(knocks.get(0), Cluster.MS);
+        connections.onAccepted(knocks.get(1), 80 * Cluster.MS);
+        connections.onAccepted(knocks.get(2));
         assertEquals(
                 List.of(knocks.get(0)),
                 parts.table.peers().stream()
@@ -227,8 +234,8 @@ class ExaminerPortsTest extends ExaminerCase {
         accuse(parts.member(3));
         assertEquals(2, knocksUntil(0));
         assertEquals(1, knocksUntil(50), "at the near one, which would have answered");
-        examiner.onAccepted(parts.member(3).address());
-        examiner.onAccepted(parts.member(3).address());
+        connections.onAccepted(parts.member(3).address());
+        connections.onAccepted(parts.member(3).address());
         assertEquals(0, knocksUntil(99));
         assertEquals(1, knocksUntil(200));
     }

@@ -10,17 +10,23 @@ import io.gossip.core.wire.MemberState;
 import org.junit.jupiter.api.Test;
 
 /** A hundred members, this node included: ten silent ones are a tenth. */
-class SweepTest {
+class MassFailureSweepTest {
     private static final long INTERVAL_NS = 1_000 * Cluster.MS;
     private static final int TENTH = 10;
 
     private final Parts parts = new Parts().withMembers(99);
-    private final Sweep sweep = new Sweep(parts.table, parts.identity.hash(), INTERVAL_NS);
+    private final MassFailureSweep sweep = sweepOf(parts);
+
+    private static MassFailureSweep sweepOf(final Parts parts) {
+        final CheckTable checks =
+                new CheckTable(Cluster.intervals(), new CheckPinger(parts.probeParts(), parts.random));
+        return new MassFailureSweep(Cluster.intervals(), parts.probeParts(), checks);
+    }
 
     /** This node finds a member silent, and suspects it for that. */
     private void silence(final int n, final long nowNs) {
         final Member member = parts.member(n);
-        sweep.onSilent(member, nowNs);
+        sweep.onFailure(member, nowNs);
         parts.membership.suspect(member, nowNs);
     }
 
@@ -28,7 +34,7 @@ class SweepTest {
         return checked(sweep, nowNs);
     }
 
-    private static int checked(final Sweep sweep, final long nowNs) {
+    private static int checked(final MassFailureSweep sweep, final long nowNs) {
         int checked = 0;
         while (sweep.nextOrNull(nowNs) != null) {
             checked++;
@@ -80,10 +86,10 @@ class SweepTest {
     @Test
     void shouldCheckAllOnlyWhenThreeAtLeastAreSilent() {
         final Parts few = new Parts().withMembers(19);
-        final Sweep ofFew = new Sweep(few.table, few.identity.hash(), INTERVAL_NS);
+        final MassFailureSweep ofFew = sweepOf(few);
         for (int n = 1; n <= 3; n++) {
             assertEquals(0, checked(ofFew, 0), "before " + n);
-            ofFew.onSilent(few.member(n), 0);
+            ofFew.onFailure(few.member(n), 0);
             few.membership.suspect(few.member(n), 0);
         }
         assertEquals(19, checked(ofFew, 0));

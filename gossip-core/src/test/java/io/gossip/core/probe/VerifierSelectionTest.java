@@ -10,7 +10,6 @@ import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
 import io.gossip.core.membership.Member;
-import io.gossip.core.membership.Successors;
 import io.gossip.core.wire.MemberState;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,12 +18,12 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** How many look at a suspect, and at how many a node looks. */
-class LookersTest extends ExaminerCase {
+class VerifierSelectionTest extends FailureDetectorCase {
     /** Each node decides for itself, by chance: all would be a thousand times the packets for one false word. */
     @Test
     void shouldLookWithSixteenOthersOnAverageWhenOneAccusesAndWithAllWhenTwoDo() {
         final Parts many = new Parts().withMembers(999);
-        final List<Examiner> nodes = examiners(many);
+        final List<SuspicionVerifier> nodes = verifiers(many);
         final long few = lookers(many, nodes, MemberState.SUSPECT, 5, 0);
         assertTrue(few >= 8 && few <= 24, "lookers=" + few);
         assertEquals(999, lookers(many, nodes, MemberState.SUSPECT, 6, 0));
@@ -34,17 +33,17 @@ class LookersTest extends ExaminerCase {
     @Test
     void shouldLookWithAllWhenATableHoldsOneForDeadWhoHadTheTimeToRefuteIt() {
         final Parts many = new Parts().withMembers(999);
-        final List<Examiner> nodes = examiners(many);
+        final List<SuspicionVerifier> nodes = verifiers(many);
         lookers(many, nodes, MemberState.SUSPECT, 5, 0);
         final long few = lookers(many, nodes, MemberState.DEAD, 0, 3_999);
         assertTrue(few < 50, "lookers=" + few);
         assertEquals(999, lookers(many, nodes, MemberState.DEAD, 0, 4_000));
     }
 
-    private static List<Examiner> examiners(final Parts parts) {
-        final List<Examiner> nodes = new ArrayList<>();
+    private static List<SuspicionVerifier> verifiers(final Parts parts) {
+        final List<SuspicionVerifier> nodes = new ArrayList<>();
         for (int i = 0; i < 999; i++) {
-            nodes.add(parts.examiner());
+            nodes.add(parts.detector().verifier());
         }
         return nodes;
     }
@@ -52,7 +51,7 @@ class LookersTest extends ExaminerCase {
     /** A death comes by a table, and an accusation by itself. */
     private static long lookers(
             final Parts parts,
-            final List<Examiner> nodes,
+            final List<SuspicionVerifier> nodes,
             final MemberState claimed,
             final int accuser,
             final long atMs) {
@@ -74,16 +73,16 @@ class LookersTest extends ExaminerCase {
         putFarAway(suspect);
         parts.outbox.congestion().onAnswered(suspect.link(), 1_000 * Cluster.MS, 0);
         accuseByOthers(2, 3);
-        assertEquals(Long.MAX_VALUE, examiner.deadlineNs());
-        examiner.onUnanswered(suspect, 0);
-        assertEquals(0, examiner.deadlineNs());
+        assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
+        verifier.onUnanswered(suspect, 0);
+        assertEquals(0, verifier.deadlineNs());
     }
 
     @Test
     void shouldLookAtFarMembersWithAllWhileTheirLinkIsNotFull() {
         putFarAway(suspect);
         accuseByOthers(2, 3);
-        assertEquals(0, examiner.deadlineNs());
+        assertEquals(0, verifier.deadlineNs());
     }
 
     private void accuseByOthers(final int... accusers) {
@@ -93,14 +92,14 @@ class LookersTest extends ExaminerCase {
                     false,
                     0);
         }
-        examiner.onAccused(suspect, 0);
+        verifier.onAccused(suspect, 0);
     }
 
     /** Half of a cluster may seem to be gone at once. */
     @Test
     void shouldLookAtSixteenAtOnceAndThenAtTheNext() {
         final Parts many = new Parts().withMembers(50);
-        final Examiner other = many.examiner();
+        final SuspicionVerifier other = many.detector().verifier();
         for (int i = 1; i <= 50; i++) {
             many.membership.suspect(many.member(i), 0);
             other.onAccused(many.member(i), 0);
@@ -128,17 +127,14 @@ class LookersTest extends ExaminerCase {
 
     @Test
     void shouldDoNothingWhenItIsOff() {
-        final Examiner off = new Examiner(
-                Cluster.intervals(),
-                parts.probeParts(),
-                new Successors(parts.table, parts.identity.hash(), 3),
-                parts.random,
-                false);
-        off.look(0);
+        final FailureDetector off =
+                FailureDetector.create(Cluster.intervals(), parts.probeParts(), parts.random, false, true, 0);
+        off.connections().update(0);
+        off.ports().update(0);
         parts.membership.suspect(suspect, 0);
-        off.onAccused(suspect, 0);
-        off.onEnded(suspect.address());
-        assertEquals(Long.MAX_VALUE, off.deadlineNs());
+        off.verifier().onAccused(suspect, 0);
+        off.connections().onEnded(suspect.address());
+        assertEquals(Long.MAX_VALUE, off.verifier().deadlineNs());
         assertEquals(List.of(), parts.transport.takeWatched());
         assertEquals(List.of(), parts.transport.takeKnocks());
     }

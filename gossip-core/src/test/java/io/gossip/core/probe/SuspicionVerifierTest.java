@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A member is silent if it does not answer while others do. */
-class ExaminerTest extends ExaminerCase {
+class SuspicionVerifierTest extends FailureDetectorCase {
     private static final long SILENCE_MS = 900;
 
     @Test
@@ -112,7 +112,7 @@ class ExaminerTest extends ExaminerCase {
         parts.membership.run(deathMs * Cluster.MS - 1);
         answer(ping);
         assertEquals(Evidence.NONE, suspect.suspicion().evidence());
-        assertEquals(Long.MAX_VALUE, examiner.deadlineNs());
+        assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
     }
 
     @Test
@@ -125,7 +125,7 @@ class ExaminerTest extends ExaminerCase {
         assertEquals(MemberState.DEAD, suspect.state());
         runUntil(deathNs / Cluster.MS + 10_000);
         assertEquals(List.of(), parts.transport.take());
-        assertEquals(Long.MAX_VALUE, examiner.deadlineNs());
+        assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
     }
 
     @Test
@@ -139,7 +139,7 @@ class ExaminerTest extends ExaminerCase {
     @Test
     void shouldGoOnUntilTheBudgetHasLetEnoughPingsLeave() {
         final Parts poor = new Parts(0, 42, new Budgets(100, 200 * Cluster.MS)).withMembers(99);
-        final Examiner other = poor.examiner();
+        final SuspicionVerifier other = poor.detector().verifier();
         final Member silent = poor.member(1);
         poor.membership.suspect(silent, 0);
         other.onAccused(silent, 0);
@@ -170,7 +170,7 @@ class ExaminerTest extends ExaminerCase {
         parts.transport.take();
         runUntil(4_000);
         answer(pingTo(suspect));
-        assertEquals(Long.MAX_VALUE, examiner.deadlineNs());
+        assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
     }
 
     private Sent findSilence() {
@@ -203,7 +203,7 @@ class ExaminerTest extends ExaminerCase {
     @Test
     void shouldLookAgainWhenThereIsANewReasonAfterAnAnswer() {
         answer(findSilence());
-        examiner.onAccused(suspect, nowNs());
+        verifier.onAccused(suspect, nowNs());
         runUntil(nowMs);
         assertEquals(1, Packets.all(List.of(pingTo(suspect)), Heard.Ping.class).size());
     }
@@ -217,7 +217,7 @@ class ExaminerTest extends ExaminerCase {
             runUntil(nowMs + 50);
         }
         nowMs += 500;
-        examiner.onStalled(500 * Cluster.MS);
+        verifier.onStalled(500 * Cluster.MS);
         runUntil(nowMs);
         assertEquals(Evidence.NONE, suspect.suspicion().evidence());
         runUntil(nowMs + 50);
@@ -232,7 +232,7 @@ class ExaminerTest extends ExaminerCase {
         parts.transport.take();
         parts.membership.apply(
                 Cluster.claim(MemberState.SUSPECT, 1, suspect.incarnation(), Cluster.hash(5), false), false, nowNs());
-        examiner.onAccused(suspect, nowNs());
+        verifier.onAccused(suspect, nowNs());
         runUntil(5_000);
         assertEquals(
                 suspect.hash(),
@@ -242,10 +242,10 @@ class ExaminerTest extends ExaminerCase {
     /** Where only the way between the two is cut, others reach it, and nobody needs to hear of that. */
     @Test
     void shouldAccuseNobodyWhomOthersReach() {
-        examiner.onUnanswered(suspect, 0);
+        verifier.onUnanswered(suspect, 0);
         runUntil(0);
         answerAllBut(suspect);
-        examiner.onAnswered(suspect);
+        verifier.onAnswered(suspect);
         runUntil(5_000);
         assertEquals(List.of(), parts.table.suspects());
         assertEquals(List.of(), parts.transport.take());

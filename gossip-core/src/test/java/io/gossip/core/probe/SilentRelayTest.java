@@ -7,12 +7,12 @@ import io.gossip.core.membership.Member;
 import org.junit.jupiter.api.Test;
 
 /** A member was asked for help with a probe and sent nothing. A check of it shows whether that counts against this node's health. */
-class SilentHelperTest extends ExaminerCase {
+class SilentRelayTest extends FailureDetectorCase {
     private final Member helper = parts.member(2);
 
     @Test
     void shouldCountAgainstThisNodeWhenTheHelperAnswersItsCheck() {
-        examiner.onHelpMissing(helper, 0);
+        verifier.onRelaySilent(helper, 0);
         runUntil(0);
         assertEquals(0, parts.health.score(), "not known yet");
         answer(pingTo(helper));
@@ -21,7 +21,7 @@ class SilentHelperTest extends ExaminerCase {
 
     @Test
     void shouldNotCountAgainstThisNodeWhenOnlyTheHelperStaysSilent() {
-        examiner.onHelpMissing(helper, 0);
+        verifier.onRelaySilent(helper, 0);
         for (int ms = 0; ms <= 2_000; ms += 50) {
             runUntil(ms);
             answerAllBut(helper);
@@ -32,14 +32,14 @@ class SilentHelperTest extends ExaminerCase {
 
     @Test
     void shouldCountAgainstThisNodeWhenNobodyAtAllAnswers() {
-        examiner.onHelpMissing(helper, 0);
+        verifier.onRelaySilent(helper, 0);
         runUntil(2_000);
         assertEquals(1, parts.health.score());
     }
 
     @Test
     void shouldNotCountAgainstThisNodeWhenAMemberAnswersThatOwedNoHelp() {
-        examiner.onUnanswered(helper, 0);
+        verifier.onUnanswered(helper, 0);
         runUntil(0);
         answer(pingTo(helper));
         assertEquals(0, parts.health.score());

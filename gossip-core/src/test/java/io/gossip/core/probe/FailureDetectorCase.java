@@ -14,12 +14,13 @@ import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
 import java.util.List;
 
-/** An examiner among a hundred members. Two pings in 100 ms. A probe lasts 1 s, and 100 ms are over when there is reason to look. */
-abstract class ExaminerCase {
+/** A failure detector among a hundred members. A check pings every 50 ms and times out after 900 ms. */
+abstract class FailureDetectorCase {
     /** So many that one silent member is no reason to check all; a hundred in all, for round times. */
     final Parts parts = new Parts().withMembers(99);
 
-    final Examiner examiner = parts.examiner();
+    final FailureDetector detector = parts.detector();
+    final SuspicionVerifier verifier = detector.verifier();
 
     final Member suspect = parts.member(1);
 
@@ -31,16 +32,16 @@ abstract class ExaminerCase {
 
     void accuse(final Member member) {
         parts.membership.suspect(member, nowNs());
-        examiner.onAccused(member, nowNs());
+        verifier.onAccused(member, nowNs());
     }
 
     /** Lets time pass up to and including that moment. */
     void runUntil(final long ms) {
-        while (examiner.deadlineNs() <= ms * Cluster.MS) {
-            nowMs = Math.max(nowMs, examiner.deadlineNs() / Cluster.MS);
+        while (verifier.deadlineNs() <= ms * Cluster.MS) {
+            nowMs = Math.max(nowMs, verifier.deadlineNs() / Cluster.MS);
             parts.outbox.at(nowNs());
-            examiner.run(nowNs());
-            assertTrue(examiner.deadlineNs() > nowNs(), "the next deadline lies in the future");
+            verifier.run(nowNs());
+            assertTrue(verifier.deadlineNs() > nowNs(), "the next deadline lies in the future");
         }
         nowMs = ms;
         parts.outbox.at(nowNs());
@@ -48,8 +49,8 @@ abstract class ExaminerCase {
 
     void answer(final Sent packet) {
         final Heard.Ping ping = Packets.all(List.of(packet), Heard.Ping.class).get(0);
-        assertEquals(PingKind.EXAMINATION, PingKind.of(ping.sequence()));
-        examiner.onAck(ping.target(), ping.sequence(), nowNs());
+        assertEquals(PingKind.CHECK, PingKind.of(ping.sequence()));
+        verifier.onAck(ping.target(), ping.sequence(), nowNs());
     }
 
     /** All that was asked since the last time answers, but for one. */

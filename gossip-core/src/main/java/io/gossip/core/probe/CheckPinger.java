@@ -1,0 +1,85 @@
+package io.gossip.core.probe;
+
+import io.gossip.core.membership.Member;
+import io.gossip.core.wire.MemberState;
+import io.gossip.core.wire.PacketEncoder;
+import io.gossip.spi.Lane;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/**
+ * Sends the pings of checks and measures their round trips. A <em>control ping</em> goes to a member other than the checked one: its ack
+ * shows that this node can send and receive. Protocol thread only.
+ */
+public final class CheckPinger {
+    private static final int SAMPLE_CANDIDATES = 16;
+    private static final int SAMPLE_SIZE = 3;
+
+    private final ProbeParts parts;
+    private final RandomGenerator random;
+    private final SentPings sent = new SentPings();
+    private int nextSequence;
+
+    CheckPinger(final ProbeParts parts, final RandomGenerator random) {
+        this.parts = parts;
+        this.random = random;
+    }
+
+    int nextSequence() {
+        return nextSequence;
+    }
+
+    void ping(final Member member) {
+        final PacketEncoder packet = parts.outbox().packet();
+        if (member.state() == MemberState.SUSPECT) {
+            // The suspicion precedes the ping in the packet, so the ack already carries the refutation.
+            packet.tryMember(member.toClaim(false));
+        }
+        final int sequence = PingKind.CHECK.number(nextSequence++);
+        if (member.lane() == Lane.BEST_EFFORT) {
+            sent.add(sequence, member.hash(), parts.outbox().nowNs());
+        }
+        parts.ownWord().tryPing(packet, sequence, member.hash());
+        parts.outbox().sendCheck(member);
+    }
+
+    /** Sends a control ping to a random member. */
+    void pingControl() {
+        final Member other = parts.sampler().one();
+        if (other != null && other.state() == MemberState.ALIVE) {
+            ping(other);
+        }
+    }
+
+    /** Sends a control ping into the region of a remote member, which tests the path to that region. */
+    void pingControlInRegionOf(final Member remote) {
+        final List<Member> peers = parts.table().peers();
+        final int start = random.nextInt(peers.size());
+        for (int i = 0; i < peers.size(); i++) {
+            final Member other = peers.get((start + i) % peers.size());
+            if (other.state() == MemberState.ALIVE && parts.table().isBeside(other, remote)) {
+                ping(other);
+                return;
+            }
+        }
+    }
+
+    /** Pings a few random members, local ones if possible. Called when this node has received nothing for a while. */
+    public void pingSample() {
+        final List<Member> drawn = List.copyOf(parts.sampler().draw(SAMPLE_CANDIDATES));
+        final boolean hasLocal =
+                drawn.stream().anyMatch(member -> !member.link().isFar());
+        drawn.stream()
+                .filter(member -> !hasLocal || !member.link().isFar())
+                .limit(SAMPLE_SIZE)
+                .forEach(this::ping);
+    }
+
+    void measureRoundTrip(final long sender, final int sequence, final long nowNs) {
+        final long roundTripNs = sent.takeRoundTripNs(sequence, sender, nowNs);
+        final Member member = parts.table().find(sender);
+        if (member != null && roundTripNs != SentPings.UNKNOWN) {
+            parts.outbox().congestion().onAnswered(member.link(), roundTripNs, nowNs);
+        }
+    }
+}

@@ -1,0 +1,248 @@
+package io.gossip.core.probe;
+
+import static io.gossip.core.task.TimedTask.NEVER;
+
+import io.gossip.GossipIntervals;
+import io.gossip.Incarnation;
+import io.gossip.core.membership.Evidence;
+import io.gossip.core.membership.Member;
+
+/**
+ * State of one check of one incarnation of a member: the pings and TCP connect probes sent, the responses, and the evidence that follows
+ * from them. It sends nothing itself. Protocol thread only.
+ */
+final class MemberCheck {
+    private static final int MIN_PINGS = 4;
+    private static final int MAX_PINGS = 6;
+    /** After this many unanswered pings, broadcasts are routed around the member. */
+    private static final int OVERDUE_PINGS = 2;
+    /** Refusals needed as evidence. The listening socket of a dying process may briefly outlive its connections. */
+    private static final int REFUSALS = 2;
+    /** After this many accepted connections the process exists, frozen or not, and connecting again shows nothing new. */
+    private static final int MAX_ACCEPTS = 2;
+    /** Upper bound of the queueing delay on a round trip to a remote region. */
+    private static final long QUEUE_DELAY_NS = 1_000_000_000L;
+    /** The pause between pings to a remote member doubles at most this often. */
+    private static final int MAX_BACKOFF_DOUBLINGS = 4;
+
+    final Member member;
+    final boolean isInSweep;
+    private final Incarnation incarnation;
+    private final long stepNs;
+    private final long timeoutNs;
+
+    private boolean isActive;
+    private long startNs;
+    private long nextStepNs;
+    /** When a finished check pings its suspect again. */
+    private long followUpNs = NEVER;
+
+    private int firstSequence;
+    private int pings;
+    private int refusals;
+    private int accepts;
+    private long pendingConnectNs;
+    /** When the first control ping was acknowledged, by any member. */
+    private long controlAckNs;
+
+    private boolean hasRegionAck;
+    private boolean hasLostConnection;
+    private boolean isSilentRelay;
+    private boolean isRemote;
+    private int recentRefutations;
+    private long remoteRoundTripNs;
+
+    MemberCheck(final Member member, final GossipIntervals intervals, final boolean isInSweep) {
+        this.member = member;
+        this.isInSweep = isInSweep;
+        incarnation = member.incarnation();
+        stepNs = stepNs(intervals);
+        // Most checks start after a probe has timed out. That timeout and this one add up to a probe interval.
+        final long probeTimeoutNs = intervals.probeTimeoutFloorNs();
+        timeoutNs = Math.max(2 * probeTimeoutNs, intervals.probeIntervalNs() - probeTimeoutNs);
+    }
+
+    /** Returns the time between two pings of a check. */
+    static long stepNs(final GossipIntervals intervals) {
+        return intervals.probeTimeoutFloorNs() / 2;
+    }
+
+    /** Returns whether this node has its own evidence that the member has failed. */
+    static boolean hasEvidence(final Member member) {
+        return member.suspicion() != null && member.suspicion().evidence() != Evidence.NONE;
+    }
+
+    void activate(final long nowNs) {
+        isActive = true;
+        nextStepNs = nowNs;
+    }
+
+    /** Discards the pings and their responses. A lost connection is remembered. */
+    void reset(final int nextSequence, final long nowNs) {
+        startNs = nowNs;
+        firstSequence = nextSequence;
+        pings = 0;
+        refusals = 0;
+        accepts = 0;
+        pendingConnectNs = NEVER;
+        controlAckNs = NEVER;
+        hasRegionAck = false;
+    }
+
+    void finish() {
+        isActive = false;
+        followUpNs = NEVER;
+        member.isOverdue(false);
+    }
+
+    boolean isActive() {
+        return isActive;
+    }
+
+    boolean isOf(final Member other) {
+        return other == member && incarnation.equals(other.incarnation());
+    }
+
+    /** Returns whether the check is finished and the suspicion it belongs to has ended. */
+    boolean isObsolete() {
+        return !isActive && (member.suspicion() == null || !isOf(member));
+    }
+
+    /** Returns whether the ping with this sequence number was sent after the check started. */
+    boolean covers(final int sequence) {
+        return PingKind.CHECK.isSince(sequence, firstSequence);
+    }
+
+    long deadlineNs() {
+        return isActive ? nextStepNs : followUpNs;
+    }
+
+    long ageNs(final long nowNs) {
+        return nowNs - startNs;
+    }
+
+    /** Pings to a remote member back off, because a full queue drops packets that arrive close together. */
+    void scheduleNextStep(final long nowNs) {
+        if (isRemote) {
+            final long silentAtNs = startNs + silenceNs();
+            final long backoffNs = nowNs + (stepNs << Math.min(pings, MAX_BACKOFF_DOUBLINGS));
+            nextStepNs = silentAtNs > nowNs ? Math.min(backoffNs, silentAtNs) : backoffNs;
+        } else {
+            nextStepNs = nowNs + stepNs;
+        }
+    }
+
+    void scheduleFollowUp(final long atNs) {
+        followUpNs = atNs;
+    }
+
+    void postpone(final long pauseNs) {
+        startNs += pauseNs;
+        controlAckNs = controlAckNs == NEVER ? NEVER : controlAckNs + pauseNs;
+        followUpNs = followUpNs == NEVER ? NEVER : followUpNs + pauseNs;
+    }
+
+    boolean needsPing() {
+        return pings < (isInSweep ? MIN_PINGS : MAX_PINGS);
+    }
+
+    void onPingSent() {
+        pings++;
+        member.isOverdue(isOverdue());
+    }
+
+    boolean hasRetransmitted() {
+        return pings > 1;
+    }
+
+    /** Returns whether a local member has left several pings unanswered. For a remote member that is normal. */
+    boolean isOverdue() {
+        return isActive && !isRemote && pings > OVERDUE_PINGS;
+    }
+
+    boolean needsControl() {
+        return controlAckNs == NEVER;
+    }
+
+    /** Returns whether the member is remote and no member of its region has answered, so the path may be what has failed. */
+    boolean needsRegionControl() {
+        return isRemote && !hasRegionAck;
+    }
+
+    void onControlAck(final boolean isSameRegion, final long nowNs) {
+        controlAckNs = Math.min(controlAckNs, nowNs);
+        hasRegionAck |= isSameRegion;
+    }
+
+    boolean needsConnect(final long nowNs) {
+        final boolean isInFlight =
+                isRemote && pendingConnectNs != NEVER && nowNs - pendingConnectNs < remoteRoundTripNs;
+        return refusals < REFUSALS && accepts < MAX_ACCEPTS && !isInFlight;
+    }
+
+    void onConnectSent(final long nowNs) {
+        pendingConnectNs = nowNs;
+    }
+
+    void onRefused(final long nowNs) {
+        pendingConnectNs = NEVER;
+        if (++refusals == REFUSALS) {
+            nextStepNs = nowNs;
+        }
+    }
+
+    void onAccepted() {
+        pendingConnectNs = NEVER;
+        refusals = 0;
+        accepts++;
+    }
+
+    void onConnectionLost() {
+        hasLostConnection = true;
+    }
+
+    /** Notes that the member was asked to relay a probe and sent neither an ack nor a nack. */
+    void markSilentRelay() {
+        isSilentRelay = true;
+    }
+
+    boolean isSilentRelay() {
+        return isSilentRelay;
+    }
+
+    /** Notes that the member is in a remote region. Each accusation by this node that it has recently refuted doubles its timeout. */
+    void markRemote(final int refutations, final long roundTripNs) {
+        isRemote = true;
+        recentRefutations = refutations;
+        remoteRoundTripNs = roundTripNs;
+    }
+
+    /**
+     * Returns what the check has established so far. A firewall can refuse connections too, so refusals count only if the port was open
+     * before, and either a connection was lost or another member has reported the death.
+     */
+    Evidence evidence(final boolean wasPortOpen, final long nowNs) {
+        final boolean isReportedDead =
+                member.suspicion() != null && member.suspicion().isCondemned();
+        if (refusals >= REFUSALS && wasPortOpen && (hasLostConnection || isReportedDead)) {
+            return hasLostConnection ? Evidence.ENDED : Evidence.REFUSING;
+        }
+        final boolean isSilent = pings >= MIN_PINGS && ageNs(nowNs) >= silenceNs();
+        // The member must have had time to answer after the network was shown to work.
+        final boolean isNetworkUp = controlAckNs != NEVER && nowNs - controlAckNs >= 2 * stepNs;
+        return isSilent && isNetworkUp ? Evidence.SILENT : Evidence.NONE;
+    }
+
+    /** Returns whether the check has run so long without evidence that this node is probably the one cut off. */
+    boolean isInconclusive(final long nowNs) {
+        return pings >= MIN_PINGS && ageNs(nowNs) >= silenceNs() + timeoutNs;
+    }
+
+    /** Returns how long the member must be silent before that is evidence. */
+    private long silenceNs() {
+        if (!isRemote) {
+            return timeoutNs;
+        }
+        return (remoteRoundTripNs + timeoutNs + (hasRegionAck ? 0 : QUEUE_DELAY_NS)) << recentRefutations;
+    }
+}

@@ -1,0 +1,296 @@
+package io.gossip.core.probe;
+
+import io.gossip.GossipIntervals;
+import io.gossip.core.membership.Evidence;
+import io.gossip.core.membership.Member;
+import io.gossip.core.membership.Suspicion;
+import io.gossip.core.task.TimedTask;
+import java.util.random.RandomGenerator;
+
+/**
+ * Checks a member directly when it may have failed, and reports the evidence to {@code Membership}. A check pings the member, tries to
+ * connect to its port, and pings another member as a control. Silence is evidence only if the control ping is answered, so an isolated
+ * node gathers no evidence against anyone. Protocol thread only.
+ */
+public final class SuspicionVerifier implements TimedTask, Prober.Listener {
+    /** Average number of members that verify a single accusation. All members verify a confirmed one. */
+    private static final int FIRST_VERIFIERS = 16;
+    /** Number of pings sent just before a silent suspect is declared dead. */
+    private static final int FINAL_PINGS = 2;
+
+    private final ProbeParts parts;
+    private final CheckTable checks;
+    private final CheckPinger pinger;
+    private final PortTracker ports;
+    private final MassFailureSweep sweep;
+    private final ConnectRateLimiter connectLimiter = new ConnectRateLimiter();
+    private final RandomGenerator random;
+    private final boolean isEnabled;
+    private final long stepNs;
+
+    SuspicionVerifier(
+            final GossipIntervals intervals,
+            final ProbeParts parts,
+            final CheckTable checks,
+            final PortTracker ports,
+            final RandomGenerator random,
+            final boolean isEnabled) {
+        this.parts = parts;
+        this.checks = checks;
+        this.ports = ports;
+        this.random = random;
+        this.isEnabled = isEnabled;
+        pinger = checks.pinger;
+        sweep = new MassFailureSweep(intervals, parts, checks);
+        stepNs = MemberCheck.stepNs(intervals);
+    }
+
+    @Override
+    public void onUnanswered(final Member member, final long nowNs) {
+        checks.findOrStart(member, nowNs);
+        sweep.onLate(1, nowNs);
+    }
+
+    /** The member is reachable, so its check is cancelled, unless it is already suspected. */
+    @Override
+    public void onAnswered(final Member member) {
+        final MemberCheck check = checks.findOrNull(member);
+        if (check != null && member.suspicion() == null) {
+            checks.remove(check);
+        }
+    }
+
+    /** A dead relay says nothing about this node's health, so the relay is checked before its missing nack is counted. */
+    @Override
+    public void onRelaySilent(final Member relay, final long nowNs) {
+        final MemberCheck check = checks.findOrStart(relay, nowNs);
+        if (check != null) {
+            check.markSilentRelay();
+        }
+    }
+
+    /**
+     * Decides whether to check a member that has become a suspect, or whose suspicion has been confirmed.
+     *
+     * @param suspect the member
+     * @param nowNs the current time
+     */
+    public void onAccused(final Member suspect, final long nowNs) {
+        final boolean isVerifier = isEnabled
+                && (mustVerify(suspect.suspicion(), nowNs)
+                        || random.nextInt(parts.table().presentCount()) < FIRST_VERIFIERS)
+                && !isLeftToAccusers(suspect, nowNs);
+        final MemberCheck check = isVerifier ? checks.findOrStart(suspect, nowNs) : null;
+        if (check == null) {
+            return;
+        }
+        if (check.isActive() || MemberCheck.hasEvidence(suspect)) {
+            // With the new accusation, what the check has already observed may be enough.
+            checks.resume(check, nowNs);
+        } else {
+            checks.restart(check, nowNs);
+        }
+    }
+
+    private boolean mustVerify(final Suspicion suspicion, final long nowNs) {
+        return suspicion.confirmations() > 0
+                || suspicion.isCondemned()
+                || suspicion.lacksOnlyEvidence(nowNs)
+                || suspicion.accuser() == parts.self().hash();
+    }
+
+    /** Congestion gets a member accused, and checks from every node would keep its link congested. */
+    private boolean isLeftToAccusers(final Member suspect, final long nowNs) {
+        return suspect.suspicion().accuser() != parts.self().hash()
+                && !suspect.suspicion().isCondemned()
+                && parts.outbox().congestion().isFull(suspect.link(), nowNs);
+    }
+
+    @Override
+    public long deadlineNs() {
+        if (checks.canStartDeferred()) {
+            return parts.outbox().nowNs();
+        }
+        long earliestNs = sweep.deadlineNs();
+        for (int i = 0; i < checks.size(); i++) {
+            earliestNs = Math.min(earliestNs, checks.get(i).deadlineNs());
+        }
+        return earliestNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        boolean needsControl = runDueChecks(0, nowNs);
+        final int firstOfSweep = checks.size();
+        sweep.run(nowNs);
+        needsControl |= runDueChecks(firstOfSweep, nowNs);
+        checks.removeObsolete();
+        if (needsControl) {
+            pinger.pingControl();
+        }
+        if (checks.canStartDeferred()) {
+            checks.clearDeferred();
+            for (final Member suspect : parts.table().suspects()) {
+                if (mustVerify(suspect.suspicion(), nowNs) && !isLeftToAccusers(suspect, nowNs)) {
+                    checks.findOrStart(suspect, nowNs);
+                }
+            }
+        }
+    }
+
+    /** Returns whether any of the checks needs a control ping. One such ping serves them all. */
+    private boolean runDueChecks(final int fromIndex, final long nowNs) {
+        boolean needsControl = false;
+        Member remote = null;
+        for (int i = fromIndex; i < checks.size(); i++) {
+            final MemberCheck check = checks.get(i);
+            if (check.deadlineNs() > nowNs) {
+                continue;
+            }
+            if (check.isActive()) {
+                step(check, nowNs);
+                needsControl |= check.isActive() && check.needsControl();
+                remote = check.isActive() && check.needsRegionControl() ? check.member : remote;
+            } else if (!check.isObsolete()) {
+                followUp(check, nowNs);
+            }
+        }
+        if (remote != null) {
+            pinger.pingControlInRegionOf(remote);
+        }
+        return needsControl;
+    }
+
+    private void step(final MemberCheck check, final long nowNs) {
+        final Member member = check.member;
+        if (!member.isPresent() || !check.isOf(member) || parts.table().find(member.hash()) != member) {
+            checks.finish(check);
+            return;
+        }
+        if (isRemote(member, nowNs)) {
+            check.markRemote(member.link().refutedLately(nowNs), parts.outbox().waitNs(member, 0));
+        }
+        final boolean isNew = ports.hasJustJoined(member, nowNs);
+        final Evidence evidence = check.evidence(member.hasOpenPort() || isNew, nowNs);
+        if (evidence != Evidence.NONE) {
+            report(check, evidence == Evidence.ENDED && isNew ? Evidence.ENDED_EARLY : evidence, nowNs);
+        } else if (check.isInconclusive(nowNs)) {
+            giveUp(check, nowNs);
+        } else {
+            sendProbes(check, nowNs);
+        }
+    }
+
+    private void sendProbes(final MemberCheck check, final long nowNs) {
+        check.scheduleNextStep(nowNs);
+        // After a mass failure the send rate does not cover all checks. The rest try again at their next step.
+        if (check.needsPing() && parts.outbox().allowsChecks()) {
+            check.onPingSent();
+            pinger.ping(check.member);
+        }
+        if (check.needsConnect(nowNs) && connectLimiter.tryAcquire(nowNs)) {
+            check.onConnectSent(nowNs);
+            parts.outbox().destinations().knock(check.member.address());
+        }
+    }
+
+    private void report(final MemberCheck check, final Evidence evidence, final long nowNs) {
+        if (!MemberCheck.hasEvidence(check.member)) {
+            sweep.onFailure(check.member, nowNs);
+        }
+        parts.membership().testify(check.member, evidence, nowNs);
+        checks.finish(check);
+        if (evidence == Evidence.SILENT) {
+            check.scheduleFollowUp(Math.max(nowNs + stepNs, finalPingsNs(check.member)));
+        }
+    }
+
+    private void giveUp(final MemberCheck check, final long nowNs) {
+        checks.finish(check);
+        countMissingNack(check);
+        if (check.needsControl() && isRemote(check.member, nowNs)) {
+            // The prober leaves remote members to their checks, so an isolated node would otherwise never suspect them.
+            parts.membership().suspect(check.member, nowNs);
+        }
+        check.scheduleFollowUp(nowNs + check.ageNs(nowNs));
+    }
+
+    /**
+     * Pings a suspect whose check has finished. A silent one is pinged just before it is declared dead: it may have resumed after a
+     * pause in which its socket overflowed. After an inconclusive check it is pinged with backoff, as it may not know of the suspicion.
+     */
+    private void followUp(final MemberCheck check, final long nowNs) {
+        final boolean hasEvidence = MemberCheck.hasEvidence(check.member);
+        final long finalNs = finalPingsNs(check.member);
+        final long nextNs = Math.max(nowNs + stepNs, finalNs);
+        check.scheduleFollowUp(hasEvidence ? nextNs : Math.min(nextNs, nowNs + check.ageNs(nowNs)));
+        if ((!hasEvidence || finalNs <= nowNs) && parts.outbox().allowsChecks()) {
+            pinger.ping(check.member);
+        }
+    }
+
+    /**
+     * Handles the ack of a {@link PingKind#CHECK} ping. It clears its sender, and is a control ack for all other checks.
+     *
+     * @param sender hash of the member that sent the ack
+     * @param sequence sequence number of the ping
+     * @param nowNs the current time
+     */
+    public void onAck(final long sender, final int sequence, final long nowNs) {
+        pinger.measureRoundTrip(sender, sequence, nowNs);
+        final Member member = parts.table().find(sender);
+        MemberCheck answered = null;
+        for (int i = 0; i < checks.size(); i++) {
+            final MemberCheck check = checks.get(i);
+            if (check.covers(sequence) && check.member.hash() == sender) {
+                answered = check;
+            } else if (check.covers(sequence) && member != null) {
+                check.onControlAck(parts.table().isBeside(member, check.member), nowNs);
+            }
+        }
+        if (answered != null) {
+            clear(answered);
+        }
+    }
+
+    private void clear(final MemberCheck check) {
+        final Member member = check.member;
+        if (member.link().isNear()) {
+            // A remote member is pinged again before its first ack can arrive, which would look like loss.
+            parts.loss().onCheckAnswered(check.hasRetransmitted());
+        }
+        checks.remove(check);
+        countMissingNack(check);
+        parts.membership().acquit(member);
+        if (!member.link().isNear() && !member.link().isFar()) {
+            // One late ack may come from a paused process or from a remote region. A second round trip tells which.
+            pinger.ping(member);
+        }
+    }
+
+    /**
+     * Extends all checks, because silence during a pause of this node is no evidence.
+     *
+     * @param stallNs length of the pause
+     */
+    public void onStalled(final long stallNs) {
+        for (int i = 0; i < checks.size(); i++) {
+            checks.get(i).postpone(stallNs);
+        }
+    }
+
+    /** If a silent relay is alive, or no member answers at all, the missing nack counts against this node's local health. */
+    private void countMissingNack(final MemberCheck check) {
+        if (check.isSilentRelay()) {
+            parts.health().onNacksMissing(1);
+        }
+    }
+
+    private long finalPingsNs(final Member suspect) {
+        return parts.membership().deadlineNs(suspect) - FINAL_PINGS * stepNs;
+    }
+
+    private boolean isRemote(final Member member, final long nowNs) {
+        return parts.outbox().congestion().isFar(member.link(), nowNs);
+    }
+}
