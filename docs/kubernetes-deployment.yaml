@@ -1,4 +1,4 @@
-# Three pods that find each other by the name of their service, with names that nobody knows before. The tests start pods with exactly these variables.
+# Three pods that find each other by the name of their service, with generated names. The tests start pods with exactly these variables.
 apiVersion: v1
 kind: Service
 metadata:
@@ -23,7 +23,7 @@ metadata:
   name: shop
 spec:
   replicas: 3
-  # Never more pods than GOSSIP_EXPECTED_MEMBERS: cut in two, each half of more might hold a quorum.
+  # Never run more pods than GOSSIP_EXPECTED_MEMBERS, or both sides of a partition could hold a quorum.
   strategy:
     rollingUpdate:
       maxSurge: 0
@@ -89,7 +89,7 @@ spec:
     app: shop
   ports:
     - port: 80
-      # Where the program itself answers.
+      # The application's own port.
       targetPort: 8000
 ---
 # Machines are drained one pod at a time, which keeps the quorum.

@@ -1,4 +1,4 @@
-# Three pods that find each other by the name of their service, each with a name that stays. The tests start pods with exactly these variables.
+# Three pods that find each other by the name of their service, each with a stable name. The tests start pods with exactly these variables.
 apiVersion: v1
 kind: Service
 metadata:
@@ -36,7 +36,7 @@ spec:
     spec:
       containers:
         - name: shop
-          # Its process 1 must be java, not a shell: a shell passes no SIGTERM on, and the pod never says good-bye.
+          # Process 1 must be java. A shell would not forward SIGTERM, so the node could not leave gracefully.
           image: shop
           env:
             - name: GOSSIP_CLUSTER_ID
@@ -53,7 +53,7 @@ spec:
             # For the probes. Needs the module gossip-http.
             - name: GOSSIP_HTTP
               value: 0.0.0.0:8080
-          # Whether a restart would help: not whether there is a quorum, or all pods restart when it is lost.
+          # Liveness must not depend on the quorum, or all pods would restart when it is lost.
           livenessProbe:
             httpGet:
               path: /live
@@ -66,7 +66,7 @@ spec:
           lifecycle:
             preStop:
               exec:
-                # Until nobody sends requests to this pod any more; then comes SIGTERM.
+                # Delays SIGTERM until clients have stopped sending requests to this pod.
                 command: [sleep, "5"]
           volumeMounts:
             - name: gossip-keys
@@ -91,7 +91,7 @@ spec:
     app: shop
   ports:
     - port: 80
-      # Where the program itself answers.
+      # The application's own port.
       targetPort: 8000
 ---
 # Machines are drained one pod at a time, which keeps the quorum.
