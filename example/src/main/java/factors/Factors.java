@@ -2,7 +2,7 @@ package factors;
 
 import java.util.StringJoiner;
 
-/** Takes seconds for some numbers of 18 digits. In your program it is a query, a report, or a page of somebody else. */
+/** Stands in for an expensive computation or query: it takes seconds for some numbers of 18 digits. */
 final class Factors {
     private Factors() {}
 

@@ -9,7 +9,7 @@ import io.gossip.services.Places;
 import java.io.IOException;
 import java.util.concurrent.ForkJoinPool;
 
-/** Puts one process together: its node, the cache that it shares with the others, and the web server in front. */
+/** Starts one process: the gossip node, its part of the shared cache, and the web server. */
 public final class Main {
     private static final Question<Long, String> FACTORS = Question.of(Topic.int64("factors"), ValueCodec.utf8());
     private static final StoreKey<String> WEB = StoreKey.utf8("web");
@@ -30,7 +30,7 @@ public final class Main {
         node.updateSelf(WEB, web.address());
         node.start();
         web.start();
-        // The node says good-bye by itself.
+        // A node built with configured() leaves the cluster at shutdown by itself.
         Runtime.getRuntime().addShutdownHook(new Thread(web::stop));
         System.out.println("answers at " + web.address() + "/600851475143");
         node.httpAddress().ifPresent(page -> System.out.println("shows the cluster at http://" + page));

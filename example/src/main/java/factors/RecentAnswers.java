@@ -6,13 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** What this process has found lately, or is about to: who asks meanwhile waits for the same answer. Any thread. */
+/** A thread-safe LRU cache of local results. Concurrent requests for one key share a single computation. */
 final class RecentAnswers<K, V> {
     private static final int MAX_COUNT = 100_000;
 
     private final Function<K, V> source;
     private final Executor threads;
-    /** The one that was asked for longest ago comes first. */
+    /** Ordered from least to most recently used. */
     private final Map<K, CompletableFuture<V>> answers = new LinkedHashMap<>(16, 0.75f, true) {
         @Override
         protected boolean removeEldestEntry(final Map.Entry<K, CompletableFuture<V>> eldest) {

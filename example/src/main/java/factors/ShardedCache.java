@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Finds each answer once for the whole cluster: by the member that has the place of the key, whom the others ask. Any thread.
+ * Computes each answer once in the cluster, on the member that owns the key. Other members forward to the owner. Thread-safe.
  *
- * @param <K> what is asked for: something with the same text in every process, as text and numbers have
+ * @param <K> the keys, whose {@code toString()} must be the same in every process
  * @param <V> the answers
  */
 final class ShardedCache<K, V> {
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final NodeId self;
     private final Places places;
@@ -37,11 +37,11 @@ final class ShardedCache<K, V> {
         messenger.answer(question, asked -> asked.answerWith(own.get(asked.value())));
     }
 
-    /** A member that leaves or is killed costs time, but no answer: then it is found here. */
+    /** Asks the owner, and computes the answer locally if the owner leaves, fails or times out. */
     CompletableFuture<V> get(final K key) {
         final List<NodeId> owners = places.members(key.toString());
         return owners.isEmpty() || owners.get(0).equals(self)
                 ? own.get(key)
-                : messenger.ask(owners.get(0), question, key, PATIENCE).exceptionallyCompose(noAnswer -> own.get(key));
+                : messenger.ask(owners.get(0), question, key, TIMEOUT).exceptionallyCompose(noAnswer -> own.get(key));
     }
 }

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.function.LongFunction;
 
-/** Answers {@code GET /12} with the factors of 12, and everything else with what is wrong. */
+/** Answers {@code GET /12} with the factors of 12, and any other request with an error message. */
 final class WebServer {
     private static final int THREADS = 32;
     private static final int LAST_REQUESTS_SECONDS = 1;
@@ -42,7 +42,7 @@ final class WebServer {
         server.start();
     }
 
-    /** Takes no more requests, and gives those that it has a moment. */
+    /** Stops accepting requests, and briefly waits for those in progress. */
     void stop() {
         server.stop(LAST_REQUESTS_SECONDS);
     }

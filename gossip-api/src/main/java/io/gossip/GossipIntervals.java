@@ -4,26 +4,29 @@ import io.gossip.spi.Arguments;
 import java.time.Duration;
 
 /**
- * The rhythm of the protocol. Immutable. Presets are starting points, to be changed by the {@code with} methods; each duration is 1 ms to 1
+ * The timing of the protocol. Immutable. Presets are starting points, to be changed by the {@code with} methods; each duration is 1 ms to 1
  * day, and zero never means "off".
  *
- * @param tick time between gossip rounds, which repair what got lost. Longer repairs later, shorter sends more. <p>It costs {@code fanOut}
- *     packets a round while there is news. Without {@code immediateSends} a write reaches n nodes in about log n / log(fanOut + 1) rounds
- * @param fanOut peers in each round. More takes fewer rounds. <p>1 to 16. The packets stay the same, up to ceil(ln n) + 3, the number that a
- *     node sends news to in all
- * @param probeInterval each member is probed once in it on average. Longer costs less and detects later. <p>A probe takes 2 packets
- * @param probeTimeout longest wait for a direct answer. Longer forgives slow links and pauses, and detects later. <p>At most {@code
- *     probeInterval}. Shorter costs needless indirect probes
- * @param probeTimeoutFloor shortest wait. Between the two it follows the round trips to each peer. <p>At most {@code probeTimeout}; smoothed
- *     mean + 4 * variation, RFC 6298. Timers of this node that are later than this count as stalls
- * @param indirectProbes members that are asked to probe instead. 0: the first silence is a suspicion. <p>0 to 16, for 4 packets each. With k
- *     of them and loss p a live member is missed in about 2p (4p)^k of the probes
- * @param suspicionAlpha the shortest suspicion lasts alpha * max(1, log10 n) * {@code probeInterval}. More: fewer false alarms, later
- *     detection. <p>1 to 100
- * @param suspicionBeta a suspicion that nobody confirms lasts up to beta times that. More: a slow node accuses nobody alone. <p>1 to 100; 1 is
- *     plain SWIM
- * @param quorumTimeout how long a node without quorum is SUSPECT_NOT_IN_QUORUM. Longer rides out partitions, shorter stops sooner. <p>Then it
- *     is NOT_IN_QUORUM
+ * @param tick the time between gossip rounds, which repair lost writes. A longer tick sends less and repairs later. <p>It costs
+ *     {@code fanOut} packets a round while there is news. Without {@code immediateSends} a write reaches n nodes in about log n /
+ *     log(fanOut + 1) rounds
+ * @param fanOut the number of peers contacted in each round. With more peers, fewer rounds are needed. <p>1 to 16. The packets stay
+ *     the same, up to ceil(ln n) + 3, the number that a node sends news to in all
+ * @param probeInterval the average time between two probes of a member. A longer interval sends less and detects failures later. <p>A
+ *     probe takes 2 packets
+ * @param probeTimeout the longest wait for the answer to a direct probe. A longer timeout tolerates slow links and pauses, and detects
+ *     failures later. <p>At most {@code probeInterval}. Shorter costs needless indirect probes
+ * @param probeTimeoutFloor the shortest wait for the answer to a direct probe. Between this and {@code probeTimeout}, the wait adapts
+ *     to each peer's round-trip time. <p>At most {@code probeTimeout}; smoothed mean + 4 * variation, RFC 6298. Timers of this node
+ *     that are later than this count as stalls
+ * @param indirectProbes the number of members asked to probe a peer that did not answer. With 0, one unanswered probe starts a
+ *     suspicion. <p>0 to 16, for 4 packets each. With k of them and loss p a live member is missed in about 2p (4p)^k of the probes
+ * @param suspicionAlpha scales the shortest suspicion, which lasts alpha * max(1, log10 n) * {@code probeInterval} with n members. A
+ *     higher value gives fewer false positives and later detection. <p>1 to 100
+ * @param suspicionBeta an unconfirmed suspicion lasts up to beta times the shortest one. A higher value keeps one slow node from
+ *     declaring healthy peers dead. <p>1 to 100; 1 is plain SWIM
+ * @param quorumTimeout how long a node that lost its quorum stays SUSPECT_NOT_IN_QUORUM before it becomes NOT_IN_QUORUM. A longer
+ *     timeout rides out longer partitions. <p>A shorter one stops the application's work sooner
  */
 public record GossipIntervals(
         Duration tick,

@@ -73,13 +73,13 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Takes the settings from outside. Calls after this one win over them.
+     * Reads settings from a properties file, the environment and system properties. Later builder calls override them.
      *
-     * <p>They come from the file that {@code GOSSIP_CONFIG} names, the environment and system properties; later ones win.
+     * <p>{@code GOSSIP_CONFIG} names the file. The environment overrides the file, and system properties override both.
      *
-     * <p>Settings that are given nowhere get defaults for containers: the host name as id, port 7946 of all addresses to bind to, OPEN
-     * membership unless {@link #members} are named, 5 minutes until the failed are forgotten, 2 s to say good-bye when the JVM ends.
-     * docs/settings.md lists the names.
+     * <p>Settings that no source provides get defaults for containers: the host name as id, port 7946 on all addresses, OPEN
+     * membership unless {@link #members} are named, 5 minutes until failed members stop counting for the quorum, and 2 s for a
+     * graceful leave at JVM shutdown. docs/settings.md lists the names.
      *
      * @throws InvalidValueException when a setting is unknown or malformed; the message says which, its value and where it came from
      */
@@ -119,7 +119,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Required: the id of this node, unique in the cluster.
+     * The id of this node, which must be unique in the cluster. Required.
      *
      * <p>1 to 255 bytes of UTF-8.
      */
@@ -134,7 +134,7 @@ public final class GossiperBuilder {
         return nodeId(NodeId.of(value));
     }
 
-    /** Name of the cluster; nodes with another name are refused. Default: {@code default}. */
+    /** The name of the cluster. Nodes with a different name cannot join. */
     public GossiperBuilder clusterId(final String value) {
         node.clusterId(value);
         return this;
@@ -147,8 +147,8 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Sets who is a member: the nodes you list (MANAGED), or all that join (OPEN). With seeds and without {@link #members} it is OPEN
-     * unless set.
+     * Whether the members are the nodes you declare (MANAGED) or all nodes that join (OPEN). Without {@link #members}, the default is
+     * OPEN for {@code Gossiper.node}, with {@code seeds}, and after {@code configured()}.
      */
     public GossiperBuilder membershipMode(final MembershipMode value) {
         membershipMode = Optional.of(Arguments.notNull(value, "membershipMode"));
@@ -156,7 +156,8 @@ public final class GossiperBuilder {
     }
 
     /**
-     * The members by name, this node included unless it is an {@link #onlooker}: {@code shop-[0-2]} stands for three. The membership is MANAGED then.
+     * Declares the members by node id and selects MANAGED membership. {@code shop-[0-2]} expands to three ids. Include this node
+     * unless it is an {@link #onlooker}.
      *
      * <p>The seeds say where they are. An argument may be a comma-separated list. Replaces an earlier call.
      */
@@ -166,7 +167,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Reads all, and is no member. Needs {@link #members}, which names the others.
+     * Makes this node a read-only observer that does not count for the quorum. Requires {@link #members}.
      *
      * <p>For gateways and tools: the quorum does not depend on them. An onlooker publishes nothing; what it writes is refused. Open membership
      * has none, since older nodes would count it, and then two halves of a cluster could both have a quorum.
@@ -181,7 +182,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Where to look for others, from the start on and for ever.
+     * The addresses that this node contacts to find the cluster, at the start and periodically afterwards.
      *
      * <p>Each call adds to those before. A seed is {@code host:port}, with all addresses that the name has at the time; {@code
      * dnssrv+_service._udp.name} for SRV records; {@code file:/path} with one {@code host:port} a line; or another kind, by a {@link
@@ -213,7 +214,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * OPEN only: how long a failed member counts for the quorum. Unless set, as long as it is remembered.
+     * In OPEN membership, how long a failed member still counts for the quorum. By default it counts as long as it is remembered.
      *
      * <p>1 s to 10 years.
      */
@@ -224,9 +225,9 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Says good-bye when the JVM ends, waiting so long at most.
+     * Leaves the cluster gracefully at JVM shutdown, with this timeout.
      *
-     * <p>0 to 1 minute. With 0, and unless set, it does not.
+     * <p>The range is 0 to 1 minute. With 0, the default, the node does not leave, and its peers report a failure.
      */
     public GossiperBuilder leaveAtShutdown(final Duration value) {
         Arguments.inRange(value, Duration.ZERO, MAX_LEAVE, "leaveAtShutdown");
@@ -235,9 +236,9 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Says good-bye in {@link Gossiper#close}, waiting so long at most.
+     * Leaves the cluster gracefully in {@link Gossiper#close}, with this timeout.
      *
-     * <p>0 to 1 minute. With 0 it does not, nor unless set; but a node of {@link Gossiper#node} has 2 s.
+     * <p>The range is 0 to 1 minute. With 0 the node does not leave. The default is 2 s for {@link Gossiper#node} and 0 otherwise.
      */
     public GossiperBuilder leaveAtClose(final Duration value) {
         Arguments.inRange(value, Duration.ZERO, MAX_LEAVE, "leaveAtClose");
@@ -246,7 +247,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Keys that seal all packets, as the lines of a key file.
+     * The keys that encrypt and authenticate all packets, given as the lines of a key file.
      *
      * <p>Nobody without a key can read or write any packet. See {@link GossipKeys}, which changes them later. Replaces {@link #keyFile}.
      * Checked by {@link #build}.
@@ -260,7 +261,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * The same keys in a file, which is read again every 10 s.
+     * A file of keys that encrypt and authenticate all packets. The node reads it again every 10 s.
      *
      * <p>{@link #build} fails when there is no key in it. Replaces {@link #keys}.
      */
@@ -275,7 +276,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Whether the node refuses to start without keys. Default: it starts, and its traffic is not encrypted.
+     * Whether the node refuses to start without keys. By default it starts, and its traffic is not encrypted.
      *
      * <p>Turn this on where the keys come from the environment, so that a missing secret stops the deployment. {@link #build}
      * then fails unless {@link #keys} or {@link #keyFile} is set.
@@ -286,7 +287,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Networks whose packets are read, for example {@code 10.0.0.0/8}; all others are dropped.
+     * The networks from which packets are accepted, for example {@code 10.0.0.0/8}. Packets from other networks are dropped.
      *
      * <p>Name {@code 127.0.0.0/8} for this machine. Replaces an earlier call.
      */
@@ -302,7 +303,7 @@ public final class GossiperBuilder {
         return this;
     }
 
-    /** Lets the application decide who may become a member. */
+    /** A callback that decides whether a new node may become a member. */
     public GossiperBuilder joinerCheck(final JoinerCheck value) {
         operations = operations.withAccess(access().withJoinerCheck(Arguments.notNull(value, "joinerCheck")));
         return this;
@@ -317,7 +318,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * How long a process may stand still without being DOWN; some 2 s unless set. The same on all nodes.
+     * How long a process may pause before its peers declare it DOWN, about 2 s by default. Use the same value on all nodes.
      *
      * <p>1 ms to 1 hour, for example for a long garbage collection. A process that was killed is DOWN as soon all the same. As patient as the first release is
      * {@code suspicionAlpha} * log10 n * {@code probeInterval}: 3 s for 100 members with {@code lan()}, 20 s with {@code wan()}.
@@ -329,7 +330,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Bounds of what this node publishes and asks.
+     * The limits on the events and requests that this node sends and queues.
      *
      * <p>{@link MessageLimits#defaults} unless set.
      */
@@ -338,13 +339,13 @@ public final class GossiperBuilder {
         return this;
     }
 
-    /** Smallest cluster size for the quorum in open membership: with 3, two nodes must be up. Default: 0. */
+    /** In OPEN membership, the smallest cluster size from which the quorum is computed. With 3, at least two nodes must be up. */
     public GossiperBuilder expectedMembers(final int value) {
         node.expectedMembers(value);
         return this;
     }
 
-    /** Rule that decides whether this node is in quorum. Default: more than half of the members. */
+    /** The rule that decides whether this node is in quorum. By default more than half of the members must be up. */
     public GossiperBuilder quorumProvider(final QuorumProvider value) {
         node.quorumProvider(value);
         return this;
@@ -355,14 +356,14 @@ public final class GossiperBuilder {
         return quorumProvider(Arguments.notNull(value, "quorumProvider").provider());
     }
 
-    /** Failure domain of this node, for example its zone. Default: none. */
+    /** The failure domain of this node, for example its availability zone. By default it has none. */
     public GossiperBuilder clusterDomain(final String value) {
         node.clusterDomain(value);
         return this;
     }
 
     /**
-     * Region or site of this node. Unless set, what its id has before the first slash.
+     * The region or site of this node. The default is the part of its id before the first slash.
      *
      * <p>At most 100 characters, no blanks. A write crosses to each other zone once. Its services and places are in that zone, too, unless they say another.
      */
@@ -377,13 +378,13 @@ public final class GossiperBuilder {
         return this;
     }
 
-    /** Timing of probes and gossip: {@code lan()}, {@code wan()} or {@code local()}. Default: {@code lan()}. */
+    /** The timing of probes and gossip rounds: {@code lan()}, which is the default, {@code wan()} or {@code local()}. */
     public GossiperBuilder intervals(final GossipIntervals value) {
         node.intervals(value);
         return this;
     }
 
-    /** Limits on keys, values, nodes and memory. */
+    /** The limits of the store on keys, values, nodes and memory. */
     public GossiperBuilder limits(final StoreLimits value) {
         node.limits(value);
         return this;
@@ -412,14 +413,15 @@ public final class GossiperBuilder {
         return this;
     }
 
-    /** Whether a write is sent at once or with the next gossip round. Default: at once. */
+    /** Whether a write is sent immediately instead of with the next gossip round. */
     public GossiperBuilder immediateSends(final boolean value) {
         node.immediateSends(value);
         return this;
     }
 
     /**
-     * Number of the first generation.
+     * The node's first generation, the number that distinguishes this run from earlier runs with the same id. It is normally chosen
+     * automatically.
      *
      * <p>Above all earlier ones, 1 to {@link GossiperConfiguration#MAX_GENERATION}. Unless set, the one after the durable directory's, or
      * else epoch milliseconds. One that is too low costs a round trip; {@link #build} refuses one that is not above the durable directory's.
@@ -430,7 +432,10 @@ public final class GossiperBuilder {
         return this;
     }
 
-    /** Where to listen. Port 0 is any free one; {@code 0.0.0.0} is all addresses of IPv4, {@code ::} all there are. */
+    /**
+     * The address to listen on. Port 0 selects a free port, {@code 0.0.0.0} means all IPv4 addresses, and {@code ::} all IPv4 and IPv6
+     * addresses.
+     */
     public GossiperBuilder bind(final NodeAddress value) {
         bind = Optional.of(Arguments.notNull(value, "bind"));
         return this;
@@ -442,7 +447,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * The address that others are given, if they see this machine under another one.
+     * The address at which peers reach this node, if it differs from the bind address.
      *
      * <p>Unless set, the bind address; for {@code 0.0.0.0} and {@code ::} the one on the way to other members, and a new one within seconds
      * when that changes. Port 0 stands for the bound one. A node that listens on all
@@ -459,7 +464,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Name of the transport, for example {@code udp}. Needed if several are present.
+     * The name of the transport, for example {@code udp}. Required if several transports are present.
      *
      * <p>The system property {@code io.gossip.transport} does, too.
      */
@@ -469,7 +474,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * A setting of the transport, by name.
+     * Sets one option of the transport by name.
      *
      * <p>Unknown ones are refused at the start.
      */
@@ -479,7 +484,8 @@ public final class GossiperBuilder {
     }
 
     /**
-     * OWN_THREAD: the node has a thread. INVOKER: you call {@code doWork()}, at the latest after {@code idleTimeNs()}.
+     * With OWN_THREAD the node runs on its own thread. With INVOKER your code calls {@code doWork()}, at the latest after
+     * {@code idleTimeNs()}.
      *
      * <p>Calls that wait do it themselves meanwhile.
      */
@@ -489,7 +495,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Longest wait of {@code start} and {@code joinAsync} for answers.
+     * How long {@code start} and {@code joinAsync} wait for the seeds to answer.
      *
      * <p>0 to 10 minutes. Addresses without an answer then are {@code retrying}, for ever.
      */
@@ -500,7 +506,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Events that a listener may lag behind, before a {@code Resync} takes their place.
+     * How many events may be queued for a listener. On overflow they are replaced by one {@code Resync} event.
      *
      * <p>1 to 1,000,000. More costs memory when a listener is slow. The {@code Resync} has a fresh view.
      */
@@ -511,7 +517,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Keeps generation, own values and known peers over restarts. For this node alone.
+     * A directory in which the node persists its generation, its own values and its known peers. Each node needs its own.
      *
      * <p>Made if need be, and locked from {@link #build} to {@link Gossiper#close}. One more thread writes there. The peers are seeds of each
      * start. The first build of a process takes some 0.1 s longer.
@@ -522,7 +528,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * File in which other processes read the counters, also when this one hangs or is dead.
+     * A file from which other processes can read the counters, even if this process hangs or has died.
      *
      * <p>Made by {@link #build}, 160 KiB, its directory too if need be; removed by {@link Gossiper#close}. The protocol thread copies the
      * counters to it once a second.
@@ -533,7 +539,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Whether JMX shows the counters.
+     * Whether the counters are published over JMX.
      *
      * <p>Costs tens of milliseconds at the first node of a process, and needs {@code java.management} on the module path. From {@link #build}
      * to {@link Gossiper#close}, as {@code io.gossip:type=Node,cluster="...",id="..."}.
@@ -544,7 +550,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Where it answers over HTTP, for example {@code 8080}: a page of the cluster, probes and metrics.
+     * The port or address of the HTTP server for the status page, health probes and metrics, for example {@code 8080}.
      *
      * <p>From {@link #build} to {@link Gossiper#close}: {@code /live} and {@code /ready} to probes, {@code /metrics} to Prometheus, {@code /}
      * to people. Needs the module io.gossip:gossip-http.
@@ -569,7 +575,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * The three or five members that confirm duties, by name. The same on all nodes.
+     * The ids of the three or five members that grant leases for leader election, locks and shards. Use the same list on all nodes.
      *
      * <p>{@code shop-[0-2]} stands for three, and an argument may be a comma-separated list. For the module io.gossip:gossip-duties. Replaces an earlier call.
      */
@@ -579,7 +585,7 @@ public final class GossiperBuilder {
     }
 
     /**
-     * How long a duty stays with a member that is silent; 3 s unless set. The same on all nodes.
+     * How long a lease lasts without renewal, 3 s by default. Use the same value on all nodes.
      *
      * <p>1 s to 10 minutes. For the module io.gossip:gossip-duties. Longer rides out longer pauses, shorter finds another member sooner.
      * Change it by restarting members in turn: when all restart at once without a durable directory, nobody remembers a longer one of before.
@@ -591,23 +597,23 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Makes the protocol thread, and those of listeners and futures. Unless set, they are daemon threads, {@code gossip-ID} and {@code
-     * gossip-ID-callback}.
+     * Creates the protocol thread and the threads that run listeners and complete futures. By default they are daemon threads named
+     * {@code gossip-ID} and {@code gossip-ID-callback}.
      */
     public GossiperBuilder threadFactory(final ThreadFactory value) {
         threadFactory = Optional.of(Arguments.notNull(value, "threadFactory"));
         return this;
     }
 
-    /** A listener that misses nothing: it is subscribed before anything can happen, and hears until the gossiper is closed. */
+    /** Subscribes a listener before the node starts, so that it misses no event. It stays subscribed until the node is closed. */
     public GossiperBuilder listener(final GossipListener value) {
         listeners.add(Arguments.notNull(value, "listener"));
         return this;
     }
 
     /**
-     * Executor of listeners. Unless set, each that has something to do gets a thread of this node's. Tasks that it runs on the calling thread
-     * must not block: that is the protocol thread. The node does not shut it down.
+     * The executor that runs listeners. By default each busy listener gets a thread of its own. A listener that the executor runs on
+     * the calling thread must not block, because that is the protocol thread. The node does not shut the executor down.
      */
     public GossiperBuilder listenerExecutor(final Executor value) {
         listenerExecutor = Optional.of(Arguments.notNull(value, "listenerExecutor"));

@@ -8,8 +8,8 @@ import java.time.Duration;
  *
  * @param nodeId who it is
  * @param clusterId nodes of another cluster are refused. <p>1 to 255 bytes of UTF-8
- * @param gossipVersion nodes of another version are refused, too. Change it when the meaning of your values changes incompatibly. <p>1 to 255
- *     bytes of UTF-8
+ * @param gossipVersion the version of your application's data. Nodes with a different version cannot join, so change it when the
+ *     meaning of your values changes incompatibly. <p>1 to 255 bytes of UTF-8
  * @param membershipMode who decides which nodes are shown
  * @param expectedMembers OPEN only: the quorum is a majority of at least this many members. 0: a node that starts alone is in quorum. Too
  *     high: there is no quorum until enough nodes run
@@ -17,11 +17,11 @@ import java.time.Duration;
  *     it must be quick and must not throw. A start may name another type
  * @param clusterDomain failure domain of this node. <p>Until {@code updateSelfClusterDomain}, or an {@code updateCluster} that lists this
  *     node, says otherwise; at most 255 bytes of UTF-8
- * @param probation how long a peer that was lost with its whole failure domain is SUSPECT_DOWN. Longer: later failover when it is really lost.
- *     Shorter: failover when only the network to it is. <p>1 ms to 365 days
+ * @param probation how long a peer stays SUSPECT_DOWN when its whole failure domain is unreachable. A longer time delays failover
+ *     after a real loss, and a shorter one risks failover during a network outage. <p>1 ms to 365 days
  * @param intervals rhythm of the protocol
  * @param limits bounds of the store
- * @param retention how long things are remembered
+ * @param retention how long the node keeps failed members and deleted keys
  * @param byteBudget bytes of packets a second. More: quicker bursts, joins and healing. Less: writes fall behind. <p>4,096 to 2^30, and four
  *     times as much for the reliable lane; only probes and acks do not wait for it. Some 500 are needed for each write of 100 bytes a second
  *     in the whole cluster

@@ -9,7 +9,7 @@ import io.gossip.spi.LabelledCounters;
  * also those of docs/counters.md: first what is counted, then what to do when it rises.
  */
 public enum NodeCounter implements LabelledCounters.Labelled {
-    /** Handed to the transport. Bytes include packet headers. */
+    /** Packets and bytes passed to the transport on each lane. The byte counts include packet headers. */
     PACKETS_SENT(1, "packets sent, best effort"),
     /** The same on the reliable lane. */
     MESSAGES_SENT(2, "packets sent, reliable"),
@@ -17,198 +17,232 @@ public enum NodeCounter implements LabelledCounters.Labelled {
     PACKET_BYTES_SENT(3, "bytes sent, best effort"),
     /** The same in bytes, on the reliable lane. */
     MESSAGE_BYTES_SENT(4, "bytes sent, reliable"),
-    /** The transport did not take them: back-pressure, unreachable, closed. The protocol tries again; the transport's counters say why. */
+    /**
+     * Sends that the transport rejected because of back-pressure, an unreachable peer or a closed socket. The protocol retries, and
+     * the transport's counters show the cause.
+     */
     PACKET_SENDS_FAILED(5, "sends failed, best effort"),
     /** The same on the reliable lane. */
     MESSAGE_SENDS_FAILED(6, "sends failed, reliable"),
     /**
-     * Something waited for the byte budget. Normal in a burst or a join; if it rises all the time, raise {@code byteBudget} or write less.
+     * Sends delayed by the rate limit. This is normal during a burst or a join. If it rises constantly, raise {@code maxByteBudget} or
+     * write less.
      */
     PACKETS_WITHHELD(7, "sends withheld by the byte budget, best effort"),
     /** The same on the reliable lane. */
     MESSAGES_WITHHELD(8, "sends withheld by the byte budget, reliable"),
 
-    /** Read to their end. Each packet counts here or in one of the next seven. */
+    /** Received packets that were decoded completely. */
     PACKETS_ACCEPTED(11, "packets accepted"),
-    /** Other programs send to this port. Harmless; find out which. */
+    /** Packets that another program sent to this port. They are dropped and do no harm. */
     PACKETS_TOO_SHORT(12, "packets shorter than a header"),
     /** The same, long enough for a header. */
     PACKETS_BAD_MAGIC(13, "packets of another protocol"),
-    /** Their release cannot talk to this one. Upgrade it. */
+    /** Packets from a release with an incompatible wire format. Upgrade the sender. */
     PACKETS_BAD_VERSION(14, "packets of another wire version"),
-    /** They are sealed, and this node has no keys; or they are of a newer release. */
+    /** Packets that are encrypted although this node has no keys, or that use a feature of a newer release. */
     PACKETS_BAD_FLAGS(15, "packets with an unknown header flag"),
-    /** The checksum does not match: broken hardware, or forgery. */
+    /** Packets with a wrong checksum, caused by faulty hardware or forgery. */
     PACKETS_BAD_CRC(16, "packets damaged on their way"),
-    /** Nodes with another {@code clusterId} or {@code gossipVersion}. Correct their seeds. */
+    /** Packets from nodes with a different {@code clusterId} or {@code gossipVersion}. Correct the seeds of those nodes. */
     PACKETS_OTHER_CLUSTER(17, "packets of another cluster"),
-    /** They break the format: forgery, or a bug. Please report it. */
+    /** Packets that violate the wire format. Unless they are forged, this is a bug that you should report. */
     PACKETS_MALFORMED(18, "packets with a malformed message"),
-    /** Messages handed to the protocol. */
+    /** Decoded messages passed to the protocol. */
     MESSAGES_DISPATCHED(19, "messages dispatched"),
-    /** Of a newer release. Harmless. */
+    /** Messages of a newer release that this node skipped. They do no harm. */
     MESSAGES_UNKNOWN_TEMPLATE(20, "messages skipped, unknown template"),
     /** The same, of another schema. */
     MESSAGES_FOREIGN_SCHEMA(21, "messages skipped, other schema"),
     /** The same, with a state, verdict or kind that is not known here. */
     MESSAGES_UNKNOWN_CODE(22, "messages skipped, unknown code"),
-    /** They break the format, and make their packet malformed. */
+    /** Messages that violate the wire format. Their packet is counted as malformed too. */
     MESSAGES_MALFORMED(23, "messages malformed"),
-    /** They waited while this process stood still for long, or took no part in a cluster. */
+    /** Stale packets that queued up while this process was paused for a long time or was not part of a cluster. */
     PACKETS_DISCARDED(24, "packets discarded unread"),
-    /** More than one of a kind in a packet: forgery. */
+    /** Messages skipped because their type may occur only once in a packet. This indicates forgery. */
     MESSAGES_REPEATED(25, "messages passed over, repeated"),
 
-    /** An incredible generation, or no room. Compare with {@code maxOwners}; else somebody forges them. */
+    /**
+     * Membership updates refused because the generation is implausible or the member table is full. If the cluster is smaller than
+     * {@code maxOwners}, they may be forged.
+     */
     CLAIMS_REFUSED(31, "claims of members refused"),
-    /** No place among {@code maxUndeclaredOwners}. Declare them if they belong here. */
+    /** Undeclared nodes refused because {@code maxUndeclaredOwners} was reached. Declare them if they belong to the cluster. */
     UNDECLARED_REFUSED(32, "undeclared members refused"),
     /**
-     * To seeds, declared addresses, and where members failed. If many are sent again, an address leads nowhere: see {@code retrying} of the
-     * start, and take it out.
+     * Join requests to seeds, declared addresses and failed members. Many repeats mean that an address is dead: find it in
+     * {@code JoinResult.retrying()} and remove it.
      */
     JOINS_SENT(33, "joins sent"),
     /** The same, but for the first to each address. */
     JOINS_REPEATED(34, "joins sent again"),
-    /** Another cluster or version, or no room. Compare {@code clusterId}, {@code gossipVersion} and {@code maxOwners}. */
+    /** Joins refused by a peer or by this node. Compare {@code clusterId}, {@code gossipVersion} and {@code maxOwners} on both nodes. */
     JOINS_DENIED(35, "joins refused by others"),
     /** The same, refused here. */
     JOINERS_REFUSED(36, "joiners refused"),
-    /** Too many unknown nodes wanted an answer. Harmless after a mass start. */
+    /** Replies to unknown peers that were suppressed by a rate limit. This is harmless when many nodes start together. */
     STRANGERS_UNANSWERED(37, "strangers not answered"),
-    /** For the first time, again, or in a new generation. */
+    /** Members that joined for the first time, came back, or restarted. */
     MEMBERS_JOINED(38, "members joined"),
-    /** With a good-bye, or forgotten. */
+    /** Members that left gracefully or were removed with {@code forget}. */
     MEMBERS_LEFT(39, "members left"),
-    /** Taken for dead: they ended, are slow, or cannot be reached. */
+    /** Members declared dead because they crashed, paused or became unreachable. */
     MEMBERS_FAILED(40, "members failed"),
 
-    /** Members probed. */
+    /** Probes that the failure detector started. */
     PROBES(41, "probes"),
-    /** No direct answer in time. Packets get lost, or {@code probeTimeout} is too short for the link: see {@code link} in {@code view()}. */
+    /**
+     * Probes without a timely direct answer, which were repeated through other members. Packets are being lost, or
+     * {@code probeTimeout} is too short for the {@code link} shown in {@code view()}.
+     */
     PROBES_INDIRECT(42, "probes that needed help"),
-    /** Helpers did not reach the member either: it is the member or its link, not this node. */
+    /** Indirect probes that other members could not complete either. The fault lies with the target or its link, not with this node. */
     NACKS(43, "probes that helpers failed at, too"),
-    /** Nobody answered: each accuses a member. */
+    /** Probes without any direct or indirect answer. Each makes this node suspect the target. */
     PROBES_FAILED(44, "probes failed"),
-    /** The next probe had begun. {@code probeTimeout} and {@code probeInterval} are short for the slowest members. */
+    /**
+     * Answers that arrived after the next probe had begun. {@code probeTimeout} and {@code probeInterval} are too short for the
+     * slowest members.
+     */
     ACKS_LATE(45, "answers to probes too late"),
-    /** Of all kinds. Those of probes are given up as {@code probes failed}. */
+    /** Pings that were retransmitted, and pings that were given up. Unanswered probes count as {@code probes failed} instead. */
     PINGS_REPEATED(46, "pings sent again"),
     /** The same, given up. */
     PINGS_UNANSWERED(47, "pings not answered"),
 
-    /** Of members. Refuted ones were false alarms: the member is slow, or the intervals are too short for it. */
+    /**
+     * Suspicions of other members, and their outcomes. A refuted suspicion was a false positive: the member is slow, or the intervals
+     * are too short for it.
+     */
     SUSPICIONS(51, "suspicions begun"),
     /** The same, ended by the member itself: by a newer incarnation or a good-bye. */
     SUSPICIONS_REFUTED(52, "suspicions refuted"),
     /** The same, ended with the member dead. */
     SUSPICIONS_CONFIRMED(53, "suspicions confirmed"),
-    /** How long they lasted. If they are as long as possible, hardly any other node can confirm them. */
+    /** The duration of suspicions. Values near the maximum mean that few other nodes can confirm them. */
     SUSPICION_MEDIAN(54, "suspicions, median, ns", Kind.GAUGE),
     /** The same of 99 %. */
     SUSPICION_P99(55, "suspicions, 99 %, ns", Kind.GAUGE),
     /** The same of the longest. */
     SUSPICION_LONGEST(56, "suspicions, longest, ns", Kind.GAUGE),
-    /** Others suspected this node, or held it dead. It is slow or hard to reach: see the stalls. */
+    /** Times that this node refuted a report that it is suspect or dead. It is slow or hard to reach: check {@code duty cycle stalls}. */
     REFUTATIONS(57, "suspicions of this node refuted"),
     /**
-     * The cluster knew a later generation of this id, so this node began another. In a conflict another process has the id.
+     * Times that this node took a new generation because the cluster knew a later one for its id. A conflict means that another
+     * process uses the same id.
      */
     OUTBIDS(58, "lives outbid"),
     /** The same, in vain: another process has the id. */
     CONFLICTS(59, "identity conflicts"),
 
-    /** The writes had come another way: redundancy at work. */
+    /** Received parts of records that this node already had. Some redundancy is normal. */
     CHUNKS_KNOWN(61, "chunks with nothing new"),
     /**
-     * Damaged, over a limit of the store, or further ahead than their owner says. Nodes have different {@code StoreLimits}, or {@code
-     * maxMemory} is used up.
+     * Parts of records that were damaged, exceeded a store limit, or were ahead of their owner's version. Check that all nodes have
+     * the same {@code StoreLimits} and that {@code maxMemory} is not exhausted.
      */
     CHUNKS_REFUSED(62, "chunks refused"),
-    /** They are no members here. Harmless after members were removed. */
+    /** Parts of records whose owner is not a member on this node. This is harmless after members were removed. */
     CHUNKS_NOT_HELD(63, "chunks of nodes not held"),
-    /** Others have more of them. If they are asked for again, packets get lost, or the holder lacks byte budget. */
+    /**
+     * Requests for records of which a peer has a newer version. Repeats mean packet loss, or that the peer has reached its rate limit.
+     */
     PULLS(64, "records asked for"),
     /** The same, asked for again. */
     PULLS_REPEATED(65, "records asked for again"),
-    /** Writes that this node heard of before they came. Packets get lost, or writes wait. */
+    /** Writes that this node learned of before it received them, because packets were lost or delayed. */
     LATE_PUBLISHES(66, "publishes late"),
-    /** The convergence lag: from hearing that an owner has more than is visible here until more is. If it grows, see the sends withheld. */
+    /**
+     * The convergence lag: the time from learning of a newer version of a record until a newer version is readable here. If it grows,
+     * check the withheld sends.
+     */
     LAG_MEDIAN(67, "publishes late, median, ns", Kind.GAUGE),
     /** The same of 99 %. */
     LAG_P99(68, "publishes late, 99 %, ns", Kind.GAUGE),
     /** The same of the longest. */
     LAG_LONGEST(69, "publishes late, longest, ns", Kind.GAUGE),
-    /** The key's codec did not take the bytes. Nodes use different codecs for one key. */
+    /** Values that the key's codec could not decode. Nodes probably use different codecs for the same key. */
     VALUES_UNDECODED(70, "values that did not decode"),
-    /** Comparisons above a hundred nodes. Unsolved ones are normal in bursts and joins, and where many nodes write all the time. */
+    /**
+     * Anti-entropy comparisons in clusters of more than 100 nodes. Unsolved sketches are normal during bursts and joins, and when many
+     * nodes write constantly.
+     */
     SKETCHES_SOLVED(71, "sketches solved"),
     /** The same, in vain: more differs than a sketch has room for. */
     SKETCHES_UNSOLVED(72, "sketches not solved"),
     /**
-     * Nobody answered in time: packets get lost, or members stand still or are dead. After twelve tries a part of the cluster is given up,
-     * and comparisons bring the write there.
+     * Broadcasts that were retransmitted for lack of an acknowledgement, and those that were given up. Packets are being lost, or
+     * members are paused or dead. Anti-entropy delivers the write later.
      */
     SHARES_REPEATED(73, "writes handed on again"),
     /** The same, given up. */
     SHARES_ABANDONED(74, "writes handed on in vain"),
 
     /**
-     * The protocol thread ran late by more than {@code probeTimeoutFloor}: garbage collections, too little CPU, a frozen machine, or your
-     * code on that thread.
+     * Times that the protocol thread ran more than {@code probeTimeoutFloor} late, and by how much. Look for garbage collections, CPU
+     * starvation, a frozen machine, or your own code on that thread.
      */
     STALLS(81, "duty cycle stalls"),
     /** The same, how late it was in all. */
     STALLED_NS(82, "duty cycle stalls, total, ns"),
     /** The same, the longest one. */
     STALL_LONGEST(83, "duty cycle stalls, longest, ns", Kind.GAUGE),
-    /** How much this node doubts itself, 0 to 8: see the stalls. */
+    /** Lifeguard's local health score, from 0 (healthy) to 8. If it is high, check {@code duty cycle stalls}. */
     LOCAL_HEALTH(84, "local health score", Kind.GAUGE),
-    /** They threw: a bug here, or a quorum provider that throws. The first is logged. */
+    /** Iterations of the protocol loop that threw, because of a bug or a quorum provider that throws. The first exception is logged. */
     CYCLES_FAILED(85, "duty cycles failed"),
 
-    /** Listeners were too slow, and got a {@code Resync}. Make them quicker, or raise {@code listenerCapacity}. */
+    /** Events that were replaced by a {@code Resync} because a listener was too slow. Speed it up or raise {@code listenerCapacity}. */
     LISTENER_EVENTS_DROPPED(91, "listener events dropped"),
-    /** They threw. The first is logged. */
+    /** Exceptions thrown by listeners. The first is logged. */
     LISTENER_FAILURES(92, "listener failures"),
-    /** They did not take a listener. A {@code RejectedExecutionException} ends its subscription. */
+    /** Listener tasks that the executor rejected. A {@code RejectedExecutionException} ends the subscription. */
     LISTENERS_REJECTED(93, "listener executors that refused"),
-    /** At a start, or when the failure domain became active. The port is in use, or the address is not this machine's. */
+    /**
+     * Failures to open the transport at the start or when the failure domain became active. The port is in use, or the address does
+     * not belong to this machine.
+     */
     TRANSPORT_OPENS_FAILED(94, "transport opens failed"),
-    /** To the {@code durableDirectory}. If they fail, look at its space and permissions. Rewrites make files anew. */
+    /**
+     * Writes to the {@code durableDirectory}, failed writes, and rewrites of whole files. After failures, check the free space and the
+     * permissions.
+     */
     JOURNAL_WRITES(95, "journal writes"),
     /** The same, which the disk did not take. */
     JOURNAL_FAILURES(96, "journal failures"),
     /** The same, making files anew. */
     JOURNAL_REWRITES(97, "journal rewrites"),
 
-    /** By this node. */
+    /** Events that this node published. */
     EVENTS_PUBLISHED(130, "events published"),
-    /** By listeners here. If they miss some, one is slow, or this node was away for long. */
+    /** Events that local listeners received or missed. Events are missed when a listener is slow or this node was away for long. */
     EVENTS_HEARD(131, "events heard"),
     /** The same, which they missed. */
     EVENTS_MISSED(132, "events missed"),
-    /** To single members. They are dropped when there is no such member or no room: a listener may be slow. */
+    /**
+     * One-way messages sent with {@code tell}, and those dropped because the member is unknown or a queue is full. A listener may be
+     * slow.
+     */
     MESSAGES_TOLD(133, "messages told"),
     /** The same, dropped by this node as their sender or receiver. */
     MESSAGES_DROPPED(134, "messages dropped"),
-    /** By this node. If they are asked again, packets get lost, or answers take long. */
+    /** Requests that this node sent, retransmitted, and gave up. Retransmissions mean packet loss or slow answers. */
     QUESTIONS_ASKED(135, "questions asked"),
     /** The same, asked again. */
     QUESTIONS_REPEATED(136, "questions asked again"),
     /** The same, which ended without an answer. */
     QUESTIONS_UNANSWERED(137, "questions without answer"),
-    /** Of members. They are refused when nobody answers them here, or too many wait. */
+    /** Requests that this node accepted or refused. It refuses a request if no handler is registered or too many are queued. */
     QUESTIONS_HEARD(138, "questions heard"),
     /** The same, refused. */
     QUESTIONS_REFUSED(139, "questions refused"),
-    /** Between members that do not reach each other: some link works one way only. */
+    /** Messages relayed between two members that cannot reach each other directly. Some link works in one direction only. */
     MESSAGES_FORWARDED(140, "messages forwarded"),
 
-    /** Its code in {@link NodeStatus}. */
+    /** The status of this node, as its code in {@link NodeStatus}. */
     OWN_STATUS(101, "own status", Kind.GAUGE),
-    /** As in {@code view()}; held is 1, lost 0. */
+    /** The quorum as {@code view()} reports it. {@code quorum held} is 1 while the quorum holds, and 0 otherwise. */
     QUORUM_HELD(102, "quorum held", Kind.GAUGE),
     /** The same: how many nodes it is taken of. */
     QUORUM_MEMBERS(103, "quorum members", Kind.GAUGE),
@@ -217,28 +251,34 @@ public enum NodeCounter implements LabelledCounters.Labelled {
     /** The same: how many of them are up. */
     QUORUM_UP(105, "quorum members up", Kind.GAUGE),
 
-    /** Dropped unread. The sender has an old key file, or is unknown. */
+    /** Packets dropped because this node lacks their key. The sender has an old key file or is not part of the cluster. */
     PACKETS_UNKNOWN_KEY(111, "packets under an unknown key"),
-    /** Forged or damaged. It should stay 0. */
+    /** Encrypted packets that failed authentication because they were forged or damaged. This should stay 0. */
     PACKETS_WRONG_TAG(112, "packets with a wrong tag"),
-    /** Dropped unread. The sender has no key file, or is unknown. */
+    /** Unencrypted packets that were dropped. The sender has no key file or is not part of the cluster. */
     PACKETS_NOT_SEALED(113, "packets without envelope refused"),
-    /** Repeated, much too late, or for another node. If it rises fast, somebody repeats recorded packets, or the network doubles them. */
+    /**
+     * Encrypted packets that were duplicates, far too old, or meant for another node. A fast rise means a replay attack or a network
+     * that duplicates packets.
+     */
     PACKETS_SEEN_BEFORE(114, "packets seen before"),
     /**
-     * They wait until their sender has proved that they are no recording. If the counter rises while the cluster is stable, somebody repeats
-     * recorded packets.
+     * Packets held until their sender proves that they are not replayed, and those dropped meanwhile. A rise in a stable cluster
+     * indicates a replay attack.
      */
     PACKETS_HELD(115, "packets held"),
     /** The same, dropped: too many, or too old. */
     PACKETS_HELD_DROPPED(116, "held packets dropped"),
-    /** The receiver is not known to have a newer one. It should stop rising after a rotation. */
+    /**
+     * Packets encrypted with an older key because the receiver is not known to have the newest. This should stop rising after a key
+     * rotation.
+     */
     SENT_UNDER_OLDER_KEY(117, "packets sent under an older key"),
-    /** Not readable, or wrong: see {@code health()}. */
+    /** Times that the key file was unreadable or invalid. {@code health()} gives the reason. */
     KEY_FILES_REFUSED(118, "key files refused"),
-    /** Unknown nodes, or a network is missing in {@code allowedNetworks}. */
+    /** Packets from outside {@code allowedNetworks}. If the sender belongs to the cluster, add its network. */
     PACKETS_FROM_ELSEWHERE(119, "packets from other networks refused"),
-    /** By the {@code joinerCheck}, or since it threw. */
+    /** Nodes refused because the {@code joinerCheck} rejected them or threw. */
     JOINERS_VETOED(120, "joiners refused by the application");
 
     private enum Kind {

@@ -10,25 +10,25 @@ import java.util.Locale;
  * A setting that can come from outside of the program, by name. The same name serves as property and, in capitals, as environment variable.
  */
 enum OutsideSetting {
-    /** {@code nodeId}; unless set, the host name. */
+    /** {@code nodeId}. The default is the host name. */
     NODE_ID,
     /** {@code clusterId}. */
     CLUSTER_ID,
-    /** {@code bind}; unless set, {@code 0.0.0.0:7946}, or {@code [::]:7946} on a machine without IPv4. */
+    /** {@code bind}. The default is {@code 0.0.0.0:7946}, or {@code [::]:7946} on a machine without IPv4. */
     BIND,
-    /** {@code advertise}; unless set, found by the seeds. */
+    /** {@code advertise}. The default is the local address on the route to the seeds. */
     ADVERTISE,
-    /** {@code seeds}, with commas. */
+    /** {@code seeds}, as a comma-separated list. */
     SEEDS,
-    /** {@code members}, with commas; unless set, the membership is OPEN. */
+    /** {@code members}, as a comma-separated list. Without it the membership is OPEN. */
     MEMBERS,
     /** {@code onlooker}: {@code true} or {@code false}. */
     ONLOOKER,
     /** {@code expectedMembers}. */
     EXPECTED_MEMBERS,
-    /** {@code forgetFailedAfter}; unless set, {@code 5m}. */
+    /** {@code forgetFailedAfter}. The default is {@code 5m}. */
     FORGET_FAILED_AFTER,
-    /** {@code leaveAtShutdown}; unless set, {@code 2s}. */
+    /** {@code leaveAtShutdown}. The default is {@code 2s}. */
     LEAVE_TIMEOUT,
     /** {@code keyFile}. */
     KEYS,
@@ -36,7 +36,7 @@ enum OutsideSetting {
     TOLERATED_PAUSE,
     /** {@code http}. */
     HTTP,
-    /** {@code voters}, with commas. */
+    /** {@code voters}, as a comma-separated list. */
     VOTERS,
     /** {@code dutyTime}. */
     DUTY_TIME,

@@ -6,12 +6,12 @@ import java.time.Duration;
 /**
  * How long data of dead nodes and deleted keys is kept.
  *
- * @param reapAfter how long the data of dead members stays readable. <p>After a start also that of nodes not met since; at most {@code
- *     forgetAfter}. Costs their memory
- * @param forgetAfter how long a forgotten generation cannot come back by hearsay. Nodes that were away for longer start over as empty
- *     replicas. <p>Longer costs memory for each
- * @param tombstoneGrace age at which this node purges its deleted keys. Shorter: nodes that were away are sent whole records more often.
- *     <p>Longer costs their memory
+ * @param reapAfter how long the values of a failed member stay readable. <p>After a start also that of nodes not met since; at most
+ *     {@code forgetAfter}. Costs their memory
+ * @param forgetAfter how long gossip from other nodes cannot bring back a removed member. A node that was away for longer discards its
+ *     replicas and joins afresh. <p>Longer costs memory for each
+ * @param tombstoneGrace the age at which this node purges the tombstones of its deleted keys. With a shorter time, peers that were
+ *     away must reload the whole record more often. <p>Longer costs their memory
  */
 public record Retention(Duration reapAfter, Duration forgetAfter, Duration tombstoneGrace) implements PlainData {
     private static final Duration MIN = Duration.ofMillis(1);

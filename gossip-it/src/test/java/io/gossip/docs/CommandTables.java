@@ -24,7 +24,7 @@ final class CommandTables {
 
     /** {@return all commands, without the options that all of them have} */
     static Table commands() {
-        final Table table = new Table("command", "does");
+        final Table table = new Table("command", "purpose");
         RootCommand.commandLine(Map.of()).getSubcommands().forEach((name, command) -> {
             final CommandSpec spec = command.getCommandSpec();
             table.row(Table.code(name + arguments(spec)), spec.usageMessage().description()[0]);
@@ -34,7 +34,7 @@ final class CommandTables {
 
     /** {@return the options that {@link #commands} leaves out, and the scenarios} */
     static Table options() {
-        final Table table = new Table("command", "takes");
+        final Table table = new Table("command", "options or values");
         final Map<String, CommandLine> commands =
                 RootCommand.commandLine(Map.of()).getSubcommands();
         for (final String name : LONG) {

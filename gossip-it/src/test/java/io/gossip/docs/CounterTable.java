@@ -11,7 +11,7 @@ final class CounterTable {
     /** @param prefix of each label */
     static <E extends Enum<E> & Labelled> Table make(final Class<E> type, final String prefix) {
         final Javadoc javadoc = new Javadoc(type.getName());
-        final Table table = new Table("counter", "what it counts; what to do when it rises");
+        final Table table = new Table("counter", "meaning, and what to do when it rises");
         final List<String> labels = new ArrayList<>();
         String meaning = "";
         for (final E counter : type.getEnumConstants()) {

@@ -7,7 +7,7 @@ final class FindingTable {
     private FindingTable() {}
 
     static Table make() {
-        final Table table = new Table("code", "it means", "do");
+        final Table table = new Table("code", "meaning", "remedy");
         for (final FindingCode code : FindingCode.values()) {
             table.row(Table.code(code.text()), marked(code.meaning()), marked(code.remedy()));
         }

@@ -14,7 +14,7 @@ final class MetricTable {
     private MetricTable() {}
 
     static Table make() {
-        final Table table = new Table("metric", "in Prometheus", "tag", "says");
+        final Table table = new Table("metric", "name in Prometheus", "tag", "meaning");
         final List<Metric> all = new ArrayList<>(NodeMetrics.ALL);
         all.add(NodeMetrics.DUTY_SINCE);
         for (final Metric metric : all) {

@@ -26,16 +26,16 @@ final class SettingTables {
             Map.entry("durableDirectory", "journal.md"),
             Map.entry("dutyTime", "duties.md"),
             Map.entry("http", "operations.md#over-http"),
-            Map.entry("intervals", "#rhythm-gossipintervals"),
+            Map.entry("intervals", "#timing"),
             Map.entry("joinerCheck", "security.md#who-may-join"),
             Map.entry("keyFile", "security.md"),
-            Map.entry("limits", "#bounds-of-the-store-storelimits"),
+            Map.entry("limits", "#store-limits"),
             Map.entry("membershipMode", "operations.md#managed-or-open"),
             Map.entry("onlooker", "operations.md#onlookers"),
             Map.entry("messageLimits", "messages.md#limits"),
-            Map.entry("retention", "#remembering-retention"),
+            Map.entry("retention", "#retention"),
             Map.entry("seeds", "#seeds"),
-            Map.entry("toleratedPause", "#processes-that-stand-still"),
+            Map.entry("toleratedPause", "#tolerating-pauses"),
             Map.entry("voters", "duties.md"),
             Map.entry("zone", "operations.md#members-in-several-regions"));
 
@@ -79,7 +79,7 @@ final class SettingTables {
 
     static Table rhythm() {
         return components(
-                new Table("", "`lan()`", "`wan()`", "`local()`", "`reference()`", "what it does"),
+                new Table("setting", "`lan()`", "`wan()`", "`local()`", "`reference()`", "meaning"),
                 GossipIntervals.lan(),
                 GossipIntervals.wan(),
                 GossipIntervals.local(),
@@ -87,11 +87,11 @@ final class SettingTables {
     }
 
     static Table bounds() {
-        return components(new Table("", "default", "meaning"), StoreLimits.defaults());
+        return components(new Table("limit", "default", "meaning"), StoreLimits.defaults());
     }
 
     static Table retention() {
-        return components(new Table("", "default", "meaning"), Retention.defaults());
+        return components(new Table("setting", "default", "meaning"), Retention.defaults());
     }
 
     /** Adds a row for each component: its name, its value in each of the records, its meaning. */
@@ -113,7 +113,7 @@ final class SettingTables {
     static Table fromOutside() {
         final String type = "io.gossip.OutsideSetting";
         final Javadoc javadoc = new Javadoc(type);
-        final Table table = new Table("variable", "sets");
+        final Table table = new Table("variable", "builder method that it calls");
         for (final Enum<?> setting : Hidden.constants(type)) {
             table.row(Table.code((String) Hidden.call(setting, "variable")), javadoc.text(setting.name()));
         }

@@ -17,11 +17,11 @@ final class StatePicture {
 
     /** The way of each arrow, and what it says. */
     private static final Map<String, String> ARROWS = new TreeMap<>(Map.of(
-            "NOT_IN_QUORUM UP", arrow("M190 80 H355", 272, 72, "sees a majority"),
-            "UP SUSPECT_NOT_IN_QUORUM", arrow("M455 73 H625", 540, 65, "has lost it"),
-            "SUSPECT_NOT_IN_QUORUM UP", arrow("M630 88 H460", 540, 106, "sees it again"),
+            "NOT_IN_QUORUM UP", arrow("M190 80 H355", 272, 72, "quorum reached"),
+            "UP SUSPECT_NOT_IN_QUORUM", arrow("M455 73 H625", 540, 65, "quorum lost"),
+            "SUSPECT_NOT_IN_QUORUM UP", arrow("M630 88 H460", 540, 106, "quorum regained"),
             "SUSPECT_NOT_IN_QUORUM NOT_IN_QUORUM",
-                    arrow("M740 60 V28 H105 V55", 420, 20, "still without it after quorumTimeout, 1 minute"),
+                    arrow("M740 60 V28 H105 V55", 420, 20, "still no quorum after quorumTimeout (1 minute)"),
             "NOT_IN_QUORUM DOWN", arrow("M150 100 L350 180", 0, 0, ""),
             "UP DOWN", arrow("M405 100 V165", 432, 140, "stops"),
             "SUSPECT_NOT_IN_QUORUM DOWN", arrow("M660 100 L460 180", 0, 0, "")));

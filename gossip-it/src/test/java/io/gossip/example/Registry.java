@@ -7,19 +7,19 @@ import io.gossip.StoreKey;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Which services are up, and where. Every process has the whole list, and there is no server for it. */
+/** A service registry without a server: each process publishes its endpoint and prints the endpoints of all live members. */
 public final class Registry {
     private static final StoreKey<String> ENDPOINT = StoreKey.utf8("endpoint");
 
     private Registry() {}
 
-    /** @param arguments a name, the address to listen on, the endpoint, and the address of a process that runs, if there is one */
+    /** Takes the node id, the address to listen on, the endpoint to publish, and optionally the address of a seed. */
     public static void main(final String[] arguments) throws InterruptedException {
         final Gossiper node = Gossiper.node(arguments[0])
                 .bind(arguments[1])
                 .expectedMembers(2)
                 .build();
-        register(node, arguments[2], System.out::println); // first, so that nobody sees this node without its endpoint
+        register(node, arguments[2], System.out::println); // before start, so that the endpoint is there when the node joins
         if (arguments.length > 3) {
             node.start(NodeAddress.parse(arguments[3]));
         } else {
@@ -28,7 +28,7 @@ public final class Registry {
         Thread.currentThread().join();
     }
 
-    /** The listener is given the whole list now, and again with each change. */
+    /** Publishes the endpoint, and calls the listener with all endpoints now and after every change. */
     static void register(final Gossiper node, final String endpoint, final Consumer<Map<NodeId, String>> listener) {
         node.updateSelf(ENDPOINT, endpoint);
         node.watch(ENDPOINT, listener);

@@ -34,7 +34,7 @@ import picocli.CommandLine.ParameterException;
         name = "agent",
         description = {
             "Run one node in the foreground and print what happens, until a signal (SIGINT, SIGTERM) or `gossip leave` "
-                    + "makes it say good-bye.",
+                    + "makes it leave the cluster.",
             "Membership is open: all nodes that join with the same cluster id are shown."
         })
 final class AgentCommand implements Callable<Integer> {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ask",
         description = {
-            "Ask all members, the agent too, or those named, and print each answer as it comes.",
+            "Send a request to all members including the agent, or to the named ones, and print each answer.",
             "Fails when somebody has not answered in time, 10 s unless set, and says who, and why."
         })
 final class AskCommand implements Callable<Integer> {

@@ -19,7 +19,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Prints who has which duty, from what members say of themselves; an agent of any release can be asked. */
-@Command(name = "duties", description = "Print who has which duty or lock, and since when by the clock of that member.")
+@Command(
+        name = "duties",
+        description = "List the holder of each duty and lock, and when it began by the holder's clock.")
 final class DutiesCommand implements Callable<Integer> {
     @Mixin
     private AgentChoice choice;

@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "get",
         description = {
-            "Print each node's value of a key, or with --node that node's alone, without a heading. Without a key: all "
-                    + "that each node says, or that one.",
+            "Print each node's value of a key, or all values if no key is given. With --node, print only that node's, "
+                    + "without a heading.",
             "Fails when there is none. Values are never cut; bytes that are not UTF-8 are printed as 0x and digits."
         })
 final class GetCommand implements Callable<Integer> {

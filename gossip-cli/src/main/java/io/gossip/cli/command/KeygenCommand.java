@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** Makes a key. */
 @Command(
         name = "keygen",
-        description = "Make a key, and print it, or put it into a new file that only you can read: for agent --keys.")
+        description = "Generate a key for agent --keys. Print it, or write it to a new file that only you can read.")
 final class KeygenCommand implements Callable<Integer> {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;

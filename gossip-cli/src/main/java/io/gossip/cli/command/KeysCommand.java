@@ -12,7 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Prints who has which key, and which can go. */
-@Command(name = "keys", description = "Print which nodes have which key, and which still need it.")
+@Command(
+        name = "keys",
+        description = "List the encryption keys, the nodes that hold each, and the nodes that still need it.")
 final class KeysCommand implements Callable<Integer> {
     private static final int MAX_NAMES = 3;
 

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "leave",
         description = {
-            "Let the agent say good-bye and end.",
+            "Make the agent leave the cluster gracefully and exit.",
             "Fails when not all others could be told in 2 s: to them it will have failed."
         })
 final class LeaveCommand implements Callable<Integer> {

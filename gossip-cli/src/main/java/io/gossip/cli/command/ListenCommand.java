@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "listen",
         description = {
-            "Print each event from now on in a line: who, topic, value.",
+            "Print each new event on one line with its publisher, topic and value.",
             "Missed ones are reported on standard error. Fails when the agent has ended."
         })
 final class ListenCommand implements Callable<Integer> {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "members",
         description = {
-            "Print the nodes that an agent shows, in a terminal with what each says.",
+            "List the members that an agent sees. In a terminal, show their values too.",
             "STATUS is the agent's opinion, SINCE when it is up or missing. REPORTS is what the node last said of its own "
                     + "quorum. LINK is how the agent reaches it: RELIABLE_ONLY when datagrams get lost. WIRE is the version of its "
                     + "packets, 0 in the first release."

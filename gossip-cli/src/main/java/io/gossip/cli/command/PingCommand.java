@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ping",
         description = {
-            "Let the agent ping a node; only one of that id answers. One that the agent knows needs no address.",
+            "Ping a node from the agent. Only the node with that id answers. A known node needs no address.",
             "Fails when nobody answered three times."
         })
 final class PingCommand implements Callable<Integer> {

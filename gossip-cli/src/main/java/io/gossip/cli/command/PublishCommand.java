@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "publish",
         description = {
-            "Send all members an event; see listen.",
+            "Publish an event to all members; see listen.",
             "Fails while earlier events need their place, and says for how long."
         })
 final class PublishCommand implements Callable<Integer> {

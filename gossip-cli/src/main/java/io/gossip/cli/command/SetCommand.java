@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "set",
         description = {
-            "Write a key of the agent's own, or delete it.",
+            "Write or delete a key in the agent's own record.",
             "Fails when the value is too long, there are too many keys, or there is none to delete."
         })
 final class SetCommand implements Callable<Integer> {

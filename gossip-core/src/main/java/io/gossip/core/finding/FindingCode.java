@@ -7,23 +7,28 @@ public enum FindingCode {
     ID_IN_USE("id-in-use", "another process has this node's id", "give each process its own nodeId"),
     TOO_MANY_FILES(
             "too-many-files",
-            "this process may open no more files and connections",
-            "raise its limit of open files, or find what keeps so many open"),
+            "this process has reached its limit of open files and connections",
+            "raise the limit, or find what keeps so many files open"),
     NOT_REACHED(
             "not-reached",
-            "others cannot reach this node at the address that it gives",
-            "set advertise to one that they reach, or open the port for UDP and TCP"),
+            "peers cannot reach this node at its advertised address",
+            "set advertise to an address that peers can reach, or open the port for UDP and TCP"),
     BOUND_TO_LOOPBACK(
             "bound-to-loopback",
-            "only this machine can reach this node",
-            "set bind to this machine's IP address; its name may stand for 127.0.1.1"),
+            "this node listens on a loopback address, so other machines cannot reach it",
+            "set bind to this machine's IP address; its host name may resolve to 127.0.1.1"),
     SEEDS_NOT_FOUND(
             "seeds-not-found",
             "a seed source lists no other node, or does not answer",
             "start the others; in Kubernetes set publishNotReadyAddresses: true"),
-    OTHER_CLUSTER("other-cluster", "the node at a seed has another clusterId", "make them equal, or correct the seeds"),
+    OTHER_CLUSTER(
+            "other-cluster",
+            "a seed has a different clusterId",
+            "use the same clusterId on both nodes, or correct the seeds"),
     OTHER_VERSION(
-            "other-version", "the node at a seed has another gossipVersion", "make them equal, or correct the seeds"),
+            "other-version",
+            "a seed has a different gossipVersion",
+            "use the same gossipVersion on both nodes, or correct the seeds"),
     CLUSTER_FULL(
             "cluster-full",
             "the cluster has no room for this node",
@@ -38,21 +43,20 @@ public enum FindingCode {
             "the failure domain of this node is not active",
             "activate it by updateClusterDomainsActiveMap, unless it is a standby"),
     /** Follows from the view: {@code health()} adds it, and nobody reports it. */
-    NO_QUORUM("no-quorum", "too few members are up", "start the missing ones, or others in their place"),
+    NO_QUORUM("no-quorum", "too few members are up for a quorum", "start the missing ones, or others in their place"),
     ONLOOKER_COUNTS(
             "onlooker-counts",
-            "a node that only looks on is counted as a member",
-            "take its name off the members; OPEN clusters have no onlookers"),
+            "an onlooker, which is a read-only observer, is counted as a member",
+            "remove its id from the members; OPEN clusters cannot have onlookers"),
     NOT_DURABLE(
             "not-durable",
-            "the disk does not take what this node writes",
-            "free space on it, or correct its permissions; what is written meanwhile is saved then"),
+            "writes to the durable directory fail",
+            "free disk space or correct the permissions; pending writes are then saved"),
     VALUES_REFUSED(
             "values-refused",
-            "what others wrote exceeds a limit of this node, or its memory, and is not shown",
+            "a peer's values exceed a store limit or the memory of this node, and are not visible here",
             "raise the limit that is named, the same on all nodes"),
-    MEMBERS_REFUSED(
-            "members-refused", "this node has no place for another member", "raise maxOwners, the same on all nodes"),
+    MEMBERS_REFUSED("members-refused", "this node's member table is full", "raise maxOwners, the same on all nodes"),
     MEMBER_NOT_REACHED(
             "member-not-reached",
             "a node that wants to join cannot be reached",
@@ -63,15 +67,15 @@ public enum FindingCode {
             "check its network, its machine, and the pauses of its JVM"),
     FALLING_BEHIND(
             "falling-behind",
-            "for ten seconds more was written than may be sent",
+            "for ten seconds, the write rate has exceeded the rate at which this node may send",
             "write less, or raise maxByteBudget, or byteBudget where only that is set, on all nodes"),
     DATAGRAMS_LOST(
             "datagrams-lost",
-            "UDP to members gets lost, TCP works",
+            "UDP packets to some members are lost, while TCP works",
             "open their ports for UDP, too; a service mesh may carry TCP only"),
     STREAMS_LOST(
             "streams-lost",
-            "TCP to a member gets lost, UDP works",
+            "TCP traffic to a member is lost, while UDP works",
             "open TCP in both directions; if it is open, lower the MTU of the interfaces"),
     LONG_PACKETS_LOST(
             "long-packets-lost",
@@ -81,14 +85,17 @@ public enum FindingCode {
             "slow-link",
             "members of one region answer late or not at all, while others answer",
             "find out what fills the link to them, or give it more bandwidth; gossip sends less over it meanwhile"),
-    OTHER_KEY("other-key", "packets come under an unknown key, or unsealed", "give all nodes the same key file"),
+    OTHER_KEY(
+            "other-key",
+            "packets arrive unencrypted, or encrypted with a key that this node lacks",
+            "give all nodes the same key file"),
     NEWCOMERS_WAIT(
             "newcomers-wait",
-            "more unknown nodes send packets than may be answered",
-            "if no large cluster is starting, somebody repeats recorded packets: let only your nodes' networks through"),
+            "more unknown peers send encrypted packets than this node can verify",
+            "unless a large cluster is starting, packets are being replayed: admit only your nodes' networks"),
     OTHER_NETWORK(
             "other-network",
-            "packets come from none of the allowedNetworks",
+            "packets arrive from outside the allowedNetworks",
             "add the network of their sender, if it belongs here"),
     JOINER_REFUSED(
             "joiner-refused",
@@ -96,13 +103,16 @@ public enum FindingCode {
             "correct the check on all nodes, if it belongs here"),
     KEY_FILE(
             "key-file",
-            "the key file is wrong, open to others, or still lists plain after a day",
+            "the key file is invalid, is accessible to other users, or still lists plain after a day",
             "correct the key file"),
     HIDDEN(
             "hidden",
-            "nodes have joined that nobody declared",
+            "nodes have joined that are not declared as members, so their values are hidden",
             "declare them by updateCluster, or set membershipMode to OPEN"),
-    DEFAULT_CLUSTER("default-cluster", "no clusterId is set", "set clusterId, or two clusters that meet become one");
+    DEFAULT_CLUSTER(
+            "default-cluster",
+            "no clusterId is set, so this cluster would merge with any other unnamed cluster that it meets",
+            "set clusterId, or two clusters that meet become one");
 
     /** Long enough that a condition looked at now and then stays found in between. */
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);

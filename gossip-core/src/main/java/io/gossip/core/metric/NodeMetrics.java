@@ -28,7 +28,7 @@ public final class NodeMetrics {
                     "gossip.members",
                     Kind.GAUGE,
                     NO_UNIT,
-                    "All members, as this node shows them",
+                    "Number of members in each state, as this node sees them",
                     "state",
                     List.of(
                             new Series("up", Sample::up),
@@ -36,13 +36,13 @@ public final class NodeMetrics {
                             new Series("down", Sample::down))),
             gauge("gossip.quorum.held", "1 while the quorum holds", count(NodeCounter.QUORUM_HELD)),
             gauge("gossip.quorum.needed", "Members that must be up for the quorum", count(NodeCounter.QUORUM_NEEDED)),
-            gauge("gossip.quorum.members", "Members that the quorum is taken of", count(NodeCounter.QUORUM_MEMBERS)),
+            gauge("gossip.quorum.members", "Members that count for the quorum", count(NodeCounter.QUORUM_MEMBERS)),
             gauge("gossip.ready", "1 while this node is up and in quorum", sample -> sample.isReady() ? 1 : 0),
             new Metric(
                     "gossip.problem",
                     Kind.GAUGE,
                     NO_UNIT,
-                    "1 while health() reports that problem",
+                    "1 while health() reports the problem with this code",
                     "code",
                     Stream.of(FindingCode.values())
                             .map(FindingCode::text)
@@ -52,13 +52,13 @@ public final class NodeMetrics {
                     "gossip.duties",
                     Kind.GAUGE,
                     NO_UNIT,
-                    "Parts of duties, and locks: here, those that this node has; free, those that nobody has",
+                    "Leases on shards and locks that this node holds (here) or that have no holder (free)",
                     "state",
                     List.of(new Series("here", Sample::dutiesHere), new Series("free", Sample::dutiesFree))),
             counter(
                     "gossip.changes",
                     NO_UNIT,
-                    "What happened to members",
+                    "Membership changes of each kind",
                     "kind",
                     new Series("joined", count(NodeCounter.MEMBERS_JOINED)),
                     new Series("left", count(NodeCounter.MEMBERS_LEFT)),
@@ -67,7 +67,7 @@ public final class NodeMetrics {
             counter(
                     "gossip.sent",
                     "bytes",
-                    "Bytes handed to the transport",
+                    "Bytes passed to the transport",
                     LANE,
                     new Series("best-effort", count(NodeCounter.PACKET_BYTES_SENT)),
                     new Series("reliable", count(NodeCounter.MESSAGE_BYTES_SENT))),
@@ -81,7 +81,7 @@ public final class NodeMetrics {
             counter(
                     "gossip.probes",
                     NO_UNIT,
-                    "Members probed; helped: only others got an answer",
+                    "Probes by result; helped means that only an indirect probe succeeded",
                     "result",
                     new Series("answered", Sample::probesAnswered),
                     new Series("helped", Sample::probesHelped),
@@ -90,14 +90,14 @@ public final class NodeMetrics {
                     "gossip.stalls",
                     Kind.TIMER,
                     SECONDS,
-                    "Times that the node's thread ran late, and by how much",
+                    "Number and total duration of stalls of the protocol thread",
                     "",
                     List.of(new Series("", seconds(NodeCounter.STALLED_NS), count(NodeCounter.STALLS)))),
             new Metric(
                     "gossip.lag.max",
                     Kind.GAUGE,
                     SECONDS,
-                    "Longest time from hearing of a write to having it",
+                    "Longest time between learning of a write and receiving it",
                     "",
                     List.of(new Series("", seconds(NodeCounter.LAG_LONGEST)))));
 
@@ -106,7 +106,7 @@ public final class NodeMetrics {
             "gossip.duty.since",
             Kind.GAUGE,
             SECONDS,
-            "Since when this node has what it has of that duty, or that lock, in seconds since 1970",
+            "When this node acquired its lease on the duty or lock, in seconds since 1970",
             "duty",
             List.of());
 

@@ -7,18 +7,19 @@ import java.time.Duration;
 /**
  * Bounds of the reliable lane. Times are 1 ms to 1 h.
  *
- * @param maxLength longest message, the same on all nodes. <p>128 KiB to 64 MiB; longer ones end the connection
- * @param maxOutgoing connections to others. Fewer than peers in use costs reconnects. <p>1 to 65,536. Beyond, the idle one used least recently
- *     is closed
- * @param maxIncoming connections from others. <p>1 to 65,536. Beyond, the oldest that has never brought a message gives way, watches last,
- *     else the newcomer
- * @param queueLength bytes that may wait for one peer. <p>{@code maxReliableLength} to 1 GiB. Less pushes back earlier
- * @param memoryLength bytes for all queues together, and as many for incomplete messages from others. <p>4 times {@code queueLength} to 16 GiB
- * @param connectTimeout how long a connection may take to open
- * @param stallTimeout how long a peer may take nothing of what waits for it
- * @param idleTimeout how long an unused connection stays. <p>The receiver waits for twice that
- * @param frameTimeout how long a message may take to arrive. <p>From its first byte, or the first one from the start of the connection, to its
- *     last
+ * @param maxLength the longest TCP message. Use the same value on all nodes. <p>128 KiB to 64 MiB; longer ones end the connection
+ * @param maxOutgoing the limit on outgoing connections. A limit below the number of peers in use causes reconnects. <p>1 to 65,536.
+ *     Beyond, the idle one used least recently is closed
+ * @param maxIncoming the limit on incoming connections. <p>1 to 65,536. Beyond, the oldest that has never brought a message gives way,
+ *     watches last, else the newcomer
+ * @param queueLength the limit on bytes queued for one peer. <p>{@code maxReliableLength} to 1 GiB. Less pushes back earlier
+ * @param memoryLength the limit on bytes in all send queues together. Partly received messages have a separate limit of the same size.
+ *     <p>4 times {@code queueLength} to 16 GiB
+ * @param connectTimeout the timeout for opening a connection
+ * @param stallTimeout how long a peer may accept none of the bytes queued for it before the connection is closed
+ * @param idleTimeout how long an unused connection stays open. <p>The receiver waits for twice that
+ * @param frameTimeout the timeout for receiving one complete message. <p>From its first byte, or the first one from the start of the
+ *     connection, to its last
  */
 public record ReliableLaneConfig(
         int maxLength,

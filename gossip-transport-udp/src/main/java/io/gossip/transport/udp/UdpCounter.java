@@ -4,7 +4,7 @@ import io.gossip.spi.LabelledCounters;
 
 /** What a {@link UdpTransport} counts. Packets go over the best-effort lane, messages over the reliable one. */
 public enum UdpCounter implements LabelledCounters.Labelled {
-    /** Datagrams. Bytes are without headers of UDP and below. */
+    /** Datagrams sent and received. The byte counts exclude UDP and IP headers. */
     PACKETS_SENT("packets sent"),
     /** The same in bytes. */
     PACKET_BYTES_SENT("packet bytes sent"),
@@ -12,15 +12,15 @@ public enum UdpCounter implements LabelledCounters.Labelled {
     PACKETS_RECEIVED("packets received"),
     /** The same, received, in bytes. */
     PACKET_BYTES_RECEIVED("packet bytes received"),
-    /** The socket had no room: this node sends more than it can get rid of. */
+    /** Datagrams not sent because the socket's buffer was full. The node sends faster than the network carries. */
     PACKETS_BACK_PRESSURED("packets back-pressured"),
-    /** No route, filtered, or the interface is down. */
+    /** Datagrams not sent because there is no route, a filter rejects them, or the interface is down. */
     PACKETS_FAILED("packets refused by the operating system"),
-    /** Their sender has a larger {@code maxPacketLength}. */
+    /** Datagrams dropped because they exceed {@code maxPacketLength}. Use the same value on all nodes. */
     PACKETS_OVERLONG("packets received over-long"),
-    /** For instance reports of ports nobody listens on. */
+    /** Errors while receiving datagrams, such as ICMP reports of a closed port. */
     RECEIVE_ERRORS("errors on receipt of packets"),
-    /** On the reliable lane; those in a connection's queue count as sent. Bytes are without framing. */
+    /** Messages sent and received over TCP. Queued messages count as sent, and the byte counts exclude framing. */
     MESSAGES_SENT("messages sent"),
     /** The same in bytes. */
     MESSAGE_BYTES_SENT("message bytes sent"),
@@ -28,37 +28,37 @@ public enum UdpCounter implements LabelledCounters.Labelled {
     MESSAGES_RECEIVED("messages received"),
     /** The same, received, in bytes. */
     MESSAGE_BYTES_RECEIVED("message bytes received"),
-    /** Queue, memory or connections are used up. */
+    /** TCP messages not sent because the limit on queued bytes, memory or connections was reached. */
     MESSAGES_BACK_PRESSURED("messages back-pressured"),
-    /** Still queued when the connection ended, with framing. What the network had taken is not known. */
+    /** Bytes still queued when a connection ended, including framing. Bytes lost inside the network are not counted. */
     MESSAGE_BYTES_LOST("message bytes lost with their connection"),
-    /** Names that are not found, or not yet; addresses of a family that the sockets cannot reach. */
+    /** Sends to a host name that is not resolved or to an unreachable address family, and failed name resolutions. */
     SENDS_UNRESOLVED("sends without a resolved destination"),
     /** The same, by look-ups. */
     RESOLVE_FAILURES("failed resolutions"),
-    /** Of the reliable lane: begun here, begun by others, ended for whatever reason. */
+    /** TCP connections that this node opened, that peers opened, and that ended for any reason. */
     CONNECTIONS_OPENED("connections opened"),
     /** The same, begun by others. */
     CONNECTIONS_ACCEPTED("connections accepted"),
     /** The same, ended. */
     CONNECTIONS_CLOSED("connections closed"),
-    /** Refused, unreachable, reset. */
+    /** Connections that were refused, unreachable or reset. */
     CONNECTIONS_FAILED("connections failed"),
-    /** They did not open, move or complete a message in time. */
+    /** Connections that did not open, make progress or complete a message in time. */
     CONNECTIONS_TIMED_OUT("connections timed out"),
-    /** Turned away, or made to give way. */
+    /** Connections rejected or evicted because the connection limit was reached. */
     CONNECTIONS_REFUSED("connections refused, too many"),
-    /** They do not speak this protocol. */
+    /** Connections from programs that do not speak this protocol. */
     STRANGERS_REFUSED("connections of strangers"),
-    /** Longer than {@code maxReliableLength}, or without memory for them. They end their connection. */
+    /** Incoming messages that exceed {@code maxReliableLength} or {@code memoryLength}. Each closes its connection. */
     FRAMES_TOO_LONG("messages announced over-long"),
     /** The same, without memory for them. */
     FRAMES_OUT_OF_MEMORY("messages over the memory for incoming ones"),
-    /** Often too many open files. Accepting pauses for a second after each. */
+    /** Failures to accept a connection, often because too many files are open. Each pauses accepting for a second. */
     ACCEPT_ERRORS("errors on accepting"),
-    /** Errors of the selector. */
+    /** Errors thrown by the NIO selector. */
     SELECT_ERRORS("errors on waiting"),
-    /** There is nothing to do about them. */
+    /** Errors while closing a socket. They need no action. */
     CLOSE_ERRORS("errors on closing");
 
     private final String label;

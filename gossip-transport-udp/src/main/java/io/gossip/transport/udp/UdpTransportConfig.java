@@ -14,14 +14,15 @@ import java.util.Optional;
  *     families); port 0 takes any port that is free for UDP and for TCP
  * @param advertise what to tell others instead of the bind address; required when that stands for all addresses; port 0 stands for the port
  *     that was bound
- * @param maxPacketLength longest datagram, the same on all nodes. Longer than the path's MTU less 28 (IPv6: 48), packets fragment, and one
- *     lost fragment loses all. <p>576 to 65,507 bytes; longer ones are dropped on arrival
- * @param receiveBufferLength what the socket holds between two polls. Less drops packets in bursts; Linux grants {@code net.core.rmem_max} at
- *     most. <p>4 KiB to 1 GiB; 0 keeps the system's default
- * @param sendBufferLength what may wait to leave. 0 keeps the system's default. <p>4 KiB to 1 GiB. More means later back-pressure
- * @param resolveTtl how long a looked-up name is used. <p>Less follows changes sooner and asks more often. The JDK's cache ({@code
- *     networkaddress.cache.ttl}) comes on top
- * @param resolveNegativeTtl the same for a failed look-up. <p>And for an answer that leads to nobody who answers
+ * @param maxPacketLength the longest datagram. Use the same value on all nodes. Above the path MTU minus 28 (IPv6: 48), datagrams are
+ *     fragmented, and one lost fragment loses the whole datagram. <p>576 to 65,507 bytes; longer ones are dropped on arrival
+ * @param receiveBufferLength the size of the socket's receive buffer. A small buffer drops packets in bursts. Linux grants at most
+ *     {@code net.core.rmem_max}. <p>4 KiB to 1 GiB; 0 keeps the system's default
+ * @param sendBufferLength the size of the socket's send buffer. 0 keeps the system's default. <p>4 KiB to 1 GiB. More means later
+ *     back-pressure
+ * @param resolveTtl how long a resolved host name is cached. <p>Less follows changes sooner and asks more often. The JDK's cache
+ *     ({@code networkaddress.cache.ttl}) comes on top
+ * @param resolveNegativeTtl how long a failed name resolution is cached. <p>This also applies to addresses at which no node answers
  * @param reliable bounds of the reliable lane
  */
 public record UdpTransportConfig(
