@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @see GossipStore#handle
  */
 @NullMarked
+@SuppressWarnings("exports") // Applications compile without the nullness annotations.
 public interface ValueHandle<T> {
     /** Returned by {@link #getBytes} if there is no value. */
     int ABSENT = -1;

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> type of the value
  */
 @NullMarked
+@SuppressWarnings("exports") // Applications compile without the nullness annotations.
 public abstract class AbstractValueHandle<T> implements ValueHandle<T> {
     private final NodeId node;
     private final StoreKey<T> key;
