@@ -15,6 +15,7 @@ import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.DutyRecord;
 import io.gossip.spi.file.Uninterrupted;
+import io.gossip.spi.service.ServiceRecord;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -139,6 +140,7 @@ class BadInputTest {
                             (store, method, arguments) -> null)),
             entry(DutyPart.class, new DutyPart("duty", 0)),
             entry(DutyRecord.class, DutyRecord.NONE),
+            entry(ServiceRecord.class, new ServiceRecord(true, false, 8080, "localhost", "zone", "1", "1")),
             entry(ModuleSupport.class, ModuleSupport.NONE),
             entry(GossipStartConfiguration.class, GossipStartConfiguration.alone()),
             entry(GossiperConfiguration.class, Samples.gossiper()),
