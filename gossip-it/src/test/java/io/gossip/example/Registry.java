@@ -19,10 +19,8 @@ public final class Registry {
                 .bind(arguments[1])
                 .expectedMembers(2)
                 .build();
-        register(
-                node,
-                arguments[2],
-                System.out::println); // before start, so that the endpoint is there when the node joins
+        // Before start, so that the endpoint is there when the node joins.
+        register(node, arguments[2], System.out::println);
         if (arguments.length > 3) {
             node.start(NodeAddress.parse(arguments[3]));
         } else {
