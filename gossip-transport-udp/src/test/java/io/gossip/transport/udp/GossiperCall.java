@@ -320,6 +320,12 @@ enum GossiperCall {
             return gossiper.value(gossiper.nodeId(), KEY);
         }
     },
+    HANDLE("handle(…)") {
+        @Override
+        Object on(final Gossiper gossiper, final NodeAddress peer) {
+            return Optional.ofNullable(gossiper.handle(gossiper.nodeId(), KEY).getUsing(""));
+        }
+    },
     READ("read(…)") {
         @Override
         Object on(final Gossiper gossiper, final NodeAddress peer) {
