@@ -228,6 +228,8 @@ class ServiceResolverTest {
                 .defaultServiceConfig(
                         Map.of("methodConfig", List.of(Map.of("name", List.of(Map.of()), "waitForReady", true)))));
         try (BillingServer billing = BillingServer.start("a", node)) {
+            // grpc-java 1.63 applies the default service config only once a name has been resolved.
+            awaitInstances(1);
             assertEquals("a", ask(channel));
             billing.services().drain("billing").join();
             await("the connection is dropped", () -> channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE);
