@@ -167,7 +167,7 @@ class RunDirectoriesTest {
     void shouldNotMakeAnythingInThePrivateFolderOfAnotherUser() throws IOException {
         Files.setPosixFilePermissions(session, PosixFilePermissions.fromString("rwx------"));
         try {
-            Files.setAttribute(session, "unix:uid", 65_534);
+            Files.setAttribute(session, "unix:uid", (Integer) Files.getAttribute(session, "unix:uid") + 1);
         } catch (final IOException e) {
             Assumptions.abort("only root can give a folder to another user");
         }
