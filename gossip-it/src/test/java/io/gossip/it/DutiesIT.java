@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes that are killed, frozen and restarted in turn. What they write shows that never two work at one part. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("long")
 class DutiesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

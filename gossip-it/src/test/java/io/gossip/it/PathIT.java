@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(2)
+@Tag("long")
 class PathIT {
     @BeforeAll
     static void requireNamespaces() {
@@ -96,14 +97,12 @@ class PathIT {
         writeAfter(hosts -> hosts.filter("tcp"), 1_300, "streams-lost");
     }
 
-    @Tag("long")
     @Test
     void shouldCarryValuesOverTcpWhereUdpIsFiltered() {
         writeAfter(hosts -> hosts.filter("udp"), 1_300, "datagrams-lost");
     }
 
     /** Neither a full datagram gets through nor a full segment of TCP, and no ICMP tells of it. */
-    @Tag("long")
     @Test
     void shouldCarryLongValuesThroughATunnelThatTellsNobody() {
         writeAfter(hosts -> hosts.narrow(1_280), 5_000, "long-packets-lost");

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class PodsIT {
     private static final Manifest MANIFEST = Manifest.ofTheDocs();
 
@@ -73,7 +74,6 @@ class PodsIT {
     }
 
     /** Its addresses of both kinds are the same pod, and so are this one's own. */
-    @Tag("long")
     @Test
     void shouldMeetOnceWhenTheServiceListsEachPodTwice() {
         final Manifest both = MANIFEST.withDualStack().with("GOSSIP_BIND", "[::]:7946");
@@ -103,7 +103,6 @@ class PodsIT {
     }
 
     /** As the Deployment does it: one pod at a time, each with a name that nobody knew, in the image of the recipe. */
-    @Tag("long")
     @Test
     void shouldKeepTheQuorumWhileADeploymentReplacesItsPods() {
         try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, Manifest.ofTheDeployment())) {
@@ -125,7 +124,6 @@ class PodsIT {
     }
 
     /** Two of three declared members are well; one tells an address where nobody listens, one is not declared, one leaves. */
-    @Tag("long")
     @Test
     void shouldTellBothSidesWhyAPodIsNotShownAndWhoSaidGoodBye() {
         try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, MANIFEST)) {

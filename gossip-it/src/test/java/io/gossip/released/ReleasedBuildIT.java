@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** The releases themselves, beside this build: in one cluster, and replaced by it under a program. The tests mostly wait. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class ReleasedBuildIT {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -159,7 +160,6 @@ class ReleasedBuildIT {
      * As docs/operations.md tells to do it, from a cluster of all releases, and back again: two of three are always there, and nobody
      * misses the third.
      */
-    @Tag("long")
     @Test
     void shouldTakeThePlaceOfNodesOfEachReleaseOneByOne(@TempDir final Path folder) throws IOException {
         final List<String> released = new ArrayList<>();

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Much is written: where half of the members are of a release, it is no later anywhere than among nodes of the release alone. */
+@Tag("long")
 class ReleasedLoadTest {
     private static final StoreKey<byte[]> KEY = StoreKey.bytes("load");
     private static final Topic<Long> TOPIC = Topic.int64("load");
@@ -47,7 +48,6 @@ class ReleasedLoadTest {
     }
 
     /** Links of 130 kB/s take half of what a thousand writes a second need. */
-    @Tag("long")
     @ParameterizedTest(name = "{0} a ms, links of {1} B/s")
     @CsvSource({"1, 0", "10, 0", "1, 130000"})
     void shouldBeNoLaterWithThousandsOfWritesASecond(final int perMs, final long linkBytesPerSecond) {
@@ -88,7 +88,6 @@ class ReleasedLoadTest {
 
     private record Missing(Node observer, NodeId owner) {}
 
-    @Tag("long")
     @Test
     void shouldSpreadNoLaterWhatAllWriteAtOnce() {
         final Comparison took = new Comparison("ms until all have what all of 100 write at once");

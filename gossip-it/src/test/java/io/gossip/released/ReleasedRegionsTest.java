@@ -21,12 +21,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. The test allows the flood 50 s. With
  * seeds 0 to 39 it always ends, but four take longer, up to 100 s. Compare many seeds when a change of the protocol fails here.
  */
+@Tag("long")
 class ReleasedRegionsTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -12,11 +12,13 @@ import io.gossip.sim.scenario.LinkFault;
 import io.gossip.sim.scenario.SlowMembers;
 import io.gossip.simulation.Seeds;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes whose links are bad do not take healthy ones with them. More seeds: docs/results.md. */
+@Tag("long")
 class AdverseSimulation {
     private static final int NODES = 64;
     private static final long[] SEEDS = Seeds.few(1);

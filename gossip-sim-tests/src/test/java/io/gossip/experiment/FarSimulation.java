@@ -10,11 +10,13 @@ import io.gossip.simulation.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three regions of ten members, 80 ms apart. More seeds, and all figures: {@link FarApart}. */
+@Tag("long")
 class FarSimulation {
     private static final int NODES = 30;
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.simulation.Seeds;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A part of the Lifeguard experiment; {@link SlowMembers} runs all of it. */
+@Tag("long")
 class SlowMembersSimulation {
     private static final int NODES = 100;
     /** Slow nodes, and the length of their anomalies: here plain SWIM takes thousands of healthy nodes for dead. */

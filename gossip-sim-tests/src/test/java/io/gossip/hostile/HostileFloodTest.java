@@ -17,9 +17,11 @@ import io.gossip.store.KeyedHash;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** P30: a node told of 20,000 nodes that do not exist holds as many as its limits say, and goes on working. */
+@Tag("long")
 class HostileFloodTest {
     private static final int MANY = 20_000;
     private static final KeyedHash HASH = KeyedHash.of("default", "v1");

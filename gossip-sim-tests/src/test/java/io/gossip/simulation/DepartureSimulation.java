@@ -21,9 +21,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A departed node is never shown UP again in the life that left (the Go library's flaw F1). */
+@Tag("long")
 class DepartureSimulation {
     private static final int NODES = 10;
     private static final int LEAVERS = 5;

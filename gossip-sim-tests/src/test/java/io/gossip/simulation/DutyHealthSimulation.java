@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What keeps a duty without a holder is named where people look, and harms no other duty. */
+@Tag("long")
 class DutyHealthSimulation {
     private static final Duration DUTY_TIME = Duration.ofSeconds(3);
     private static final String[] VOTERS = {"n0", "n1", "n2"};
@@ -143,7 +144,6 @@ class DutyHealthSimulation {
     }
 
     /** Each member may offer as many; only all together are too many. */
-    @Tag("long")
     @Test
     void shouldSayAtOnceThatVotersCannotRememberAllParts() {
         vote(VOTERS);

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Names of duties: those of two applications do not meet, and a member may have many. */
+@Tag("long")
 class DutyNamesSimulation {
     private static final Duration DUTY_TIME = Duration.ofSeconds(3);
     private static final String[] VOTERS = {"n0", "n1", "n2"};
@@ -56,7 +57,6 @@ class DutyNamesSimulation {
         duties("n3");
     }
 
-    @Tag("long")
     @Test
     void shouldTellOthersOfAThousandDuties() {
         vote();

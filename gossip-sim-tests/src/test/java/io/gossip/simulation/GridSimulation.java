@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * address, a partition, a clone. For each size and loss, within bounds in ticks.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class GridSimulation {
     private static final NodeAddress MOVED = NodeAddress.parse("10.8.8.8:7946");
     private static final int UP_TICKS = 100;
@@ -49,7 +50,6 @@ class GridSimulation {
         comeThrough(nodes, loss, Seeds.few(3));
     }
 
-    @Tag("long")
     @ParameterizedTest(name = "N = 100, loss {0}")
     @ValueSource(doubles = {0.2, 0.05, 0})
     void shouldComeThroughThemWithAHundredNodes(final double loss) {

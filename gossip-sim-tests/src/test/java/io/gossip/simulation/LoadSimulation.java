@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** More is written than the byte budget allows at rest: nodes send more as long as answers come in time. */
+@Tag("long")
 class LoadSimulation {
     private static void assertLate(final double medianMs, final double p99Ms, final Load.Result result) {
         assertTrue(result.medianMs() <= medianMs && result.p99Ms() <= p99Ms, result.toString());
@@ -32,7 +33,6 @@ class LoadSimulation {
     }
 
     /** Each member's link takes ten times what it needs. */
-    @Tag("long")
     @Test
     void shouldKeepUpWithTenThousandWritesASecond() {
         for (final long seed : Seeds.few(3)) {

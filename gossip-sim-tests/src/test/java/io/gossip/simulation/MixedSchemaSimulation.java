@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rolling upgrade: nodes of the present schema and of a newer one, which has appended to every message, are one cluster. */
+@Tag("long")
 class MixedSchemaSimulation {
     private static final StoreKey<String> LARGE = StoreKey.utf8("large");
 
@@ -174,7 +175,6 @@ class MixedSchemaSimulation {
     }
 
     /** Sketches are for more than a hundred owners, and joins for who came back from a long separation. */
-    @Tag("long")
     @Test
     void shouldSendEachOtherMessagesOfEveryKind() {
         start(80, 24, 0.1);

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The laws of places, while members of several zones and weights come and are killed. */
+@Tag("long")
 class PlaceSimulation {
     private static final int NODES = 9;
     private static final int ZONES = 3;

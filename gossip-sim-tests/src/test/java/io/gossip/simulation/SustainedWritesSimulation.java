@@ -11,9 +11,11 @@ import io.gossip.sim.experiment.ExperimentSettings;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.scenario.SustainedWrites;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Writes that never cease are everywhere as soon as single ones, and cost each node little more than a copy of each. */
+@Tag("long")
 class SustainedWritesSimulation {
     private static final int RATE = 100;
     private static final int VALUE_LENGTH = 200;

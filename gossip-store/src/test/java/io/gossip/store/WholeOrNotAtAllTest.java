@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A change that runs out of memory or stack has happened, with all that follows from it, or has not. */
+@Tag("long")
 final class WholeOrNotAtAllTest {
     /** Errors that all changes together come to at the least: less than one for each would try nothing out. */
     private static final int MIN_ERRORS = 100;
 
     private static final String ERRORS = "errors=";
 
-    @Tag("long")
     @Test
     void shouldHaveChangedAllOrNothingWhenMemoryEndsAnywhere() throws IOException, InterruptedException {
         assertEquals(1, run(ScarceSteps.class, "-Xmx12m", "-XX:-UseTLAB").size());

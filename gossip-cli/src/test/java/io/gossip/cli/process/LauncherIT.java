@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script at the top level, against a copy of the tree in which there is nothing to build. */
 @Timeout(600)
+@Tag("long")
 class LauncherIT {
     private static final Path SCRIPT = Path.of("../gossip").toAbsolutePath().normalize();
 

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.duties.vote.SmallModel.Rule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Two never have one part at once, whatever the network and the voters' restarts do; and each rule is needed for that. */
+@Tag("long")
 class AllStatesTest {
     @Test
     void shouldHaveNoStateInWhichTwoHoldOnePart() {

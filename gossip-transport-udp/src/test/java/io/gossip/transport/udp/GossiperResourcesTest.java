@@ -24,11 +24,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node that has stopped holds nothing: counted in threads, descriptors and direct buffers, by the JVM and the system. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class GossiperResourcesTest {
     private static final int CYCLES = 200;
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
