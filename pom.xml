@@ -36,25 +36,25 @@
 
   <modules>
     <module>gossip-bom</module>
-    <module>gossip-jqwik</module>
+    <module>testing/gossip-jqwik</module>
     <module>gossip-api</module>
     <module>gossip-store</module>
     <module>gossip-core</module>
-    <module>gossip-sim</module>
-    <module>gossip-testkit</module>
-    <module>gossip-duties</module>
-    <module>gossip-services</module>
-    <module>gossip-sim-tests</module>
+    <module>testing/gossip-sim</module>
+    <module>testing/gossip-testkit</module>
+    <module>extensions/gossip-duties</module>
+    <module>extensions/gossip-services</module>
+    <module>testing/gossip-sim-tests</module>
     <module>gossip-transport-udp</module>
-    <module>gossip-grpc</module>
+    <module>extensions/gossip-grpc</module>
     <module>gossip-transport-aeron</module>
-    <module>gossip-memberlist</module>
-    <module>gossip-micrometer</module>
-    <module>gossip-spring-boot-starter</module>
-    <module>gossip-http</module>
+    <module>extensions/gossip-memberlist</module>
+    <module>extensions/gossip-micrometer</module>
+    <module>extensions/gossip-spring-boot-starter</module>
+    <module>extensions/gossip-http</module>
     <module>gossip-cli</module>
     <module>gossip-bench</module>
-    <module>gossip-stress</module>
+    <module>testing/gossip-stress</module>
     <module>gossip-it</module>
   </modules>
 
@@ -805,7 +805,7 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Runs only the merge properties of the store: -Pmerge -pl gossip-testkit -am. The modules that contain them override this. -->
+    <!-- Runs only the merge properties of the store: -Pmerge -pl testing/gossip-testkit -am. The modules that contain them override this. -->
     <profile>
       <id>merge</id>
       <properties>

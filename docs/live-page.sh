@@ -60,7 +60,7 @@ picture "$docs/live-page-numbered.png" 1060 790 "file://$folder/numbered.html"
 
 [[ $# -gt 0 ]] || exit 0
 mkdir -p "$1"
-java -cp "${CLASSPATH:-$docs/../gossip-cli/target/gossip-run.jar}" "$docs/../gossip-http/src/test/java/io/gossip/http/MadeUpCluster.java" 0 500 \
+java -cp "${CLASSPATH:-$docs/../gossip-cli/target/gossip-run.jar}" "$docs/../extensions/gossip-http/src/test/java/io/gossip/http/MadeUpCluster.java" 0 500 \
     > "$folder/500" 2>&1 &
 await 500 http:
 dark=--blink-settings=preferredColorScheme=0

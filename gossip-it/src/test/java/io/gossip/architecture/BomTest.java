@@ -41,7 +41,7 @@ class BomTest {
         for (int i = 0; i < modules.getLength(); i++) {
             final String module = modules.item(i).getTextContent().strip();
             if (isPublished(parse(GossipModule.root().resolve(module).resolve("pom.xml")))) {
-                published.add(module);
+                published.add(Path.of(module).getFileName().toString());
             }
         }
         final Set<String> table = Stream.of(GossipModule.values())

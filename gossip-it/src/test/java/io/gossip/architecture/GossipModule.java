@@ -228,7 +228,13 @@ enum GossipModule {
     }
 
     Path directory() {
-        return root().resolve(artifactId());
+        final String parent =
+                switch (this) {
+                    case DUTIES, SERVICES, GRPC, HTTP, MICROMETER, SPRING_BOOT_STARTER, MEMBERLIST -> "extensions";
+                    case SIM, TESTKIT, STRESS -> "testing";
+                    default -> "";
+                };
+        return root().resolve(parent).resolve(artifactId());
     }
 
     /** The directory of the whole build; surefire runs each module's tests in the module's own. */

@@ -36,7 +36,7 @@ class PublishedPomTest {
     @Test
     void shouldSayWhatEachModuleIs() throws Exception {
         for (final GossipModule module : GossipModule.values()) {
-            final Set<String> elements = childrenOf(module.artifactId());
+            final Set<String> elements = childrenOf(module.directory().toString());
             assertTrue(elements.containsAll(List.of("name", "description")), module::artifactId);
         }
     }

@@ -125,7 +125,7 @@ class TestSourcesTest {
     }
 
     private static List<Path> testSources() throws IOException {
-        try (Stream<Path> directories = Files.list(GossipModule.root())) {
+        try (Stream<Path> directories = Files.walk(GossipModule.root(), 2)) {
             return directories
                     .map(directory -> directory.resolve("src/test/java"))
                     .filter(Files::isDirectory)

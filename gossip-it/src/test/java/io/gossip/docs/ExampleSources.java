@@ -18,7 +18,7 @@ final class ExampleSources {
     private final Map<Path, String> texts = new HashMap<>();
 
     ExampleSources() throws IOException {
-        try (Stream<Path> modules = Files.list(Sources.ROOT)) {
+        try (Stream<Path> modules = Files.walk(Sources.ROOT, 2)) {
             for (final Path module : modules.toList()) {
                 for (final String folder :
                         module.endsWith("example") ? List.of("src") : List.of("src/test/java", "src/consumers")) {
@@ -58,7 +58,10 @@ final class ExampleSources {
 
     /** A test, or named by one of the same module. */
     private boolean isRun(final Path source) {
-        final Path module = Sources.ROOT.resolve(Sources.ROOT.relativize(source).getName(0));
+        final Path module = Stream.iterate(source, Path::getParent)
+                .filter(folder -> folder.endsWith("src"))
+                .findFirst()
+                .orElseThrow();
         return isTest(source)
                 || texts.entrySet().stream()
                         .filter(other -> other.getKey().startsWith(module) && isTest(other.getKey()))

@@ -20,7 +20,7 @@ final class Sources {
      */
     static Path java(final String name) {
         final String file = name.replace('.', '/') + ".java";
-        try (Stream<Path> modules = Files.list(ROOT)) {
+        try (Stream<Path> modules = Files.walk(ROOT, 2)) {
             return modules.map(module -> module.resolve("src/main/java").resolve(file))
                     .filter(Files::exists)
                     .findFirst()

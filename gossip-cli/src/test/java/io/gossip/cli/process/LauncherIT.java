@@ -32,8 +32,8 @@ class LauncherIT {
                 "gossip-core",
                 "gossip-transport-udp",
                 "gossip-transport-aeron",
-                "gossip-http",
-                "gossip-sim",
+                "extensions/gossip-http",
+                "testing/gossip-sim",
                 "gossip-cli")) {
             Files.createDirectories(tree.resolve(module).resolve("src/main"));
             Files.createFile(tree.resolve(module).resolve("pom.xml"));

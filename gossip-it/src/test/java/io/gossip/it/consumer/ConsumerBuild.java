@@ -59,7 +59,7 @@ final class ConsumerBuild {
 
     /** The type that docs/testing.md shows, with its tests. */
     private static void copyLaws() throws IOException {
-        final Path from = ROOT.resolve("gossip-testkit/src/test/java/io/gossip/testkit/example");
+        final Path from = ROOT.resolve("testing/gossip-testkit/src/test/java/io/gossip/testkit/example");
         final Path tests = Files.createDirectories(DIRECTORY.resolve("laws/src/test/java/consumer"));
         for (final String name : List.of("Offer.java", "OfferTest.java")) {
             Files.writeString(
@@ -123,7 +123,7 @@ final class ConsumerBuild {
                         "-Dmaven.repo.local.tail=" + System.getProperty("gossip.localRepository"),
                         "-DargLine=" + SHORT_LIVED,
                         // Properties draw the same values in every build, here too.
-                        "-Dmaven.test.additionalClasspath=" + ROOT.resolve("gossip-jqwik/target/classes"),
+                        "-Dmaven.test.additionalClasspath=" + ROOT.resolve("testing/gossip-jqwik/target/classes"),
                         "package")
                 .directory(DIRECTORY.toFile());
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
