@@ -36,8 +36,12 @@ class GivenNamesTest {
     /** Programs and simulations write keys of their own, as applications do. */
     private static List<String> names() throws IOException {
         final List<String> names = new ArrayList<>();
-        for (final String module :
-                List.of("gossip-api", "gossip-core", "extensions/gossip-duties", "extensions/gossip-services", "extensions/gossip-http")) {
+        for (final String module : List.of(
+                "gossip-api",
+                "gossip-core",
+                "extensions/gossip-duties",
+                "extensions/gossip-services",
+                "extensions/gossip-http")) {
             try (Stream<Path> sources = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
                 for (final Path source : sources.filter(file -> file.toString().endsWith(".java"))
                         .toList()) {
