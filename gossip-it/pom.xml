@@ -282,7 +282,7 @@
 
   <profiles>
     <profile>
-      <!-- A measurement: -Pmeasure -Dmeasure=JoinStorm, IdleCost, StartUp, SpringStartUp, LargeCluster, NarrowLink, Peers and others; see docs/results.md. -->
+      <!-- A measurement: -Pmeasure -Dmeasure=IdleCost, StartUp, LargeCluster or Peers; see docs/results.md. -->
       <id>measure</id>
       <properties>
         <measure.arguments/>
@@ -390,87 +390,6 @@
                   <compileSourceRoots>
                     <root>${project.basedir}/src/test/java</root>
                     <root>${project.basedir}/src/peers/java</root>
-                  </compileSourceRoots>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Sources of the measurements SpringStartUp, Nights and Restarts, and an application's Spring. -->
-      <id>spring</id>
-      <activation>
-        <property>
-          <name>measure</name>
-          <value>SpringStartUp</value>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-starter-web</artifactId>
-          <version>${spring-boot-3.version}</version>
-          <scope>test</scope>
-          <exclusions>
-            <!-- The JDK's logging does as well. -->
-            <exclusion>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-starter-logging</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>org.springframework.boot</groupId>
-          <artifactId>spring-boot-actuator-autoconfigure</artifactId>
-          <version>${spring-boot-3.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.springframework.cloud</groupId>
-          <artifactId>spring-cloud-starter-loadbalancer</artifactId>
-          <version>${spring-cloud-4.version}</version>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>org.springframework.boot</groupId>
-              <artifactId>spring-boot-starter-logging</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-        <dependency>
-          <groupId>io.micrometer</groupId>
-          <artifactId>micrometer-registry-prometheus</artifactId>
-          <version>${micrometer.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>net.javacrumbs.shedlock</groupId>
-          <artifactId>shedlock-spring</artifactId>
-          <version>${shedlock.version}</version>
-          <scope>test</scope>
-          <exclusions>
-            <!-- It takes the application's. -->
-            <exclusion>
-              <groupId>org.springframework</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compileSourceRoots>
-                    <root>${project.basedir}/src/test/java</root>
-                    <root>${project.basedir}/src/spring/java</root>
                   </compileSourceRoots>
                 </configuration>
               </execution>

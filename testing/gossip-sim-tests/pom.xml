@@ -139,34 +139,5 @@
         </plugins>
       </build>
     </profile>
-    <!-- Whole tables of docs/results.md: -Pexperiment -Dexperiment=SlowMembers. -->
-    <profile>
-      <id>experiment</id>
-      <properties>
-        <experiment.arguments/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>experiment</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <classpathScope>test</classpathScope>
-                  <commandlineArgs>-classpath %classpath io.gossip.experiment.${experiment} ${experiment.arguments}</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
   </profiles>
 </project>

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Once; often, and with 32 nodes over either transport, it is a measurement (docs/results.md). */
+/** Starts all nodes of a cluster at the same moment. */
 @Isolated
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class JoinStormIT {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Nodes whose links are bad do not take healthy ones with them. More seeds: docs/results.md. */
+/** Nodes whose links are bad do not take healthy ones with them. */
 @Tag("long")
 class AdverseSimulation {
     private static final int NODES = 64;

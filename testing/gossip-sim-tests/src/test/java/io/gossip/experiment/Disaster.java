@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -21,7 +20,6 @@ public final class Disaster {
     private static final Duration SPAN = Duration.ofSeconds(12);
     private static final Duration STEP = Duration.ofMillis(1);
     private static final int STEPS_BETWEEN_WRITES = 50;
-    private static final int MS_PER_S = 1_000;
 
     private final VirtualCluster cluster;
     private final List<String> survivors;
@@ -153,29 +151,5 @@ public final class Disaster {
 
     private boolean knowsAll(final String id) {
         return found.getOrDefault(id, Set.of()).size() == gone.size();
-    }
-
-    /** Prints a line for each disaster; the argument is how many seeds each has, 3 without. */
-    public static void main(final String[] arguments) {
-        final int seeds = arguments.length == 0 ? 3 : Integer.parseInt(arguments[0]);
-        for (int seed = 1; seed <= seeds; seed++) {
-            print("90 of 100 killed", kill(100, 90, seed));
-            print("60 of 100 cut off", cutOff(100, 60, MembershipMode.OPEN, seed));
-        }
-        for (int seed = 1; seed <= seeds; seed++) {
-            print("500 of 1,000 killed", kill(1_000, 500, seed));
-        }
-    }
-
-    private static void print(final String what, final Result result) {
-        System.out.printf(
-                Locale.ROOT,
-                "%-20s quorum given up after %.1f s, all known after %.1f s; a write %d ms, median, %d ms, longest; healthy taken for dead: %d%n",
-                what,
-                (double) result.quorumGivenUpMs() / MS_PER_S,
-                (double) result.allKnownMs() / MS_PER_S,
-                result.medianMs(),
-                result.longestMs(),
-                result.healthyTakenForDead());
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Three regions of ten members, 80 ms apart. More seeds, and all figures: {@link FarApart}. */
+/** Three regions of ten members, 80 ms apart. */
 @Tag("long")
 class FarSimulation {
     private static final int NODES = 30;

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.HdrHistogram.Histogram;
@@ -162,33 +161,5 @@ public final class Load {
                 lateByOwner[owner] += lateNs;
             }
         }
-    }
-
-    /** Prints a line for each load; the argument is how many seeds each has, 1 without. */
-    public static void main(final String[] arguments) {
-        final int seeds = arguments.length == 0 ? 1 : Integer.parseInt(arguments[0]);
-        for (int seed = 1; seed <= seeds; seed++) {
-            print("1,000 writes a second, 40 nodes", run(Plan.usual(40, 1_000), 9, seed));
-            print(
-                    "the same, byteBudget 64,000 alone",
-                    run(Plan.usual(40, 1_000).fixed(64_000).upTo(64_000), 9, seed));
-            print("the same, links take 130 kB/s", run(Plan.usual(40, 1_000).over(130_000), 9, seed));
-            print(
-                    "10,000 a second, 4 MB, links of 23 MB/s",
-                    run(Plan.usual(40, 10_000).upTo(4_000_000).over(23_000_000), 6, seed));
-        }
-    }
-
-    private static void print(final String what, final Result result) {
-        System.out.printf(
-                Locale.ROOT,
-                "%-40s late by %.1f ms, median, %.0f ms, 99 %%, %.0f ms, longest; %d B/s sent per node; taken for dead: %d; %s%n",
-                what,
-                result.medianMs(),
-                result.p99Ms(),
-                result.longestMs(),
-                result.bytesPerSecond(),
-                result.dead(),
-                result.worstFinding().orElse("no finding"));
     }
 }

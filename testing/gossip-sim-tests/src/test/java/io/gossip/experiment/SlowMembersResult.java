@@ -29,11 +29,6 @@ record SlowMembersResult(long falsePositives, long atHealthy, long packets, long
                         .toList());
     }
 
-    /** @return the same without detections: where an anomaly may end before it, only the early ones are seen */
-    SlowMembersResult withoutDetections() {
-        return new SlowMembersResult(falsePositives, atHealthy, packets, bytes, List.of());
-    }
-
     /** @return milliseconds, 0 when nothing was detected */
     long detectionMs(final double percentile) {
         final Histogram histogram = new Histogram(3);

@@ -7,7 +7,7 @@ import io.gossip.sim.scenario.SlowMembers;
 import java.time.Duration;
 
 /**
- * One run: of 128 nodes some are slow for two minutes.
+ * One run of a cluster in which some nodes are slow.
  *
  * @param detector what is measured
  * @param slow how many nodes are slow
@@ -15,12 +15,6 @@ import java.time.Duration;
  * @param seed everything random follows from it
  */
 record SlowMembersRun(Detector detector, int slow, Duration anomaly, long seed) {
-    static final int NODES = 128;
-    static final Duration SPAN = Duration.ofMinutes(2);
-
-    SlowMembersResult run() {
-        return run(NODES, SPAN);
-    }
 
     SlowMembersResult run(final int nodes, final Duration span) {
         final ExperimentSettings settings = ExperimentSettings.of(new SlowMembers(anomaly), nodes)

@@ -9,7 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A part of the Lifeguard experiment; {@link SlowMembers} runs all of it. */
+/** Repeats a part of the experiment of the Lifeguard paper (Dadgar, Phillips, Currey, 2018, section V). */
 @Tag("long")
 class SlowMembersSimulation {
     private static final int NODES = 100;

@@ -1,5 +1,2 @@
-/**
- * Experiments on failure detection whose results stand in docs/results.md: whole grids by a command, a part of each in
- * every build. Clusters of the real code in virtual time, one seed, one result.
- */
+/** Simulations of slow members, bad links, distant regions, heavy load and mass failures, with their fixtures. */
 package io.gossip.experiment;
