@@ -678,7 +678,7 @@ public final class GossiperBuilder {
     NodeOperations operations() {
         return operations.maxByteBudget().isPresent() || isByteBudgetFixed
                 ? operations
-                : operations.withMaxByteBudget(NodeOperations.DEFAULT_MAX_BYTE_BUDGET);
+                : operations.withDefaultByteBudgets();
     }
 
     private MembershipMode modeToUse() {

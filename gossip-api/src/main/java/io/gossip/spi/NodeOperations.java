@@ -36,6 +36,7 @@ public final class NodeOperations {
     private Set<NodeId> voters = Set.of();
     private Optional<Duration> dutyTime = Optional.empty();
     private OptionalLong maxByteBudget = OptionalLong.empty();
+    private boolean hasDefaultByteBudgets;
     private String zone = "";
     private boolean isOnlooker;
 
@@ -55,6 +56,7 @@ public final class NodeOperations {
         copy.voters = voters;
         copy.dutyTime = dutyTime;
         copy.maxByteBudget = maxByteBudget;
+        copy.hasDefaultByteBudgets = hasDefaultByteBudgets;
         copy.zone = zone;
         copy.isOnlooker = isOnlooker;
         return copy;
@@ -253,6 +255,19 @@ public final class NodeOperations {
     public NodeOperations withMaxByteBudget(final long value) {
         final NodeOperations next = copy();
         next.maxByteBudget = OptionalLong.of(value);
+        next.hasDefaultByteBudgets = false;
+        return next;
+    }
+
+    /** {@return whether no byte budget was set, so that only congestion control limits bulk transfers} */
+    public boolean hasDefaultByteBudgets() {
+        return hasDefaultByteBudgets;
+    }
+
+    /** {@return the same for a node on which no byte budget was set} */
+    public NodeOperations withDefaultByteBudgets() {
+        final NodeOperations next = withMaxByteBudget(DEFAULT_MAX_BYTE_BUDGET);
+        next.hasDefaultByteBudgets = true;
         return next;
     }
 
@@ -298,6 +313,7 @@ public final class NodeOperations {
                 voters,
                 dutyTime,
                 maxByteBudget,
+                hasDefaultByteBudgets,
                 zone,
                 isOnlooker);
     }

@@ -7,7 +7,7 @@ final class Pairs {
     private Pairs() {}
 
     /**
-     * One packet of digests from one to the other, whose answer comes back, and the answer to that.
+     * One packet of digests from one to the other, and all packets that follow from it.
      *
      * @return bytes that went either way
      */
@@ -15,7 +15,11 @@ final class Pairs {
         asker.tick();
         holder.tick();
         asker.offer();
-        return deliver(asker, holder) + deliver(holder, asker) + deliver(asker, holder);
+        long bytes = 0;
+        do {
+            bytes += deliver(asker, holder) + deliver(holder, asker);
+        } while (asker.sent().count() > 0);
+        return bytes;
     }
 
     private static long deliver(final ReplicaPeer from, final ReplicaPeer to) {

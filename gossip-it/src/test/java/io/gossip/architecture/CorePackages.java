@@ -12,6 +12,8 @@ public final class CorePackages {
             List.of("antientropy", "join", "view"),
             List.of("probe", "seal"),
             List.of("spread"),
+            List.of("send"),
+            List.of("flow"),
             List.of("membership", "metric"),
             List.of("wire", "finding"),
             List.of("counters", "probation", "task"));

@@ -2,7 +2,7 @@ package io.gossip.core.antientropy;
 
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.membership.PeerSampler;
-import io.gossip.core.spread.Outbox;
+import io.gossip.core.send.Outbox;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.Replica;
 

@@ -21,6 +21,10 @@ final class FollowingSink extends ForwardingChunkSink {
         return this;
     }
 
+    long targetVersion() {
+        return targetVersion;
+    }
+
     /** Moves the digest entry to where its owner will be once the last chunk has arrived. */
     void follow(final OwnerDigest asker) {
         final boolean sameLife = asker.counter() == counter && asker.nonce() == nonce;

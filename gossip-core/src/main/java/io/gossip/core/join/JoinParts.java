@@ -2,7 +2,7 @@ package io.gossip.core.join;
 
 import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.MemberTable;
-import io.gossip.core.spread.Outbox;
+import io.gossip.core.send.Outbox;
 import java.util.random.RandomGenerator;
 
 /**

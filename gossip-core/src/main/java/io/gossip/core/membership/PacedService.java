@@ -7,7 +7,5 @@ public enum PacedService {
     /** The whole table, on the member's request. */
     TABLE_REPLY,
     /** Introductions of other members. */
-    INTRODUCTION,
-    /** A message of the reliable lane in answer to digests. */
-    BULK
+    INTRODUCTION
 }

@@ -6,7 +6,7 @@ import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.membership.PeerSampler;
-import io.gossip.core.spread.Outbox;
+import io.gossip.core.send.Outbox;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.Replica;
 import java.util.random.RandomGenerator;

@@ -6,6 +6,7 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
@@ -52,7 +53,7 @@ final class Corrections {
     /** Once for each packet, however often that gives reason to. */
     private void tell(final MemberClaim claim, final NodeAddress destination) {
         final Told next = new Told(claim.idHash(), destination);
-        if (!toldByPacket.contains(next) && isAnyLeft() && parts.outbox.allowsStranger()) {
+        if (!toldByPacket.contains(next) && isAnyLeft() && parts.outbox.flow().allows(TrafficClass.UNKNOWN_PEER)) {
             toldByPacket.add(next);
             parts.outbox.packet().tryMember(claim);
             parts.outbox.sendToStranger(destination);

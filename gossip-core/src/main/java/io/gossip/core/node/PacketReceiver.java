@@ -4,6 +4,7 @@ import io.gossip.Generation;
 import io.gossip.Incarnation;
 import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.ClaimOutcome;
 import io.gossip.core.membership.Member;
 import io.gossip.core.probe.Arrival;
@@ -88,14 +89,14 @@ final class PacketReceiver implements MessageHandler {
         writes.beginRound(now);
     }
 
-    void beginPacket() {
+    void beginPacket(final int bulkLength) {
         senderHash = 0;
         seenTemplates = 0;
         isAnswerToJoin = false;
         isDenied = false;
         corrections.beginPacket();
-        writes.beginPacket();
-        parts.sharedWrites.beginPacket();
+        writes.beginPacket(bulkLength);
+        parts.broadcastReceiver.beginPacket();
     }
 
     /** The packet is done: pulls it gave rise to go to its sender. */
@@ -103,7 +104,7 @@ final class PacketReceiver implements MessageHandler {
         if (isFromMember()) {
             final Member sender = parts.table.find(senderHash);
             parts.pulls.flush(sender);
-            parts.sharedWrites.endPacket(sender);
+            parts.broadcastReceiver.endPacket(sender);
             parts.silence.onHeard(sender, nowNs);
             parts.detector.ports().onPacketFrom(sender);
         } else {
@@ -178,6 +179,7 @@ final class PacketReceiver implements MessageHandler {
             case PROBE -> parts.detector.prober().onAck(from.lane(), from.senderHash(), sequence, nowNs);
             case REQUEST -> parts.pinger.onAck(sequence, nowNs);
             case RELAY -> parts.responder.onAck(sequence);
+            case TRANSFER -> parts.bulk.onAck(from.senderHash(), sequence, nowNs);
             case CHECK -> parts.detector.verifier().onAck(from.senderHash(), sequence, nowNs);
             case ARRIVAL -> {} // as above
         }
@@ -308,7 +310,7 @@ final class PacketReceiver implements MessageHandler {
         if (!isFirst(JoinDecoder.TEMPLATE_ID)
                 || hash != from.senderHash()
                 || from.lane() != Lane.BEST_EFFORT
-                || !parts.outbox.allowsStranger()) {
+                || !parts.outbox.flow().allows(TrafficClass.UNKNOWN_PEER)) {
             return;
         }
         if (hash == parts.self.hash()) {
@@ -343,7 +345,7 @@ final class PacketReceiver implements MessageHandler {
         if (isFirst(JoinDecoder.TEMPLATE_ID)
                 && corrections.isAnyLeft()
                 && from.lane() == Lane.BEST_EFFORT
-                && parts.outbox.allowsStranger()) {
+                && parts.outbox.flow().allows(TrafficClass.UNKNOWN_PEER)) {
             final JoinVerdict verdict = join.clusterId().equals(memory.config.clusterId())
                     ? JoinVerdict.OTHER_VERSION
                     : JoinVerdict.OTHER_CLUSTER;
@@ -434,12 +436,12 @@ final class PacketReceiver implements MessageHandler {
 
     @Override
     public void onShare(final PacketOrigin from, final ShareDecoder share) {
-        parts.sharedWrites.onShare(false, share.rangeFrom(), share.rangeTo(), (int) share.token());
+        parts.broadcastReceiver.onShare(false, share.rangeFrom(), share.rangeTo(), (int) share.token());
     }
 
     @Override
     public void onZoneShare(final PacketOrigin from, final ZoneShareDecoder share) {
-        parts.sharedWrites.onShare(true, share.rangeFrom(), share.rangeTo(), (int) share.token());
+        parts.broadcastReceiver.onShare(true, share.rangeFrom(), share.rangeTo(), (int) share.token());
     }
 
     @Override
@@ -447,7 +449,7 @@ final class PacketReceiver implements MessageHandler {
         final Member member = presentSender(from);
         if (member != null) {
             for (final TakenDecoder.TokensDecoder one : taken.tokens()) {
-                parts.shares.onTaken(member, from.lane(), (int) one.token(), nowNs);
+                parts.broadcaster.onTaken(member, from.lane(), (int) one.token(), nowNs);
             }
         }
     }

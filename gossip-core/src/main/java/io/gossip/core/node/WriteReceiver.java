@@ -3,6 +3,7 @@ package io.gossip.core.node;
 import io.gossip.Generation;
 import io.gossip.NodeCounter;
 import io.gossip.core.antientropy.MergedOwners;
+import io.gossip.core.membership.Member;
 import io.gossip.core.node.NodeReactions.Way;
 import io.gossip.core.wire.sbe.RumorIdsDecoder;
 import io.gossip.store.ChunkSource;
@@ -16,6 +17,10 @@ final class WriteReceiver {
     private final MergedOwners merged;
     private final OwnerDigest visible = new OwnerDigest();
     private long nowNs;
+
+    /** The length of the packet if it came on the reliable lane or in fragments, otherwise 0. */
+    private int bulkLength;
+
     /** Of the message that is being read. */
     private long senderHash;
 
@@ -28,13 +33,14 @@ final class WriteReceiver {
         nowNs = now;
     }
 
-    void beginPacket() {
+    void beginPacket(final int bulkMessageLength) {
+        bulkLength = bulkMessageLength;
         merged.beginPacket();
     }
 
     void onChunk(final long sender, final ChunkSource chunk) {
         senderHash = sender;
-        final boolean isShared = parts.sharedWrites.takeAnnounced() && isFromMember();
+        final boolean isShared = parts.broadcastReceiver.takeAnnounced() && isFromMember();
         try {
             take(chunk, isShared);
         } finally {
@@ -43,10 +49,10 @@ final class WriteReceiver {
         if (isShared) {
             if (parts.store.replica().visible(chunk.ownerHash(), visible)
                     && chunk.fromVersionExclusive() < visible.frontier()) {
-                parts.shares.onShared(chunk.ownerHash(), chunk.fromVersionExclusive());
+                parts.broadcaster.onShared(chunk.ownerHash(), chunk.fromVersionExclusive());
             }
             final int lifeTag = parts.store.hash().ofLife(chunk.counter(), chunk.nonce());
-            parts.sharedWrites.onWrite(
+            parts.broadcastReceiver.onWrite(
                     chunk.ownerHash(), lifeTag, (int) chunk.targetVersion(), false, senderHash, nowNs);
         }
     }
@@ -55,6 +61,9 @@ final class WriteReceiver {
         parts.reactions.way(isShared ? Way.SHARE : chunk.isRumor() ? Way.RUMOR : Way.OTHER);
         // Of an owner whose record was changed often enough the sender is asked for all that is left at once.
         final MergeOutcome outcome = merged.contains(chunk.ownerHash()) ? MergeOutcome.PULL : merge(chunk);
+        if (bulkLength > 0 && (outcome == MergeOutcome.IGNORED || outcome == MergeOutcome.PULL) && isFromMember()) {
+            parts.pulls.downloads().onDuplicate(chunk.ownerHash(), senderHash, bulkLength, nowNs);
+        }
         switch (outcome) {
             case PULL -> {
                 onNews(chunk.ownerHash());
@@ -62,7 +71,7 @@ final class WriteReceiver {
             }
             case STAGED -> {
                 if (isFromMember()) {
-                    parts.pulls.onStaged(chunk.ownerHash());
+                    onStaged(chunk);
                 }
             }
             case SELF_OUTBID ->
@@ -81,9 +90,29 @@ final class WriteReceiver {
         }
     }
 
+    private void onStaged(final ChunkSource chunk) {
+        parts.pulls.onStaged(chunk.ownerHash());
+        if (bulkLength > 0) {
+            final Member sender = parts.table.find(senderHash);
+            final long missing = chunk.targetVersion() - chunk.toVersion();
+            parts.pulls
+                    .downloads()
+                    .onStaged(
+                            chunk.ownerHash(), missing, bulkLength, sender, parts.broadcaster.timeoutNs(sender), nowNs);
+        }
+    }
+
+    private void onAnnounced(final RumorIdsDecoder.IdsDecoder id) {
+        final Member sender = parts.table.find(senderHash);
+        final long timeoutNs = parts.broadcaster.timeoutNs(sender);
+        parts.pulls
+                .downloads()
+                .onAnnounced(id.owner(), (int) id.generationTag(), (int) id.versionLow(), sender, timeoutNs, nowNs);
+    }
+
     private void pull(final long owner, final boolean isShared) {
-        if (isShared && parts.shares.writesOften(owner)) {
-            parts.pulls.wantSoon(owner, parts.shares.timeoutNs(parts.table.find(senderHash)), nowNs);
+        if (isShared && parts.broadcaster.writesOften(owner)) {
+            parts.pulls.wantSoon(owner, parts.broadcaster.timeoutNs(parts.table.find(senderHash)), nowNs);
         } else {
             parts.pulls.wantRumor(owner, nowNs);
         }
@@ -97,10 +126,10 @@ final class WriteReceiver {
 
     void onRumorIds(final long sender, final RumorIdsDecoder rumors) {
         senderHash = sender;
-        final boolean isAnnounced = parts.sharedWrites.takeAnnounced() && isFromMember();
+        final boolean isAnnounced = parts.broadcastReceiver.takeAnnounced() && isFromMember();
         for (final RumorIdsDecoder.IdsDecoder id : rumors.ids()) {
             if (isAnnounced) {
-                parts.sharedWrites.onWrite(
+                parts.broadcastReceiver.onWrite(
                         id.owner(), (int) id.generationTag(), (int) id.versionLow(), true, senderHash, nowNs);
             }
             // About this node itself, too: who knows of a write that it does not will answer with it, and is outbid.
@@ -109,6 +138,9 @@ final class WriteReceiver {
                 final boolean isSeen = visible.lifeTag() != KeyedHash.NO_LIFE;
                 if (!isSeen || (int) id.generationTag() == visible.lifeTag()) {
                     onNews(id.owner());
+                    if (isAnnounced && id.owner() != parts.self.hash()) {
+                        onAnnounced(id);
+                    }
                 }
                 pull(id.owner(), isAnnounced);
             }

@@ -5,8 +5,8 @@ import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
-import io.gossip.core.spread.Bottleneck;
-import io.gossip.core.spread.Outbox;
+import io.gossip.core.flow.FlowControl;
+import io.gossip.core.send.Outbox;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -64,18 +64,21 @@ final class Backlog {
     private void report(final long nowNs) {
         final long count = counters.value(NodeCounter.LATE_PUBLISHES) - lateCount;
         final long lateMs = count == 0 ? 0 : TimeUnit.NANOSECONDS.toMillis((counters.latePublishNs() - lateNs) / count);
-        findings.replace(describe(outbox.bottleneck(), lateMs), nowNs);
+        findings.replace(describe(outbox.flow(), lateMs), nowNs);
     }
 
-    private static Finding describe(final Bottleneck limit, final long lateMs) {
+    private static Finding describe(final FlowControl flow, final long lateMs) {
         final String late = ", and values of others come " + lateMs + " ms late on average";
-        return switch (limit.cause()) {
-            case BYTE_BUDGET -> ofSetting("byteBudget", limit, late, "");
-            case MAX_BYTE_BUDGET -> ofSetting("maxByteBudget", limit, late, "");
+        return switch (flow.bottleneck()) {
+            case BYTE_BUDGET -> ofSetting("byteBudget", flow.rate(), late, "");
+            case MAX_BYTE_BUDGET -> ofSetting("maxByteBudget", flow.limits().maxBytesPerSecond(), late, "");
             case OLDER_MEMBERS ->
                 ofSetting(
-                        "byteBudget", limit, " while members of an older release are present" + late, "upgrade them, ");
-            case ANSWERS ->
+                        "byteBudget",
+                        flow.rate(),
+                        " while members of an older release are present" + late,
+                        "upgrade them, ");
+            case CONGESTION ->
                 new Finding(
                         FindingCode.FALLING_BEHIND,
                         "network",
@@ -84,13 +87,12 @@ final class Backlog {
         };
     }
 
-    private static Finding ofSetting(
-            final String setting, final Bottleneck limit, final String rest, final String first) {
+    private static Finding ofSetting(final String setting, final long limit, final String rest, final String first) {
         return new Finding(
                 FindingCode.FALLING_BEHIND,
                 setting,
-                "more is written than " + setting + "=" + limit.bytesPerSecond() + " lets this node send" + rest,
-                first + "write less, or set " + setting + " to " + STEP * limit.bytesPerSecond()
+                "more is written than " + setting + "=" + limit + " lets this node send" + rest,
+                first + "write less, or set " + setting + " to " + STEP * limit
                         + " on all nodes, if the network carries it");
     }
 }

@@ -10,7 +10,7 @@ import io.gossip.core.finding.Findings;
 import io.gossip.core.join.Joiner;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
-import io.gossip.core.spread.Outbox;
+import io.gossip.core.send.Outbox;
 import io.gossip.core.view.Snapshots;
 import io.gossip.spi.Transport;
 import io.gossip.spi.address.BindAddress;

@@ -79,7 +79,7 @@ public final class CheckPinger {
         final long roundTripNs = sent.takeRoundTripNs(sequence, sender, nowNs);
         final Member member = parts.table().find(sender);
         if (member != null && roundTripNs != SentPings.UNKNOWN) {
-            parts.outbox().congestion().onAnswered(member.link(), roundTripNs, nowNs);
+            parts.outbox().flow().onPingAck(member.link(), roundTripNs, nowNs);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.gossip.core.probe;
 
 import io.gossip.NodeId;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.SuspicionTimeouts;
 import io.gossip.core.task.TimedTask;
@@ -140,7 +141,7 @@ public final class Denials implements TimedTask {
     private void ask(final Question question, final long nowNs) {
         question.askedNs = nowNs;
         question.nextNs = nowNs + Math.max(suspicionNs(), denying.size() * TURN_NS);
-        if (parts.outbox().allowsChecks()) {
+        if (parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
             question.number = PingKind.REQUEST.number(random.nextInt());
             final PacketEncoder packet = parts.outbox().packet();
             if (question.denials > 0) {

@@ -1,6 +1,7 @@
 package io.gossip.core.probe;
 
 import io.gossip.GossipIntervals;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.MemberState;
@@ -88,7 +89,8 @@ final class MassFailureSweep implements TimedTask {
     @Override
     public void run(final long nowNs) {
         // Under congestion or severe loss many live members seem silent, and checking them all would make it worse.
-        final boolean isPaused = parts.outbox().isCrowded() || parts.loss().isSevere();
+        final boolean isPaused =
+                parts.outbox().flow().isSaturated() || parts.loss().isSevere();
         if (!isPaused) {
             countOverdue(nowNs);
         }
@@ -118,7 +120,7 @@ final class MassFailureSweep implements TimedTask {
         int started = 0;
         while (started < MAX_STARTS_PER_STEP
                 && checks.hasRoomForSweep()
-                && parts.outbox().allowsChecks()) {
+                && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
             final Member member = nextOrNull(nowNs);
             if (member == null) {
                 return;

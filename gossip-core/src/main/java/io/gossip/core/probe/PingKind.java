@@ -8,7 +8,8 @@ package io.gossip.core.probe;
  *    0  0  number       PROBE
  *    0  1  0  number    REQUEST
  *    0  1  1  number    ARRIVAL
- *    1  0  number       RELAY
+ *    1  0  0  number    RELAY
+ *    1  0  1  number    TRANSFER
  *    1  1  number       CHECK
  * </pre>
  */
@@ -20,13 +21,15 @@ public enum PingKind {
     /** Of the {@link ArrivalCheck}. Whoever is asked answers these in another way, so their bits are the same in all releases. */
     ARRIVAL(0b011, 3),
     /** Of the {@link Responder}, in the stead of somebody else. */
-    RELAY(0b10, 2),
+    RELAY(0b100, 3),
+    /** Ends a bulk message, or probes for its loss. */
+    TRANSFER(0b101, 3),
     /** Of the {@link CheckPinger}. */
     CHECK(0b11, 2);
 
     private static final int MOST_BITS = 3;
     /** By the upper three bits. */
-    private static final PingKind[] BY_BITS = {PROBE, PROBE, REQUEST, ARRIVAL, RELAY, RELAY, CHECK, CHECK};
+    private static final PingKind[] BY_BITS = {PROBE, PROBE, REQUEST, ARRIVAL, RELAY, TRANSFER, CHECK, CHECK};
 
     private final int prefix;
     private final int prefixLength;
@@ -42,7 +45,7 @@ public enum PingKind {
     }
 
     /** @return the number of this kind with the lower bits of that one */
-    int number(final int lowerBits) {
+    public int number(final int lowerBits) {
         return prefix | (lowerBits & (-1 >>> prefixLength));
     }
 

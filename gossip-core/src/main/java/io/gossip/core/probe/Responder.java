@@ -2,6 +2,7 @@ package io.gossip.core.probe;
 
 import io.gossip.Generation;
 import io.gossip.NodeAddress;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.PacketEncoder;
@@ -54,7 +55,7 @@ public final class Responder implements TimedTask {
         }
         final NodeAddress destination = replyAddress(from);
         final boolean isMember = isMember(from);
-        if (destination != null && (isMember || parts.outbox().allowsStranger())) {
+        if (destination != null && (isMember || parts.outbox().flow().allows(TrafficClass.UNKNOWN_PEER))) {
             final PacketEncoder ack = parts.outbox().begin(from.lane());
             final boolean isArrival = PingKind.of(sequence) == PingKind.ARRIVAL;
             if (!isMember

@@ -1,6 +1,7 @@
 package io.gossip.core.probe;
 
 import io.gossip.GossipIntervals;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Evidence;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.Suspicion;
@@ -103,7 +104,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
     private boolean isLeftToAccusers(final Member suspect, final long nowNs) {
         return suspect.suspicion().accuser() != parts.self().hash()
                 && !suspect.suspicion().isCondemned()
-                && parts.outbox().congestion().isFull(suspect.link(), nowNs);
+                && parts.outbox().flow().roundTrips().isCongested(suspect.link(), nowNs);
     }
 
     @Override
@@ -184,7 +185,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
     private void sendProbes(final MemberCheck check, final long nowNs) {
         check.scheduleNextStep(nowNs);
         // After a mass failure the send rate does not cover all checks. The rest try again at their next step.
-        if (check.needsPing() && parts.outbox().allowsChecks()) {
+        if (check.needsPing() && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
             check.onPingSent();
             pinger.ping(check.member);
         }
@@ -224,7 +225,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         final long finalNs = finalPingsNs(check.member);
         final long nextNs = Math.max(nowNs + stepNs, finalNs);
         check.scheduleFollowUp(hasEvidence ? nextNs : Math.min(nextNs, nowNs + check.ageNs(nowNs)));
-        if ((!hasEvidence || finalNs <= nowNs) && parts.outbox().allowsChecks()) {
+        if ((!hasEvidence || finalNs <= nowNs) && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
             pinger.ping(check.member);
         }
     }
@@ -291,6 +292,6 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
     }
 
     private boolean isRemote(final Member member, final long nowNs) {
-        return parts.outbox().congestion().isFar(member.link(), nowNs);
+        return parts.outbox().flow().roundTrips().isRemote(member.link(), nowNs);
     }
 }

@@ -1,7 +1,7 @@
 package io.gossip.core.seal;
 
 import io.gossip.NodeAddress;
-import io.gossip.core.spread.ByteBudget;
+import io.gossip.core.flow.TokenBucket;
 import io.gossip.spi.address.IpLiteral;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
@@ -24,9 +24,9 @@ final class UnknownBudget {
     private static final int IPV4_PREFIX = 3;
     private static final int IPV6_PREFIX = 6;
 
-    private final ByteBudget all;
-    private final ByteBudget[] ofNetworks;
-    private final ByteBudget[] ofAddresses;
+    private final TokenBucket all;
+    private final TokenBucket[] ofNetworks;
+    private final TokenBucket[] ofAddresses;
     private final long kept;
     private final LongSupplier entropy;
     private long factor;
@@ -37,7 +37,7 @@ final class UnknownBudget {
      * @param entropy numbers that nobody can guess
      */
     UnknownBudget(final long bytesPerSecond, final LongSupplier entropy) {
-        this.all = new ByteBudget(bytesPerSecond, bytesPerSecond);
+        this.all = new TokenBucket(bytesPerSecond, bytesPerSecond);
         this.kept = bytesPerSecond / KEPT;
         this.entropy = entropy;
         final long share = Math.max(1, bytesPerSecond / SHARE);
@@ -45,27 +45,27 @@ final class UnknownBudget {
         this.ofAddresses = buckets(share);
     }
 
-    private static ByteBudget[] buckets(final long share) {
-        final ByteBudget[] buckets = new ByteBudget[1 << BUCKET_BITS];
+    private static TokenBucket[] buckets(final long share) {
+        final TokenBucket[] buckets = new TokenBucket[1 << BUCKET_BITS];
         for (int i = 0; i < buckets.length; i++) {
-            buckets[i] = new ByteBudget(share, share);
+            buckets[i] = new TokenBucket(share, share);
         }
         return buckets;
     }
 
     /** @return whether something may be sent there now */
     boolean allows(final NodeAddress destination, final long nowNs) {
-        all.at(nowNs);
+        all.refill(nowNs);
         if (factor == 0 || nowNs >= factorEndNs) {
             factor = entropy.getAsLong() | 1;
             factorEndNs = nowNs + SHUFFLE_NS;
         }
         final byte[] address = bytesOf(destination);
-        if (networkOf(address, nowNs).left() > 0) {
-            return all.left() > 0;
+        if (networkOf(address, nowNs).tokens() > 0) {
+            return all.tokens() > 0;
         }
-        return all.left()
-                > (bucketOf(ofAddresses, address, address.length, nowNs).left() > 0 ? kept / 2 : kept);
+        return all.tokens()
+                > (bucketOf(ofAddresses, address, address.length, nowNs).tokens() > 0 ? kept / 2 : kept);
     }
 
     /** So much was sent there. */
@@ -77,8 +77,8 @@ final class UnknownBudget {
     }
 
     /** It makes no debts: others of the same bucket would pay them. */
-    private static void charge(final ByteBudget bucket, final int bytes) {
-        if (bucket.left() > 0) {
+    private static void charge(final TokenBucket bucket, final int bytes) {
+        if (bucket.tokens() > 0) {
             bucket.charge(bytes);
         }
     }
@@ -89,18 +89,19 @@ final class UnknownBudget {
     }
 
     /** The first 24 bits of an IPv4 address, the first 48 of others. */
-    private ByteBudget networkOf(final byte[] address, final long nowNs) {
+    private TokenBucket networkOf(final byte[] address, final long nowNs) {
         final int prefix = Math.min(address.length, address.length == 4 ? IPV4_PREFIX : IPV6_PREFIX);
         return bucketOf(ofNetworks, address, prefix, nowNs);
     }
 
-    private ByteBudget bucketOf(final ByteBudget[] buckets, final byte[] address, final int prefix, final long nowNs) {
+    private TokenBucket bucketOf(
+            final TokenBucket[] buckets, final byte[] address, final int prefix, final long nowNs) {
         long hash = prefix;
         for (int i = 0; i < prefix; i++) {
             hash = (hash + address[i]) * factor;
         }
-        final ByteBudget bucket = buckets[(int) (hash >>> (Long.SIZE - BUCKET_BITS))];
-        bucket.at(nowNs);
+        final TokenBucket bucket = buckets[(int) (hash >>> (Long.SIZE - BUCKET_BITS))];
+        bucket.refill(nowNs);
         return bucket;
     }
 }

@@ -1,5 +1,7 @@
 package io.gossip.core.spread;
 
+import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.send.Outbox;
 import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.PacketEncoder;
@@ -172,7 +174,7 @@ public final class News {
      * along does.
      */
     public void goAlong(final PacketEncoder packet, final Outbox outbox) {
-        if (outbox.affordable(Purpose.TICK, 1) > 0) {
+        if (outbox.flow().affordable(TrafficClass.GOSSIP, 1) > 0) {
             fill(packet, 1);
         }
     }

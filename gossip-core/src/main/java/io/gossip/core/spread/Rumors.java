@@ -1,8 +1,10 @@
 package io.gossip.core.spread;
 
 import io.gossip.GossipIntervals;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.PeerSampler;
+import io.gossip.core.send.Outbox;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.store.ChunkSink;
@@ -45,7 +47,7 @@ public final class Rumors implements TimedTask {
     private final EagerSink eager = new EagerSink(MAX_EAGER_ENTRY);
     private final OwnerDigest visible = new OwnerDigest();
     private final List<HotOwner> asIds = new ArrayList<>();
-    private Purpose purpose = Purpose.TICK;
+    private TrafficClass purpose = TrafficClass.GOSSIP;
     private int copies;
     private boolean isCrowd;
     private int eagerPackets;
@@ -115,8 +117,8 @@ public final class Rumors implements TimedTask {
     public void run(final long nowNs) {
         burstNs = NEVER;
         earliestBurstNs = nowNs + COALESCE_NS;
-        if (queue.hasFresh() && outbox.allows(Purpose.IMMEDIATE)) {
-            spread(draw(), Purpose.IMMEDIATE);
+        if (queue.hasFresh() && outbox.flow().allows(TrafficClass.BROADCAST)) {
+            spread(draw(), TrafficClass.BROADCAST);
         }
     }
 
@@ -134,20 +136,20 @@ public final class Rumors implements TimedTask {
 
     /** The round of the tick: everything with sends left, and news of members. */
     public void onTick() {
-        if (!isIdle() && outbox.allows(Purpose.TICK)) {
-            spread(draw(), Purpose.TICK);
+        if (!isIdle() && outbox.flow().allows(TrafficClass.GOSSIP)) {
+            spread(draw(), TrafficClass.GOSSIP);
         }
         tellCrowd();
     }
 
     /** Half of a large cluster may be gone, and the last to hear of it holds its quorum until then. Writes keep most of the budget. */
     private void tellCrowd() {
-        boolean isAllowed = news.isLargeCrowd() && outbox.allows(Purpose.TICK);
+        boolean isAllowed = news.isLargeCrowd() && outbox.flow().allows(TrafficClass.GOSSIP);
         for (int i = 0; i < MAX_CROWD_PACKETS && isAllowed; i++) {
             final List<Member> others = draw();
             news.fill(outbox.packet(), others.size());
             outbox.sendPacket(others);
-            isAllowed = news.isLargeCrowd() && outbox.hasPlenty();
+            isAllowed = news.isLargeCrowd() && outbox.flow().hasPlenty();
         }
     }
 
@@ -156,7 +158,7 @@ public final class Rumors implements TimedTask {
         return sampler.draw(sampler.size() < SEND_TO_ALL_BELOW - 1 ? sampler.size() : intervals.fanOut());
     }
 
-    private void spread(final List<Member> peers, final Purpose round) {
+    private void spread(final List<Member> peers, final TrafficClass round) {
         if (peers.isEmpty()) {
             return;
         }
@@ -170,7 +172,7 @@ public final class Rumors implements TimedTask {
         misfits = 0;
         final boolean isBacklog = queue.isBacklog();
         isCrowd |= isBacklog;
-        for (final HotOwner owner : round == Purpose.IMMEDIATE ? queue.fresh : queue.freshestFirst()) {
+        for (final HotOwner owner : round == TrafficClass.BROADCAST ? queue.fresh : queue.freshestFirst()) {
             final boolean isEager =
                     (!isBacklog && !owner.goesAsId()) || (owner.isFresh() && owner.ownerHash == ownHash);
             if (!isEager || !trySendEagerly(owner, peers)) {
@@ -206,7 +208,7 @@ public final class Rumors implements TimedTask {
         outbox.sendPacket(peers);
         outbox.packet();
         eagerPackets++;
-        if (!outbox.allows(purpose)) {
+        if (!outbox.flow().allows(purpose)) {
             misfits = MAX_MISFITS;
             return false;
         }
@@ -221,7 +223,7 @@ public final class Rumors implements TimedTask {
     /** What the budget does not allow waits with all its sends. */
     private void sendIds(final List<Member> peers) {
         int next = 0;
-        while (next < asIds.size() && outbox.allows(purpose)) {
+        while (next < asIds.size() && outbox.flow().allows(purpose)) {
             final PacketEncoder packet = outbox.packet();
             packet.tryBeginRumorIds();
             final int first = next;

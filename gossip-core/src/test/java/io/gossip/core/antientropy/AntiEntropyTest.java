@@ -12,10 +12,10 @@ import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
+import io.gossip.core.flow.SendLimits;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.Reaper;
-import io.gossip.core.spread.Budgets;
-import io.gossip.core.spread.Purpose;
 import io.gossip.spi.Lane;
 import io.gossip.store.OwnerDigest;
 import io.gossip.store.OwnerStore;
@@ -144,7 +144,7 @@ class AntiEntropyTest {
         final Exchange exchange = new Exchange(2, 9);
         spreadOverNodes(exchange, 300, 20);
         final Exchange.Node node = exchange.nodes.get(0);
-        final DigestOffer offer = new DigestOffer(node.replica(), node.parts.table, node.parts.outbox);
+        final DigestOffer offer = new DigestOffer(node.replica(), node.parts.table, node.parts.outbox, owner -> false);
         final Set<Long> covered = new HashSet<>();
         long expectedFrom = 0;
         for (int i = 0; i < 10 && (i == 0 || expectedFrom != 0); i++) {
@@ -165,8 +165,11 @@ class AntiEntropyTest {
         final Exchange exchange = new Exchange(2, 4);
         exchange.reconcile(5, 0);
         exchange.log.clear();
-        for (int i = 0; i < 100; i++) {
-            exchange.nodes.get(0).parts.store.self().put(StoreKey.bytes("k" + i), new byte[200]);
+        for (int i = 0; i < 90; i++) {
+            final Parts owner = new Parts(100 + i, i);
+            owner.store.self().put(KEY, new byte[200]);
+            exchange.holdEverywhere(owner.identity.id());
+            Exchange.transfer(owner, exchange.nodes.get(0), owner.identity.hash(), 400);
         }
         exchange.round(0);
         final Map<Lane, Integer> packets = new HashMap<>();
@@ -197,20 +200,23 @@ class AntiEntropyTest {
     }
 
     @Test
-    void shouldReconcileMoreThanOneMessageCanHoldOverSeveralRounds() {
+    void shouldReconcileMoreThanOneMessageCanHoldWithoutWaitingForTicks() {
         final Exchange exchange = new Exchange(2, 6);
         for (int i = 0; i < 30; i++) {
             exchange.nodes.get(0).parts.store.self().put(StoreKey.bytes("k" + i), new byte[60_000]);
         }
         final int rounds = exchange.reconcile(40, 0);
-        assertTrue(rounds > 2, "1.8 MB in messages of 256 KiB, rounds=" + rounds);
+        assertEquals(1, rounds);
+        final long sent =
+                exchange.log.stream().mapToLong(packet -> packet.bytes().length).sum();
+        assertTrue(sent < 1_820_000, "each value is sent once, sent=" + sent);
         assertEquals(60_000, valueOf(exchange.nodes.get(1), Cluster.id(0), "k29").length);
     }
 
     /** It takes longer than a replica waits before it asks for all at once, which no message can hold. */
     @Test
     void shouldReconcileARecordThatIsLongerThanTheBudgetOfManyRounds() {
-        final Exchange exchange = new Exchange(2, 6, new Budgets(64_000, Exchange.TICK_NS));
+        final Exchange exchange = new Exchange(2, 6, new SendLimits(64_000, Exchange.TICK_NS));
         for (int i = 0; i < 50; i++) {
             exchange.nodes.get(0).parts.store.self().put(StoreKey.bytes("k" + i), new byte[60_000]);
         }
@@ -222,7 +228,7 @@ class AntiEntropyTest {
     /** Rule L: in parts it would never be whole, so now and then it comes at once, whatever the budget has left. */
     @Test
     void shouldShowARecordNowAndThenThatChangesFasterThanTheBudgetAllows() {
-        final Exchange exchange = new Exchange(2, 7, new Budgets(64_000, Exchange.TICK_NS));
+        final Exchange exchange = new Exchange(2, 7, new SendLimits(64_000, Exchange.TICK_NS));
         final SelfWriter writer = exchange.nodes.get(0).parts.store.self();
         final Set<Long> seen = new TreeSet<>();
         for (int tick = 0; tick < 300; tick++) {
@@ -251,7 +257,7 @@ class AntiEntropyTest {
         final int busy = 100;
         final int quiet = 20;
         final int ticks = 60;
-        final Exchange exchange = new Exchange(2, 5, new Budgets(64_000, Exchange.TICK_NS));
+        final Exchange exchange = new Exchange(2, 5, new SendLimits(64_000, Exchange.TICK_NS));
         final List<Parts> owners = new ArrayList<>();
         for (int n = 10; n < 10 + busy + quiet; n++) {
             exchange.holdEverywhere(Cluster.id(n));
@@ -320,10 +326,10 @@ class AntiEntropyTest {
 
     @Test
     void shouldCompareWithWhomItMeetsWhenTheBudgetAllowsIt() {
-        final Exchange exchange = new Exchange(20, 5, new Budgets(64_000, Exchange.TICK_NS));
+        final Exchange exchange = new Exchange(20, 5, new SendLimits(64_000, Exchange.TICK_NS));
         final Exchange.Node node = exchange.nodes.get(0);
         node.parts.outbox.at(0);
-        while (node.parts.outbox.allows(Purpose.REPAIR)) {
+        while (node.parts.outbox.flow().allows(TrafficClass.REPAIR)) {
             node.antiEntropy.meet(node.parts.member(3));
         }
         node.parts.transport.take();

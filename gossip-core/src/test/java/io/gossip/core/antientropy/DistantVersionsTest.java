@@ -57,10 +57,7 @@ class DistantVersionsTest {
         final Parts parts = new Parts().withMembers(3);
         final Pulls pulls = new Pulls(parts.store.replica(), parts.outbox, Exchange.TICK_NS, 1_000);
         final AntiEntropy antiEntropy = new AntiEntropy(
-                new AntiEntropyParts(parts.store.replica(), Cluster.HASH, parts.table, parts.sampler, parts.outbox),
-                pulls,
-                Exchange.TICK_NS,
-                PathDoubts.NONE);
+                Exchange.partsOf(parts), pulls, Exchange.bulkSenderOf(parts), Exchange.TICK_NS, PathDoubts.NONE);
         parts.membership.apply(Cluster.alive(OWNER), true, 0);
         final Member owner = parts.member(OWNER);
         final long version = (1L << 32) + 9;

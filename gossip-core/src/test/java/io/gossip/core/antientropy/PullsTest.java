@@ -8,8 +8,8 @@ import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
-import io.gossip.core.spread.Budgets;
-import io.gossip.core.spread.Purpose;
+import io.gossip.core.flow.SendLimits;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.spi.Lane;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -182,10 +182,10 @@ class PullsTest {
 
     @Test
     void shouldAskTheNextHolderAtOnceWhereTheBudgetDidNotAllowTheQuestion() {
-        final Parts poor = new Parts(0, 42, new Budgets(10_000, 200 * Cluster.MS)).withMembers(3);
+        final Parts poor = new Parts(0, 42, new SendLimits(10_000, 200 * Cluster.MS)).withMembers(3);
         final Pulls withheld = new Pulls(poor.store.replica(), poor.outbox, TICK_NS, 1_000);
         poor.outbox.at(0);
-        while (poor.outbox.allows(Purpose.REPAIR)) {
+        while (poor.outbox.flow().allows(TrafficClass.REPAIR)) {
             poor.outbox.packet().tryMember(Cluster.alive(1));
             poor.outbox.send(Lane.BEST_EFFORT, Cluster.address(1));
         }

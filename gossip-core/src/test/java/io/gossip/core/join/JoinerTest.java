@@ -14,8 +14,8 @@ import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
-import io.gossip.core.spread.Budgets;
-import io.gossip.core.spread.Purpose;
+import io.gossip.core.flow.SendLimits;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
@@ -331,7 +331,7 @@ class JoinerTest {
     /** The budget is fixed at the default, so it saves up 12,800 bytes. */
     @Test
     void shouldLeaveMostOfTheBudgetToWritesWhenHundredsHaveFailed() {
-        final Parts tight = new Parts(0, 42, new Budgets(64_000, TICK_NS)).withMembers(300);
+        final Parts tight = new Parts(0, 42, new SendLimits(64_000, TICK_NS)).withMembers(300);
         final Joiner.Seeker pinger = (hash, address) -> {
             tight.outbox.packet().tryPingRequest(1, hash, 0);
             tight.outbox.send(Lane.BEST_EFFORT, address);
@@ -345,7 +345,7 @@ class JoinerTest {
         tight.outbox.at(10 * TICK_NS);
         large.run(10 * TICK_NS);
         assertTrue(sought.size() > 8, "sought=" + sought.size());
-        assertTrue(tight.outbox.allows(Purpose.IMMEDIATE), "sought=" + sought.size());
+        assertTrue(tight.outbox.flow().allows(TrafficClass.BROADCAST), "sought=" + sought.size());
     }
 
     @Test

@@ -351,11 +351,11 @@ class PacketReceiverTest {
 
     /** A ping in a packet of at least two parts. */
     private List<Sent> pingInParts() {
-        final PacketEncoder packet = other.outbox.bulkForParts();
+        final PacketEncoder packet = other.outbox.bulk(other.outbox.maxFragmentedLength());
         packet.tryPing(9, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP);
         packet.limit(2_000);
         while (packet.tryMember(Cluster.claim(MemberState.ALIVE, 1, FIRST, 0, false))) {}
-        other.outbox.sendInParts(Cluster.address(0));
+        other.outbox.sendFragments(1, Cluster.address(0), packet.buffer(), packet.end());
         final List<Sent> parts = other.transport.take();
         assertTrue(parts.size() > 1 && parts.stream().allMatch(part -> part.lane() == Lane.BEST_EFFORT));
         return parts;

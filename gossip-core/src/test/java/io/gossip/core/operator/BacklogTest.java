@@ -6,9 +6,9 @@ import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
-import io.gossip.core.spread.Budgets;
-import io.gossip.core.spread.Outbox;
-import io.gossip.core.spread.Purpose;
+import io.gossip.core.flow.SendLimits;
+import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.send.Outbox;
 import io.gossip.core.wire.PacketRoom;
 import io.gossip.spi.Lane;
 import java.util.List;
@@ -30,7 +30,7 @@ class BacklogTest {
                 2,
                 1_000,
                 PacketRoom.own(),
-                new Budgets(1_000, most, TICK_NS),
+                new SendLimits(1_000, most, true, TICK_NS),
                 () -> mayGrow,
                 parts.transport,
                 counters);
@@ -42,7 +42,7 @@ class BacklogTest {
         for (int tick = 0; tick < 50; tick++) {
             nowNs += TICK_NS;
             outbox.at(nowNs);
-            while (isBusy && outbox.allows(Purpose.TICK)) {
+            while (isBusy && outbox.flow().allows(TrafficClass.GOSSIP)) {
                 outbox.packet().tryNack(1);
                 outbox.send(Lane.BEST_EFFORT, Cluster.address(1));
             }

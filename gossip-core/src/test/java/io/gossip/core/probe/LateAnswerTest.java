@@ -48,7 +48,7 @@ class LateAnswerTest {
 
     @Test
     void shouldLookAtAMemberBehindAFullLinkAsSoonAsADeathIsTold() {
-        parts.outbox.congestion().onAnswered(suspect.link(), 1_000 * Cluster.MS, 0);
+        parts.outbox.flow().onPingAck(suspect.link(), 1_000 * Cluster.MS, 0);
         tell(MemberState.SUSPECT, 2);
         tell(MemberState.SUSPECT, 3);
         assertEquals(Long.MAX_VALUE, verifier.deadlineNs());

@@ -9,9 +9,9 @@ import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
+import io.gossip.core.flow.SendLimits;
 import io.gossip.core.membership.Evidence;
 import io.gossip.core.membership.Member;
-import io.gossip.core.spread.Budgets;
 import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
 import java.util.LinkedHashMap;
@@ -138,7 +138,7 @@ class SuspicionVerifierTest extends FailureDetectorCase {
     /** When half of a cluster is gone there is more to ask than the budget pays for. */
     @Test
     void shouldGoOnUntilTheBudgetHasLetEnoughPingsLeave() {
-        final Parts poor = new Parts(0, 42, new Budgets(100, 200 * Cluster.MS)).withMembers(99);
+        final Parts poor = new Parts(0, 42, new SendLimits(100, 200 * Cluster.MS)).withMembers(99);
         final SuspicionVerifier other = poor.detector().verifier();
         final Member silent = poor.member(1);
         poor.membership.suspect(silent, 0);

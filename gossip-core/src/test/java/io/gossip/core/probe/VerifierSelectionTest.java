@@ -71,7 +71,7 @@ class VerifierSelectionTest extends FailureDetectorCase {
     @Test
     void shouldLeaveMembersBehindAFullLinkToThoseWhoseOwnProbesFail() {
         putFarAway(suspect);
-        parts.outbox.congestion().onAnswered(suspect.link(), 1_000 * Cluster.MS, 0);
+        parts.outbox.flow().onPingAck(suspect.link(), 1_000 * Cluster.MS, 0);
         accuseByOthers(2, 3);
         assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
         verifier.onUnanswered(suspect, 0);

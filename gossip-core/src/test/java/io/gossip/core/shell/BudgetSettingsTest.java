@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.InvalidValueException;
+import io.gossip.core.flow.SendLimits;
 import io.gossip.core.node.NodeBudgets;
-import io.gossip.core.spread.Budgets;
 import org.junit.jupiter.api.Test;
 
 /** The budgets that a node gets from the builder. No node is started. */
@@ -19,7 +19,7 @@ class BudgetSettingsTest {
 
     private static void assertBudgets(final long least, final long most, final GossiperBuilder builder) {
         try (Gossiper gossiper = builder.build()) {
-            final Budgets budgets = NodeBudgets.of(((NodeGossiper) gossiper).memory);
+            final SendLimits budgets = NodeBudgets.of(((NodeGossiper) gossiper).memory);
             assertEquals(least, budgets.bytesPerSecond());
             assertEquals(most, budgets.maxBytesPerSecond());
         }

@@ -1,14 +1,13 @@
 package io.gossip.core.spread;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
+import io.gossip.core.flow.SendLimits;
 import io.gossip.core.membership.LinkTracker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many write at once, and the processors do not keep up: all answers are late, though no link is full. */
-class BusyMachinesTest extends SharesCase {
+class BusyMachinesTest extends BroadcastFixture {
     private static final long SECOND_NS = 1_000 * Cluster.MS;
     private static final long LATE_NS = 80 * Cluster.MS;
 
@@ -55,30 +54,21 @@ class BusyMachinesTest extends SharesCase {
         for (long nowNs = 4 * SECOND_NS; nowNs < 8 * SECOND_NS; nowNs += SECOND_NS) {
             answer(write("v" + nowNs, nowNs), 1, nowNs + nearMs * Cluster.MS);
             parts.outbox.at(nowNs + SECOND_NS / 2);
-            shares.run(nowNs + SECOND_NS / 2);
+            broadcaster.run(nowNs + SECOND_NS / 2);
             answer(parts.transport.take(), 2, nowNs + SECOND_NS / 2);
         }
-        assertEquals(isFull, parts.outbox.congestion().isOn());
-    }
-
-    @Test
-    void shouldNoLongerCountAsBusyWhenNoNearMemberAnswers() {
-        final NearDelay nearby = new NearDelay();
-        assertFalse(nearby.isBusy(0));
-        nearby.onAnswered(LATE_NS, 0);
-        assertTrue(nearby.isBusy(NearDelay.LASTS_NS - 1));
-        assertFalse(nearby.isBusy(NearDelay.LASTS_NS));
+        assertEquals(isFull, parts.outbox.flow().isPacingRemotePeers());
     }
 
     /** The budget has room for five full packets, and for all these shares. */
     @Test
     void shouldLetShortWritesShareAPacketWithASmallBudget() {
-        begin(1, new Budgets(64_000, 200 * Cluster.MS));
+        begin(1, new SendLimits(64_000, 200 * Cluster.MS));
         parts.store.self().put(KEY, "v");
         for (int life = 0; life < 10; life++) {
-            shares.handOn(parts.identity.hash(), life, 1, false, 0, -1, 0, NOW_NS);
+            broadcaster.forward(parts.identity.hash(), life, 1, false, 0, -1, 0, NOW_NS);
         }
-        shares.run(NOW_NS);
+        broadcaster.run(NOW_NS);
         final List<Sent> sent = parts.transport.take();
         assertEquals(10, Packets.all(sent, Heard.Share.class).size());
         assertEquals(1, sent.size());

@@ -11,6 +11,7 @@ import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
+import io.gossip.core.flow.SendLimits;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.PacketOrigin;
 import io.gossip.spi.Lane;
@@ -241,7 +242,7 @@ class RumorsTest {
 
     @Test
     void shouldSendNoMoreThanTheBudgetAndLoseNoSendByThat() {
-        parts = new Parts(0, 42, new Budgets(10_000, 200 * Cluster.MS)).withMembers(100);
+        parts = new Parts(0, 42, new SendLimits(10_000, 200 * Cluster.MS)).withMembers(100);
         queue = new RumorQueue(parts.table::presentCount);
         rumors = spreaderOf(true);
         for (int n = 1; n <= 90; n++) {
@@ -273,7 +274,7 @@ class RumorsTest {
     @Test
     void shouldLeaveHalfOfTheBudgetToOthersInImmediateRounds() {
         final int bucket = 12_800;
-        parts = new Parts(0, 42, new Budgets(5 * bucket, 200 * Cluster.MS)).withMembers(100);
+        parts = new Parts(0, 42, new SendLimits(5 * bucket, 200 * Cluster.MS)).withMembers(100);
         queue = new RumorQueue(parts.table::presentCount);
         rumors = spreaderOf(true);
         parts.outbox.at(NOW_NS);
@@ -373,7 +374,7 @@ class RumorsTest {
     @CsvSource({"99, 1000, 1", "100, 1000, 9", "100, 200, 3", "100, 64, 2"})
     void shouldSendMoreNewsWhileThereIsACrowdAndWritesLeaveTheBudgetToIt(
             final int members, final int rate, final int rounds) {
-        parts = new Parts(0, 42, new Budgets(1_000L * rate, 200 * Cluster.MS)).withMembers(200);
+        parts = new Parts(0, 42, new SendLimits(1_000L * rate, 200 * Cluster.MS)).withMembers(200);
         rumors = spreaderOf(true);
         parts.outbox.at(NOW_NS);
         for (int n = 1; n <= members; n++) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Many writes in a moment that do not replace each other. Write number n makes version n. */
-class SeriesTest extends SharesCase {
+class SeriesTest extends BroadcastFixture {
     private static final String VALUE = "x".repeat(64);
 
     @BeforeEach
@@ -69,9 +69,9 @@ class SeriesTest extends SharesCase {
         for (int ms = 1; ms < 5; ms++) {
             assertEquals(List.of(), writeNewKey(VALUE, ms));
         }
-        assertEquals(atMs(5), shares.deadlineNs());
+        assertEquals(atMs(5), broadcaster.deadlineNs());
         assertEquals(List.of("4..8", "4..8", "4..8"), versions(answered(next(), 5)));
-        assertEquals(TimedTask.NEVER, shares.deadlineNs());
+        assertEquals(TimedTask.NEVER, broadcaster.deadlineNs());
         assertEquals(List.of("8..9", "8..9", "8..9"), versions(writeNewKey(VALUE, 10)));
     }
 
@@ -86,7 +86,7 @@ class SeriesTest extends SharesCase {
     void shouldSendWhatWaitsBeforeTheGoodbye() {
         answered(beginSeries(), 0);
         writeNewKey(VALUE, 1);
-        shares.flush(atMs(1));
+        broadcaster.flush(atMs(1));
         assertEquals(List.of("4..5", "4..5", "4..5"), versions(parts.transport.take()));
     }
 
@@ -95,7 +95,7 @@ class SeriesTest extends SharesCase {
         answered(beginSeries(), 0);
         writeNewKey(VALUE, 1);
         writeNewKey(VALUE, 2);
-        shares.onShared(parts.identity.hash(), 5);
+        broadcaster.onShared(parts.identity.hash(), 5);
         assertEquals(List.of("4..6", "4..6", "4..6"), versions(next()));
     }
 
@@ -105,8 +105,8 @@ class SeriesTest extends SharesCase {
         parts.outbox.at(atMs(10));
         for (int version = 4; version < 7; version++) {
             parts.store.self().put(StoreKey.utf8("k" + version), VALUE);
-            shares.onPublish(parts.identity.hash(), version, false, atMs(10));
-            shares.spread(parts.identity.hash(), atMs(10));
+            broadcaster.onPublish(parts.identity.hash(), version, false, atMs(10));
+            broadcaster.spread(parts.identity.hash(), atMs(10));
         }
         assertEquals(List.of("4..7", "4..7", "4..7"), versions(next()));
     }
@@ -115,7 +115,7 @@ class SeriesTest extends SharesCase {
     void shouldSendAgainFromWhereTheLostShareBegan() {
         answered(beginSeries().subList(1, 3), 0);
         parts.store.self().put(KEY, VALUE);
-        shares.onPublish(parts.identity.hash(), 4, false, atMs(1));
+        broadcaster.onPublish(parts.identity.hash(), 4, false, atMs(1));
         assertEquals(List.of("3..5"), versions(next()));
     }
 
@@ -134,8 +134,8 @@ class SeriesTest extends SharesCase {
     void shouldRememberOverAGapThatAnOwnerWritesOften() {
         answered(beginSeries(), 0);
         assertEquals(8, answered(writeNewKey(VALUE, 900), 900).size(), "a single write is no series");
-        assertTrue(shares.writesOften(parts.identity.hash()));
+        assertTrue(broadcaster.writesOften(parts.identity.hash()));
         writeNewKey(VALUE, 1_100);
-        assertFalse(shares.writesOften(parts.identity.hash()));
+        assertFalse(broadcaster.writesOften(parts.identity.hash()));
     }
 }

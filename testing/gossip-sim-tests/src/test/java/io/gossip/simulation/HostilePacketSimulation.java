@@ -20,7 +20,6 @@ import io.gossip.spi.Lane;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.OwnerDigest;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -114,14 +113,7 @@ class HostilePacketSimulation {
     void shouldSendALargeAnswerAtMostOncePerTick() {
         cluster.write("n0", StoreKey.utf8("large"), "x".repeat(60_000));
         cluster.runTicks(20);
-        final long before = cluster.traffic("n0", Lane.RELIABLE).bytesSent();
-        final AtomicInteger records = new AtomicInteger();
-        cluster.network().tap((lane, source, buffer, offset, length) -> {
-            // Shorter is a look at the path to who seems to ask in vain.
-            if (lane == Lane.RELIABLE && source.equals(cluster.node("n0").address()) && length > 10_000) {
-                records.incrementAndGet();
-            }
-        });
+        final long before = bytesSentOnBothLanes("n0");
         for (int i = 0; i < 100; i++) {
             send("n2", Lane.BEST_EFFORT, packet -> {
                 packet.tryBeginDigest(DigestKind.PULL, 0, 0, 0);
@@ -130,9 +122,13 @@ class HostilePacketSimulation {
             });
         }
         cluster.run(Duration.ofMillis(10));
-        final long sent = cluster.traffic("n0", Lane.RELIABLE).bytesSent() - before;
-        assertEquals(1, records.get(), "records sent");
-        assertTrue(sent > 60_000 && sent < 72_000, "bytes=" + sent);
+        final long sent = bytesSentOnBothLanes("n0") - before;
+        assertTrue(sent > 60_000 && sent < 72_000, "one copy of the record, bytes=" + sent);
+    }
+
+    private long bytesSentOnBothLanes(final String id) {
+        return cluster.traffic(id, Lane.RELIABLE).bytesSent()
+                + cluster.traffic(id, Lane.BEST_EFFORT).bytesSent();
     }
 
     /** Rule G': somebody holds later writes of this life than this node knows of; only a new life is above them. */

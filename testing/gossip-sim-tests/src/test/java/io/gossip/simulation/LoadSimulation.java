@@ -65,6 +65,19 @@ class LoadSimulation {
         assertTrue(result.worstOwner() < 1.5, result.toString());
     }
 
+    /** The links carry less than {@code byteBudget}, and a fifth to a third of what the writes need. */
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(longs = {50_000, 80_000})
+    void shouldDeclareNobodyDeadWhenLinksAreFullAtTheByteBudget(final long link) {
+        for (final long seed : Seeds.dear(3)) {
+            final Load.Result result = Load.run(Load.Plan.usual(20, 1_000).over(link), 18, seed);
+
+            assertEquals(0, result.dead(), result.toString());
+            assertTrue(result.bytesPerSecond() < Math.min(link, 64_000), result.toString());
+        }
+    }
+
     @Test
     void shouldSpreadInFiveMillisecondsWhatAllWriteAtOnce() {
         for (final long seed : Seeds.dear(3)) {

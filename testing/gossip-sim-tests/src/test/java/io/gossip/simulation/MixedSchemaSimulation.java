@@ -13,6 +13,7 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.core.node.GossipNode;
+import io.gossip.core.wire.sbe.PartDecoder;
 import io.gossip.core.wire.sbe.PingDecoder;
 import io.gossip.core.wire.sbe.TakenDecoder;
 import io.gossip.sim.VirtualCluster;
@@ -192,8 +193,13 @@ class MixedSchemaSimulation {
         final Set<Integer> all = IntStream.rangeClosed(PingDecoder.TEMPLATE_ID, TakenDecoder.TEMPLATE_ID)
                 .boxed()
                 .collect(Collectors.toSet());
-        assertEquals(all, union(NextNode::kindsToOlder));
-        assertEquals(all, union(NextNode::kindsFromOlder));
+        assertEquals(all, withoutParts(union(NextNode::kindsToOlder)));
+        assertEquals(all, withoutParts(union(NextNode::kindsFromOlder)));
+    }
+
+    /** Whether a large value travels in fragments or on the reliable lane depends on the congestion window. */
+    private static Set<Integer> withoutParts(final Set<Integer> kinds) {
+        return kinds.stream().filter(kind -> kind != PartDecoder.TEMPLATE_ID).collect(Collectors.toSet());
     }
 
     private Set<Integer> union(final Function<NextNode, Set<Integer>> kinds) {

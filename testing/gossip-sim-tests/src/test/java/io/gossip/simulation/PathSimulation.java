@@ -21,7 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Networks that let only some packets through, and tell nobody: values arrive all the same, and people are told. */
 class PathSimulation {
     private static final StoreKey<String> LONG = StoreKey.utf8("long");
+    private static final StoreKey<String> MEDIUM = StoreKey.utf8("medium");
     private static final StoreKey<String> SHORT = StoreKey.utf8("short");
+    /** Fits a datagram of 1,400 bytes, but none of 1,232. Longer values are sent in fragments that get through. */
+    private static final String LOST_IN_ONE_PACKET = "x".repeat(1_180);
+
     /** In which people are to be told. */
     private static final Duration NEWS = Duration.ofSeconds(30);
 
@@ -61,7 +65,9 @@ class PathSimulation {
         final VirtualCluster cluster =
                 settled(VirtualCluster.builder().nodes(nodes).seed(nodes));
         forEachPair(cluster, cluster::cutStreams);
-        cluster.write("n0", LONG, "x".repeat(1_300));
+        // One large value travels in datagrams anyway. These two need the reliable lane.
+        cluster.node("n0").store().updateSelf(StoreKey.utf8("first"), "x".repeat(40_000));
+        cluster.node("n0").store().updateSelf(LONG, "x".repeat(40_000));
         cluster.write("n0", SHORT, "behind it");
         cluster.await("all know why", () -> allFind(cluster, FindingCode.STREAMS_LOST), NEWS);
         cluster.await("the later write", () -> cluster.views().allHold("n0", SHORT, "behind it"), NEWS);
@@ -79,10 +85,7 @@ class PathSimulation {
         final VirtualCluster cluster =
                 settled(VirtualCluster.builder().nodes(nodes).seed(nodes));
         forEachPair(cluster, (from, to) -> cluster.narrow(from, to, 1_232));
-        // Two of them fit a packet, and together with its headers none that gets through.
-        for (int i = 0; i < 8; i++) {
-            cluster.write("n0", StoreKey.utf8("key-" + i), "x".repeat(600));
-        }
+        cluster.nodes().forEach(node -> cluster.write(node.id().value(), MEDIUM, LOST_IN_ONE_PACKET));
         cluster.write("n1", LONG, "x".repeat(5_000));
         cluster.await("all know why", () -> allFind(cluster, FindingCode.LONG_PACKETS_LOST), NEWS);
         awaitAgreement(cluster, NEWS);
@@ -102,7 +105,7 @@ class PathSimulation {
                     .link(LinkModel.lan().withLatency(Duration.ofMillis(40), Duration.ofMillis(48))));
             cluster.run(Duration.ofSeconds(30));
             forEachPair(cluster, (from, to) -> cluster.narrow(from, to, 1_232));
-            cluster.write("n0", LONG, "x".repeat(5_000));
+            cluster.nodes().forEach(node -> cluster.write(node.id().value(), MEDIUM, LOST_IN_ONE_PACKET));
             cluster.write("n0", SHORT, "behind it");
             cluster.write("n1", LONG, "x".repeat(5_000));
             awaitAgreement(cluster, NEWS);
@@ -112,6 +115,26 @@ class PathSimulation {
             cluster.run(Duration.ofSeconds(90));
             assertTrue(allFind(cluster, FindingCode.LONG_PACKETS_LOST), "for as long as it is so, seed " + seed);
         }
+    }
+
+    /** Fragments are short datagrams, so neither fault delays a value of a few packets. */
+    @ParameterizedTest(name = "N = {0}")
+    @ValueSource(ints = {2, 3, 12})
+    void shouldDeliverALargeValueAtOnceWhereStreamsAreFilteredAndLongPacketsGetLost(final int nodes) {
+        final VirtualCluster cluster =
+                settled(VirtualCluster.builder().nodes(nodes).seed(nodes));
+        forEachPair(cluster, cluster::cutStreams);
+        forEachPair(cluster, (from, to) -> cluster.narrow(from, to, 1_232));
+
+        cluster.write("n0", LONG, "x".repeat(1_300));
+        cluster.write("n0", SHORT, "behind it");
+        cluster.write("n1", LONG, "x".repeat(5_000));
+        awaitAgreement(cluster, Duration.ofSeconds(1));
+
+        for (int i = 0; i < 8; i++) {
+            cluster.write("n0", StoreKey.utf8("key-" + i), "x".repeat(600));
+        }
+        awaitAgreement(cluster, NEWS);
     }
 
     /** What is too long for parts is told, and does not take others along. */

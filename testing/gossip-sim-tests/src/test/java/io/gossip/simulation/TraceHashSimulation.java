@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "3c7102ea3e20fb18";
+    private static final String PINNED = "8e1366ae070144ef";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {

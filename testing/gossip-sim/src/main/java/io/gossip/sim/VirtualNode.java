@@ -245,10 +245,13 @@ public final class VirtualNode implements ModuleNode {
         return id + " at " + address() + (isPaused() ? " paused" : isRunning() ? " running" : " down");
     }
 
-    private static long usualMaxByteBudget(final NodeConfig config) {
-        final boolean isUsual = config.byteBudget()
-                == NodeConfig.builder(config.nodeId()).build().byteBudget();
-        return isUsual ? NodeOperations.DEFAULT_MAX_BYTE_BUDGET : config.byteBudget();
+    private void setByteBudgets(final NodeConfig config) {
+        final boolean isDefault = cluster.settings().maxByteBudget().isEmpty()
+                && config.byteBudget()
+                        == NodeConfig.builder(config.nodeId()).build().byteBudget();
+        final long fallback = isDefault ? NodeOperations.DEFAULT_MAX_BYTE_BUDGET : config.byteBudget();
+        memory.maxByteBudget(cluster.settings().maxByteBudget().orElse(fallback));
+        memory.limitBulkTransfers(!isDefault);
     }
 
     void start() {
@@ -276,7 +279,7 @@ public final class VirtualNode implements ModuleNode {
         memory.lifeguard(cluster.settings().lifeguard());
         cluster.settings().forgetFailedAfter().ifPresent(memory::forgetFailedAfter);
         cluster.settings().toleratedPause().ifPresent(memory::toleratedPause);
-        memory.maxByteBudget(cluster.settings().maxByteBudget().orElse(usualMaxByteBudget(config)));
+        setByteBudgets(config);
         memory.commons(cluster.commons(config));
         messenger = memory.messenger();
         sealed = keys == null ? null : keys.seal(transport, config, memory, clock, life);

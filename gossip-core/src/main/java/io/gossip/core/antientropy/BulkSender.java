@@ -1,0 +1,340 @@
+package io.gossip.core.antientropy;
+
+import io.gossip.core.flow.CongestionWindow;
+import io.gossip.core.flow.FlowControl;
+import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.membership.Member;
+import io.gossip.core.probe.OwnWord;
+import io.gossip.core.probe.PingKind;
+import io.gossip.core.send.Outbox;
+import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.PacketEncoder;
+import io.gossip.spi.Lane;
+import io.gossip.spi.NioBuffer;
+import io.gossip.store.OwnerDigest;
+import io.gossip.store.Replica;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ToLongFunction;
+import org.agrona.DirectBuffer;
+
+/**
+ * Sends deltas that do not fit a datagram. Each peer has one message in flight, and the {@link CongestionWindow} limits the
+ * total. A message ends with a ping, whose ack confirms it and measures its delay. Nodes of every release answer that ping.
+ *
+ * <p>Messages normally use the reliable lane. A single large write is sent in datagram fragments instead, because a stream
+ * needs 200 ms to recover a lost final segment. If its ack is overdue, a bare ping follows as a tail loss probe (RFC 8985).
+ * An ack of the probe alone proves a loss, so a slow link causes no retransmission. Protocol thread only.
+ */
+public final class BulkSender implements TimedTask {
+    /** Further peers repeat their requests, to this node or to another. */
+    static final int MAX_PEERS = 64;
+
+    /** Transmissions in fragments, and unanswered probes after each, before the reliable lane takes over. */
+    static final int MAX_ATTEMPTS = 4;
+
+    /** Holds a value of the default maximum length. A longer burst would overflow socket buffers. */
+    private static final int MAX_BURST_LENGTH = 68 << 10;
+
+    /** A burst of this length is allowed however small the window is. */
+    private static final int MIN_BURST_LENGTH = 6 << 10;
+
+    /** Room for the ping that ends a message. */
+    private static final int PING_LENGTH = 64;
+
+    /** How often a closed window or an empty bucket is checked again. */
+    private static final long POLL_NS = 10_000_000;
+
+    /** The state of the transfer to one peer. */
+    private static final class Transfer {
+        final DeltaQueue deltas;
+        Member peer;
+
+        /** The window that the message in flight counts against, or null if there is no such message. */
+        CongestionWindow window;
+
+        int length;
+        int sequence;
+        long sentNs;
+        long timeoutAtNs;
+
+        /** A copy of the message while it is sent in fragments, or null. */
+        NioBuffer fragmented;
+
+        int attempts;
+        int probes;
+        int probeSequence;
+        long probedNs;
+
+        Transfer(final DeltaQueue deltas) {
+            this.deltas = deltas;
+        }
+    }
+
+    private final Replica replica;
+    private final Outbox outbox;
+    private final FlowControl flow;
+    private final OwnWord ownWord;
+    private final ToLongFunction<Member> retransmitTimeoutNs;
+    private final PathDoubts paths;
+    private final long tickNs;
+
+    /** In round-robin order: a peer that was served moves to the end. */
+    private final List<Transfer> transfers = new ArrayList<>();
+
+    private final List<Transfer> round = new ArrayList<>();
+
+    /** An ended transfer for reuse, or null. */
+    private Transfer spare;
+
+    private int nextSequence;
+    private long deadlineNs = NEVER;
+
+    /**
+     * Creates a sender without transfers.
+     *
+     * @param parts the rest of the node
+     * @param ownWord encodes pings
+     * @param retransmitTimeoutNs how long to wait for a member's reply to a datagram
+     * @param paths is notified of peers that messages do not reach
+     * @param tickNs the length of a gossip round
+     */
+    public BulkSender(
+            final AntiEntropyParts parts,
+            final OwnWord ownWord,
+            final ToLongFunction<Member> retransmitTimeoutNs,
+            final PathDoubts paths,
+            final long tickNs) {
+        this.replica = parts.replica();
+        this.outbox = parts.outbox();
+        this.flow = outbox.flow();
+        this.ownWord = ownWord;
+        this.retransmitTimeoutNs = retransmitTimeoutNs;
+        this.paths = paths;
+        this.tickNs = tickNs;
+    }
+
+    /** Queues what a peer lacks of one owner. */
+    void request(final Member peer, final OwnerDigest asker, final long nowNs) {
+        Transfer transfer = find(peer.hash());
+        if (transfer == null) {
+            if (transfers.size() >= MAX_PEERS && !tryEvictIdle()) {
+                return;
+            }
+            transfer = spare != null ? spare : new Transfer(new DeltaQueue(replica, tickNs));
+            spare = null;
+            transfer.peer = peer;
+            transfers.add(transfer);
+        }
+        transfer.deltas.request(asker, nowNs);
+        deadlineNs = Math.min(deadlineNs, nowNs);
+    }
+
+    private Transfer find(final long peerHash) {
+        for (int i = 0; i < transfers.size(); i++) {
+            if (transfers.get(i).peer.hash() == peerHash) {
+                return transfers.get(i);
+            }
+        }
+        return null;
+    }
+
+    private boolean tryEvictIdle() {
+        return transfers.removeIf(transfer -> transfer.window == null && !transfer.deltas.hasRequests());
+    }
+
+    boolean isSendingTo(final Member peer) {
+        final Transfer transfer = find(peer.hash());
+        return transfer != null && transfer.window != null;
+    }
+
+    /** Handles an ack whose sequence number is of the kind {@link PingKind#TRANSFER}. */
+    public void onAck(final long senderHash, final int sequence, final long nowNs) {
+        final Transfer transfer = find(senderHash);
+        if (transfer == null || transfer.window == null) {
+            return;
+        }
+        if (sequence == transfer.sequence) {
+            transfer.window.onAck(transfer.length, nowNs - transfer.sentNs, baseRoundTripNs(transfer.peer), nowNs);
+            endMessage(transfer, true, nowNs);
+        } else if (transfer.fragmented != null && transfer.probes > 0 && sequence == transfer.probeSequence) {
+            // Another burst would overflow the same queue that has delayed the probe.
+            final boolean isCongested =
+                    CongestionWindow.isDelayed(nowNs - transfer.probedNs, baseRoundTripNs(transfer.peer));
+            if (isCongested || transfer.attempts == MAX_ATTEMPTS || !mayAffordFragments(transfer)) {
+                fallBackToStream(transfer, nowNs);
+            } else {
+                sendFragments(transfer, nowNs);
+            }
+        }
+        deadlineNs = Math.min(deadlineNs, nowNs);
+    }
+
+    private static long baseRoundTripNs(final Member peer) {
+        return peer.link().isFar() ? peer.link().shortestNs() : 0;
+    }
+
+    @Override
+    public long deadlineNs() {
+        return deadlineNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        for (int i = 0; i < transfers.size(); i++) {
+            final Transfer transfer = transfers.get(i);
+            round.add(transfer);
+            if (transfer.window != null) {
+                checkMessage(transfer, nowNs);
+            }
+        }
+        deadlineNs = NEVER;
+        for (int i = 0; i < round.size(); i++) {
+            serve(round.get(i), nowNs);
+        }
+        round.clear();
+    }
+
+    private void checkMessage(final Transfer transfer, final long nowNs) {
+        if (!transfer.peer.isPresent()) {
+            transfer.window.release(transfer.length);
+            endMessage(transfer, false, nowNs);
+        } else if (nowNs < transfer.timeoutAtNs) {
+            return;
+        } else if (transfer.fragmented == null) {
+            transfer.window.onTimeout(transfer.length, nowNs);
+            endMessage(transfer, false, nowNs);
+            paths.onLate(transfer.peer, nowNs);
+        } else if (transfer.probes < MAX_ATTEMPTS) {
+            sendProbe(transfer, nowNs);
+        } else {
+            fallBackToStream(transfer, nowNs);
+        }
+    }
+
+    private void serve(final Transfer transfer, final long nowNs) {
+        final Member peer = transfer.peer;
+        if (transfer.window == null) {
+            transfer.deltas.expire(nowNs);
+            if (transfer.deltas.isEmpty() || !peer.isPresent()) {
+                transfers.remove(transfer);
+                spare = transfer.deltas.isEmpty() ? transfer : spare;
+                return;
+            }
+            if (transfer.deltas.hasRequests() && maySend(peer, nowNs)) {
+                sendMessage(transfer, nowNs);
+                transfers.remove(transfer);
+                transfers.add(transfer);
+            }
+        }
+        final long idleNs = transfer.deltas.hasRequests() ? POLL_NS : tickNs;
+        deadlineNs = Math.min(deadlineNs, transfer.window != null ? transfer.timeoutAtNs : nowNs + idleNs);
+    }
+
+    private boolean maySend(final Member peer, final long nowNs) {
+        return flow.window(peer.link()).isOpen(nowNs)
+                && (!flow.limits().isBulkLimited() || flow.allows(TrafficClass.RELIABLE));
+    }
+
+    private void sendMessage(final Transfer transfer, final long nowNs) {
+        final Member peer = transfer.peer;
+        final CongestionWindow window = flow.window(peer.link());
+        final boolean isStreamBlocked = isStreamBlocked(peer, nowNs);
+        final int maxLength = isStreamBlocked ? outbox.maxFragmentedLength() : outbox.maxBulkLength();
+        final int affordable =
+                flow.limits().isBulkLimited() ? Math.min(maxLength, outbox.affordableBulkLength()) : maxLength;
+        final int length = Math.min(window.length(), affordable);
+        final PacketEncoder message = outbox.bulk(maxLength);
+        transfer.deltas.fill(message, length - PING_LENGTH, affordable - PING_LENGTH, maxLength - PING_LENGTH);
+        if (message.isEmpty()) {
+            return;
+        }
+        transfer.sequence = PingKind.TRANSFER.number(nextSequence++);
+        message.limit(maxLength);
+        ownWord.tryPing(message, transfer.sequence, peer.hash());
+        transfer.length = message.end();
+        transfer.window = window;
+        transfer.attempts = 0;
+        window.onSent(transfer.length);
+        if (isStreamBlocked || prefersFragments(transfer)) {
+            transfer.fragmented = NioBuffer.allocate(transfer.length);
+            message.buffer().getBytes(0, transfer.fragmented, 0, transfer.length);
+            sendFragments(transfer, nowNs);
+        } else {
+            sendOnStream(transfer, message.buffer(), nowNs);
+        }
+    }
+
+    private static boolean isStreamBlocked(final Member peer, final long nowNs) {
+        return peer.link().areStreamsLost(nowNs) && peer.knowsSchema(1);
+    }
+
+    private boolean prefersFragments(final Transfer transfer) {
+        final int burstLength = Math.max(MIN_BURST_LENGTH, Math.min(MAX_BURST_LENGTH, 2 * transfer.window.length()));
+        return transfer.deltas.isSingleDelta()
+                && transfer.length <= Math.min(burstLength, outbox.maxFragmentedLength())
+                && transfer.peer.lane() == Lane.BEST_EFFORT
+                && transfer.peer.knowsSchema(1)
+                && mayAffordFragments(transfer);
+    }
+
+    private boolean mayAffordFragments(final Transfer transfer) {
+        return isStreamBlocked(transfer.peer, outbox.nowNs())
+                || flow.available(TrafficClass.REPAIR) > (flow.limits().isBulkLimited() ? transfer.length : 0);
+    }
+
+    private void sendFragments(final Transfer transfer, final long nowNs) {
+        final Member peer = transfer.peer;
+        final int sent = outbox.sendFragments(transfer.sequence, peer.address(), transfer.fragmented, transfer.length);
+        charge(isStreamBlocked(peer, nowNs) ? TrafficClass.RELIABLE : TrafficClass.REPAIR, sent);
+        transfer.attempts++;
+        transfer.probes = 0;
+        transfer.sentNs = nowNs;
+        transfer.timeoutAtNs = nowNs + retransmitTimeoutNs.applyAsLong(peer);
+    }
+
+    private void sendProbe(final Transfer transfer, final long nowNs) {
+        transfer.probeSequence = PingKind.TRANSFER.number(nextSequence++);
+        ownWord.tryPing(outbox.packet(), transfer.probeSequence, transfer.peer.hash());
+        outbox.send(Lane.BEST_EFFORT, transfer.peer.address());
+        transfer.probedNs = nowNs;
+        transfer.timeoutAtNs = nowNs + (retransmitTimeoutNs.applyAsLong(transfer.peer) << transfer.probes);
+        transfer.probes++;
+    }
+
+    private void fallBackToStream(final Transfer transfer, final long nowNs) {
+        final NioBuffer message = transfer.fragmented;
+        transfer.fragmented = null;
+        transfer.window.onLoss();
+        if (isStreamBlocked(transfer.peer, nowNs)) {
+            // The fragments may still be in a queue, so their ack gets the time of a stream's.
+            transfer.timeoutAtNs = nowNs + transfer.window.timeoutNs(transfer.length);
+        } else {
+            sendOnStream(transfer, message, nowNs);
+        }
+    }
+
+    private void sendOnStream(final Transfer transfer, final DirectBuffer message, final long nowNs) {
+        final int sent = outbox.sendUncharged(Lane.RELIABLE, transfer.peer.address(), message, transfer.length);
+        charge(TrafficClass.RELIABLE, sent);
+        transfer.sentNs = nowNs;
+        transfer.timeoutAtNs = nowNs + transfer.window.timeoutNs(transfer.length);
+        if (sent == 0) {
+            transfer.window.onLoss();
+            transfer.window.release(transfer.length);
+            endMessage(transfer, false, nowNs);
+        }
+    }
+
+    private void charge(final TrafficClass traffic, final int length) {
+        if (flow.limits().isBulkLimited()) {
+            flow.onSent(traffic, length, 0);
+        }
+    }
+
+    private static void endMessage(final Transfer transfer, final boolean isDelivered, final long nowNs) {
+        transfer.window = null;
+        transfer.fragmented = null;
+        transfer.deltas.onMessageEnded(isDelivered, nowNs);
+    }
+}

@@ -1,0 +1,234 @@
+package io.gossip.core.antientropy;
+
+import io.gossip.core.flow.CongestionWindow;
+import io.gossip.core.membership.Member;
+import io.gossip.core.task.TimedTask;
+import io.gossip.store.OwnerDigest;
+import io.gossip.store.Replica;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The receiving side of bulk transfers: keeps requesting a large delta from the member that has it. The next chunk is requested
+ * as soon as the previous one is merged, and a request is retransmitted after a round trip instead of a tick. While chunks keep
+ * arriving, the owner is not requested from any other member. Bounded by the number of owners. Protocol thread only.
+ */
+public final class DownloadTracker implements TimedTask {
+    /** A download without progress for this long is left to anti-entropy. */
+    private static final long MAX_STALL_NS = 5_000_000_000L;
+
+    /** Retransmissions of a request for a write that was only announced: the member may have failed since. */
+    private static final int MAX_RETRIES = 8;
+
+    /** Sends requests. */
+    interface Requester {
+        void add(long ownerHash, long nowNs);
+
+        void flush(Member peer);
+    }
+
+    private static final class Download {
+        final long ownerHash;
+        Member source;
+        long timeoutNs;
+        long requestAtNs;
+        int retries;
+
+        /** The member that announced the newest known write, or null. */
+        Member announcer;
+
+        int announcedTag;
+        int announcedVersion;
+
+        long progressNs;
+        long exclusiveUntilNs = Long.MIN_VALUE;
+        long fewestMissingVersions = Long.MAX_VALUE;
+
+        Download(final long ownerHash, final long nowNs) {
+            this.ownerHash = ownerHash;
+            this.progressNs = nowNs;
+        }
+    }
+
+    private final Replica replica;
+    private final Requester requester;
+    private final long tickNs;
+    private final Map<Long, Download> downloads = new LinkedHashMap<>();
+    private final List<Download> due = new ArrayList<>();
+    private final OwnerDigest visible = new OwnerDigest();
+    private long deadlineNs = NEVER;
+    private long convergingOwner;
+    private long convergingUntilNs = Long.MIN_VALUE;
+
+    DownloadTracker(final Replica replica, final Requester requester, final long tickNs) {
+        this.replica = replica;
+        this.requester = requester;
+        this.tickNs = tickNs;
+    }
+
+    /**
+     * Notes that a member has broadcast the id of a write that is too large for a datagram. The caller sends the first request.
+     *
+     * @param ownerHash a held owner
+     * @param lifeTag the tag of the write's generation
+     * @param versionLow the lower half of its version
+     * @param member the member that has the write
+     * @param timeoutNs how long to wait for that member's reply
+     * @param nowNs the current time
+     */
+    public void onAnnounced(
+            final long ownerHash,
+            final int lifeTag,
+            final int versionLow,
+            final Member member,
+            final long timeoutNs,
+            final long nowNs) {
+        Download download = downloads.get(ownerHash);
+        if (download == null) {
+            download = new Download(ownerHash, nowNs);
+            downloads.put(ownerHash, download);
+            schedule(download, member, timeoutNs, nowNs + timeoutNs);
+        }
+        if (download.announcer == null
+                || lifeTag != download.announcedTag
+                || versionLow - download.announcedVersion > 0) {
+            download.announcer = member;
+            download.announcedTag = lifeTag;
+            download.announcedVersion = versionLow;
+        }
+    }
+
+    /**
+     * Requests the continuation of a chunk that arrived in a bulk message and was staged.
+     *
+     * @param ownerHash a held owner
+     * @param missingVersions the distance from the end of the chunk to its target
+     * @param messageLength the length of the message that held it
+     * @param member the member that sent it
+     * @param timeoutNs how long to wait for that member's reply
+     * @param nowNs the current time
+     */
+    public void onStaged(
+            final long ownerHash,
+            final long missingVersions,
+            final int messageLength,
+            final Member member,
+            final long timeoutNs,
+            final long nowNs) {
+        final Download download = downloads.computeIfAbsent(ownerHash, hash -> new Download(hash, nowNs));
+        final long intervalNs = nowNs - download.progressNs;
+        download.progressNs = nowNs;
+        download.exclusiveUntilNs = nowNs + stallTimeoutNs(intervalNs, messageLength);
+        if (missingVersions < download.fewestMissingVersions) {
+            download.fewestMissingVersions = missingVersions;
+            convergingOwner = ownerHash;
+            convergingUntilNs = nowNs + MAX_STALL_NS;
+        } else {
+            endConvergence(ownerHash);
+        }
+        schedule(download, member, Math.max(timeoutNs, 2 * intervalNs), nowNs);
+    }
+
+    /**
+     * Notes that a bulk message held a chunk that had already arrived. Before its first chunk, an owner is requested from several
+     * members, and on a narrow link their replies delay the source. Requesting it from them again would repeat that.
+     */
+    public void onDuplicate(final long ownerHash, final long senderHash, final int messageLength, final long nowNs) {
+        final Download download = downloads.isEmpty() ? null : downloads.get(ownerHash);
+        if (download != null && isReceiving(ownerHash, nowNs) && download.source.hash() != senderHash) {
+            download.exclusiveUntilNs = Math.max(download.exclusiveUntilNs, nowNs + stallTimeoutNs(0, messageLength));
+            if (ownerHash == convergingOwner && isConverging(nowNs)) {
+                convergingUntilNs = nowNs + MAX_STALL_NS;
+            }
+        }
+    }
+
+    private long stallTimeoutNs(final long intervalNs, final int messageLength) {
+        final long expectedNs = Math.max(4 * intervalNs, CongestionWindow.slowestTransferNs(messageLength));
+        return Math.min(MAX_STALL_NS, Math.max(2 * tickNs, expectedNs));
+    }
+
+    /** Ends the download, unless a later write was announced in the meantime. */
+    void onPublish(final long ownerHash, final long nowNs) {
+        final Download download = downloads.isEmpty() ? null : downloads.get(ownerHash);
+        if (download == null) {
+            return;
+        }
+        endConvergence(ownerHash);
+        final boolean isBehind = download.announcer != null
+                && replica.visible(ownerHash, visible)
+                && visible.lifeTag() == download.announcedTag
+                && download.announcedVersion - (int) visible.frontier() > 0;
+        if (isBehind) {
+            download.fewestMissingVersions = Long.MAX_VALUE;
+            schedule(download, download.announcer, download.timeoutNs, nowNs);
+        } else {
+            forget(ownerHash);
+        }
+    }
+
+    void forget(final long ownerHash) {
+        downloads.remove(ownerHash);
+        deadlineNs = downloads.isEmpty() ? NEVER : deadlineNs;
+    }
+
+    private void endConvergence(final long ownerHash) {
+        convergingUntilNs = ownerHash == convergingOwner ? Long.MIN_VALUE : convergingUntilNs;
+    }
+
+    private void schedule(final Download download, final Member source, final long timeoutNs, final long atNs) {
+        download.source = source;
+        download.timeoutNs = timeoutNs;
+        download.retries = 0;
+        download.requestAtNs = atNs;
+        deadlineNs = Math.min(deadlineNs, atNs);
+    }
+
+    /** Returns whether chunks of the owner keep arriving, so that a request to another member would duplicate them. */
+    boolean isReceiving(final long ownerHash, final long nowNs) {
+        final Download download = downloads.isEmpty() ? null : downloads.get(ownerHash);
+        return download != null && nowNs < download.exclusiveUntilNs && !download.source.isDoubted();
+    }
+
+    /** Returns whether some download has recently come closer to its end. */
+    boolean isConverging(final long nowNs) {
+        return nowNs < convergingUntilNs;
+    }
+
+    @Override
+    public long deadlineNs() {
+        return deadlineNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        downloads.values().removeIf(download -> download.requestAtNs <= nowNs && isAbandoned(download, nowNs));
+        deadlineNs = NEVER;
+        for (final Download download : downloads.values()) {
+            if (download.requestAtNs <= nowNs) {
+                due.add(download);
+                // At least once a tick, or the source would drop the request from its queue.
+                final long backoffNs = download.timeoutNs << Math.min(download.retries, MAX_RETRIES);
+                download.requestAtNs = nowNs + Math.min(tickNs, backoffNs);
+                download.retries++;
+            }
+            deadlineNs = Math.min(deadlineNs, download.requestAtNs);
+        }
+        // Requests to the same member share a datagram.
+        due.sort((one, other) -> Long.compare(one.source.hash(), other.source.hash()));
+        for (int i = 0; i < due.size(); i++) {
+            final Download download = due.get(i);
+            requester.add(download.ownerHash, nowNs);
+            if (i + 1 == due.size() || due.get(i + 1).source.hash() != download.source.hash()) {
+                requester.flush(download.source);
+            }
+        }
+        due.clear();
+    }
+
+    private static boolean isAbandoned(final Download download, final long nowNs) {
+        return !download.source.isPresent() || (download.retries >= MAX_RETRIES && nowNs >= download.exclusiveUntilNs);
+    }
+}

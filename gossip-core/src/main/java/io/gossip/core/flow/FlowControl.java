@@ -1,0 +1,256 @@
+package io.gossip.core.flow;
+
+import io.gossip.NodeConfig;
+import io.gossip.core.counters.NodeCounters;
+import io.gossip.core.membership.LinkTracker;
+import io.gossip.spi.Lane;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides whether this node may send. Senders ask before they build a packet, and report what they sent and what was
+ * acknowledged. Protocol thread only; allocates nothing.
+ */
+public final class FlowControl {
+    /** What keeps the datagram rate from growing. */
+    public enum Bottleneck {
+        /** The rate is fixed by {@code byteBudget}. */
+        BYTE_BUDGET,
+        /** The rate has reached {@code maxByteBudget}. */
+        MAX_BYTE_BUDGET,
+        /** Members of an older release could not keep up with a higher rate. */
+        OLDER_MEMBERS,
+        /** Acknowledgements are late or missing: links are full, or machines are busy. */
+        CONGESTION
+    }
+
+    /** One or two packets a second. */
+    private static final long MIN_REMOTE_RATE = 500;
+
+    private final SendLimits limits;
+    private final int packetLength;
+    private final NodeCounters counters;
+    private final RoundTripEstimator roundTrips = new RoundTripEstimator();
+    private final CongestionController controller;
+    private final TokenBucket datagrams;
+    private final TokenBucket failureChecks;
+    private final TokenBucket unknownPeers;
+    private final TokenBucket reliable;
+
+    // A narrow link between regions must not slow down traffic within this one.
+    private final CongestionWindow localWindow = new CongestionWindow();
+    private final CongestionWindow remoteWindow = new CongestionWindow();
+    private final Backoff remoteBackoff;
+    private long nextRemoteWriteNs = Long.MIN_VALUE;
+    private long nextRemoteOtherNs = Long.MIN_VALUE;
+
+    private long resumedNs = Long.MIN_VALUE;
+
+    /**
+     * Creates flow control with full buckets.
+     *
+     * @param limits the configured rates
+     * @param packetLength the length of the longest datagram
+     * @param minMessageLength the length of a message that holds the largest value
+     * @param mayGrow whether all members can keep up with more than the base rate
+     * @param counters counts withheld sends
+     */
+    public FlowControl(
+            final SendLimits limits,
+            final int packetLength,
+            final int minMessageLength,
+            final BooleanSupplier mayGrow,
+            final NodeCounters counters) {
+        this.limits = limits;
+        this.packetLength = packetLength;
+        this.counters = counters;
+        final long rate = limits.bytesPerSecond();
+        final long reliableRate = rate * NodeConfig.RELIABLE_SHARE;
+        this.controller = new CongestionController(limits, mayGrow);
+        this.datagrams = new TokenBucket(rate, controller.capacity(packetLength));
+        // The burst of four seconds is needed when most of a cluster fails at once.
+        this.failureChecks = new TokenBucket(rate / 2, rate / 2 * 4);
+        this.unknownPeers = new TokenBucket(SendLimits.unknownPeerRate(rate), SendLimits.unknownPeerRate(rate));
+        this.reliable = new TokenBucket(reliableRate, Math.max(minMessageLength, reliableRate));
+        this.remoteBackoff = new Backoff(MIN_REMOTE_RATE, rate, Backoff.Policy.EXPONENTIAL);
+    }
+
+    /** Updates the rate if a tick has ended, and refills the buckets. */
+    public void advance(final long nowNs) {
+        if (controller.tryUpdate(nowNs)) {
+            datagrams.resize(controller.rate(), controller.capacity(packetLength));
+        }
+        datagrams.refill(nowNs);
+        failureChecks.refill(nowNs);
+        unknownPeers.refill(nowNs);
+        reliable.refill(nowNs);
+    }
+
+    private TokenBucket bucket(final TrafficClass traffic) {
+        return switch (traffic) {
+            case GOSSIP, REPAIR, BROADCAST -> datagrams;
+            case FAILURE_CHECK -> failureChecks;
+            case UNKNOWN_PEER -> unknownPeers;
+            case RELIABLE -> reliable;
+        };
+    }
+
+    /** {@return the bytes that the class may send now, zero or less if it has to wait} */
+    public long available(final TrafficClass traffic) {
+        return traffic.available(bucket(traffic));
+    }
+
+    /** {@return whether the class may send now} A refusal is counted, and signals demand for a higher rate. */
+    public boolean allows(final TrafficClass traffic) {
+        if (available(traffic) > 0) {
+            return true;
+        }
+        counters.onWithheld(traffic == TrafficClass.RELIABLE ? Lane.RELIABLE : Lane.BEST_EFFORT);
+        if (bucket(traffic) == datagrams) {
+            controller.onBlocked();
+        }
+        return false;
+    }
+
+    /** {@return how many packets of the length the class may send now} */
+    public int affordable(final TrafficClass traffic, final int length) {
+        final long available = available(traffic);
+        return available <= 0 ? 0 : (int) Math.min(Integer.MAX_VALUE, 1 + available / length);
+    }
+
+    /** {@return whether the datagram bucket is nearly full, so that speculative sends harm nothing} */
+    public boolean hasPlenty() {
+        return datagrams.tokens() > datagrams.capacity() / 4 * 3;
+    }
+
+    /** {@return whether a datagram to the peer may be sent now} Remote peers are paced while their link is congested. */
+    public boolean tryPace(final LinkTracker link, final int length, final boolean isWrite, final long nowNs) {
+        if (!roundTrips.isRemote(link, nowNs)) {
+            return true;
+        }
+        if (remoteBackoff.isActive() && nowNs < (isWrite ? nextRemoteWriteNs : nextRemoteOtherNs)) {
+            counters.onWithheld(Lane.BEST_EFFORT);
+            return false;
+        }
+        // Writes and other traffic get half of the rate each, so that neither delays the other.
+        final long nextNs = nowNs + (long) (2 * length * 1e9 / remoteBackoff.rate());
+        nextRemoteWriteNs = isWrite ? nextNs : nextRemoteWriteNs;
+        nextRemoteOtherNs = isWrite ? nextRemoteOtherNs : nextNs;
+        remoteBackoff.onSent(length);
+        return true;
+    }
+
+    /** Charges a packet that was sent, and the envelope that the transport put around it. */
+    public void onSent(final TrafficClass traffic, final int length, final int envelopeLength) {
+        final TokenBucket bucket = bucket(traffic);
+        bucket.charge(length);
+        bucket.chargeLater(envelopeLength);
+        if (bucket == datagrams) {
+            controller.onSent(length);
+        }
+    }
+
+    /** Signals that datagrams are still waiting for tokens. */
+    public void onBlocked() {
+        controller.onBlocked();
+    }
+
+    /** Signals that a series of writes is draining the bucket, so that the rate can grow before anything waits. */
+    public void onDraining() {
+        controller.onDraining();
+    }
+
+    /** Signals that this node was paused until now. Round trips that span the pause say nothing about a path. */
+    public void onResumed(final long nowNs) {
+        resumedNs = nowNs;
+    }
+
+    /** Reports the round trip of a ping that the peer answered directly, on time or not. */
+    public void onPingAck(final LinkTracker link, final long roundTripNs, final long nowNs) {
+        if (nowNs - roundTripNs < resumedNs) {
+            return;
+        }
+        roundTrips.onPathSample(link, roundTripNs, nowNs);
+        if (link.isFar()) {
+            remoteBackoff.onSample(link.isLate(), nowNs);
+        } else if (link.isNear()) {
+            controller.onLocalRoundTrip(roundTripNs, nowNs);
+        }
+    }
+
+    /** Reports the round trip of a broadcast, and how many datagrams to the peer were lost since its last reply. */
+    public void onBroadcastAck(
+            final LinkTracker link,
+            final long roundTripNs,
+            final boolean isFirstTry,
+            final int lost,
+            final long nowNs) {
+        final long delayNs = link.isFar() ? roundTripNs - link.shortestNs() : roundTripNs;
+        final boolean isOnTime = delayNs < (link.isFar() ? LinkTracker.LATE_NS : LinkTracker.FAR_NS);
+        if (isFirstTry && (isOnTime || reflectsPath(link, nowNs))) {
+            onPingAck(link, roundTripNs, nowNs);
+        } else if (link.isNear()) {
+            controller.onLocalRoundTrip(roundTripNs, nowNs);
+        }
+        roundTrips.onBroadcastSample(link, roundTripNs, isFirstTry, nowNs);
+        controller.onAck(link.isFar() ? roundTripNs - link.shortestNs() : roundTripNs, lost);
+    }
+
+    /** Reports that the peer did not acknowledge a broadcast in time. */
+    public void onBroadcastTimeout(final LinkTracker link, final long nowNs) {
+        link.onSilent(nowNs);
+        if (link.isFar() && reflectsPath(link, nowNs)) {
+            remoteBackoff.onSample(true, nowNs);
+        }
+        controller.onTimeout();
+    }
+
+    /** On busy machines, a peer that is heard only during bursts would be mistaken for a remote one behind a full link. */
+    private boolean reflectsPath(final LinkTracker link, final long nowNs) {
+        return link.isNear() || !roundTrips.areMachinesBusy(nowNs);
+    }
+
+    /** {@return the source of timeouts} */
+    public RoundTripEstimator roundTrips() {
+        return roundTrips;
+    }
+
+    /** {@return the window for bulk transfers to the peer} */
+    public CongestionWindow window(final LinkTracker link) {
+        return link.isFar() ? remoteWindow : localWindow;
+    }
+
+    /** {@return the configured bounds} */
+    public SendLimits limits() {
+        return limits;
+    }
+
+    /** {@return the current datagram rate in bytes per second} */
+    public long rate() {
+        return controller.rate();
+    }
+
+    /** {@return the bytes of datagrams that one tick pays for} */
+    public long bytesPerTick() {
+        return controller.bytesPerTick(packetLength);
+    }
+
+    /** {@return whether most acknowledgements are late, so that silence may be due to the links} */
+    public boolean isSaturated() {
+        return controller.isSaturated();
+    }
+
+    /** {@return whether the links of this region are overloaded, so that any packet may be lost or late} */
+    public boolean isOverloaded() {
+        return controller.isOverloaded();
+    }
+
+    /** {@return whether datagrams to remote peers are being paced} */
+    public boolean isPacingRemotePeers() {
+        return remoteBackoff.isActive();
+    }
+
+    /** {@return what limits the datagram rate while traffic waits} */
+    public Bottleneck bottleneck() {
+        return remoteBackoff.isActive() ? Bottleneck.CONGESTION : controller.bottleneck();
+    }
+}

@@ -1,0 +1,372 @@
+package io.gossip.core.spread;
+
+import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberTable;
+import io.gossip.core.send.Outbox;
+import io.gossip.core.task.TimedTask;
+import io.gossip.spi.Lane;
+import io.gossip.store.Replica;
+import java.util.ArrayDeque;
+import java.util.random.RandomGenerator;
+
+/**
+ * Broadcasts fresh writes along a {@link BroadcastTree}. The owner splits the other members into a few ranges and sends the write to one
+ * member of each, which does the same within its range. Every member thus receives one copy after a few hops. Broadcasts that
+ * wait too long for flow control are handed to {@link Rumors}. Protocol thread only; allocates nothing in steady state.
+ */
+public final class Broadcaster implements TimedTask {
+    /** The first schema version that has broadcasts, which the wire format calls shares. */
+    static final int SCHEMA_VERSION = 1;
+
+    static final int MAX_FAN_OUT = 8;
+    private static final int MIN_FAN_OUT = 2;
+    private static final int MAX_QUEUED = 4_096;
+    /** The typical length of a broadcast packet. */
+    private static final int USUAL_LENGTH = 250;
+    /** The queue holds what flow control lets through in this many ticks. */
+    private static final int WAITING_TICKS = 3;
+    /** A longer queue suggests that all members are writing. */
+    private static final int MANY_WAITING = 8;
+
+    /** A write that has waited this long is announced by its id instead, which takes less room. */
+    static final long LATE_NS = 600_000_000;
+    /** For this long after such an overload, every write that has to wait is announced by its id. */
+    private static final long OVERLOAD_NS = 1_000_000_000;
+    /** Other members may not know a new member yet, so for this long writes are announced by id as well. */
+    private static final long UNSETTLED_NS = 1_000_000_000;
+
+    private final long own;
+    private final long ceilingNs;
+    private final Outbox outbox;
+    private final Rumors rumors;
+    private final MemberTable table;
+    private final BroadcastTree ring;
+    private final BroadcastTree zones;
+    private final RecentVersions recent = new RecentVersions();
+    private final DuplicateFilter duplicates = new DuplicateFilter();
+    private final WriteCoalescer coalescer = new WriteCoalescer();
+    private final RelayPolicy relays;
+    private final BroadcastEncoder encoder;
+    private final RetransmitQueue retransmits;
+    private final ArrayDeque<QueuedBroadcast> queue = new ArrayDeque<>();
+    private final ArrayDeque<QueuedBroadcast> spares = new ArrayDeque<>();
+    /** The newest queued broadcast of a local write, or null. */
+    private QueuedBroadcast ownQueued;
+
+    private long queueDueNs = NEVER;
+    private boolean isWaiting;
+    private long overloadedUntilNs = Long.MIN_VALUE;
+    private long unsettledUntilNs = Long.MIN_VALUE;
+
+    /**
+     * Creates a broadcaster with an empty queue.
+     *
+     * @param table the members
+     * @param own the hash of this node's id
+     * @param outbox sends packets
+     * @param replica encodes writes
+     * @param rumors spreads the writes that cannot be broadcast
+     * @param random draws members and tokens
+     * @param ceilingNs the longest probe timeout
+     */
+    public Broadcaster(
+            final MemberTable table,
+            final long own,
+            final Outbox outbox,
+            final Replica replica,
+            final Rumors rumors,
+            final RandomGenerator random,
+            final long ceilingNs) {
+        this.own = own;
+        this.ceilingNs = ceilingNs;
+        this.outbox = outbox;
+        this.rumors = rumors;
+        this.table = table;
+        this.ring = new BroadcastTree(table, own, false, random, MAX_FAN_OUT);
+        this.zones = new BroadcastTree(table, own, true, random, MAX_FAN_OUT);
+        this.relays = new RelayPolicy(table);
+        this.encoder = new BroadcastEncoder(outbox, replica, recent);
+        this.retransmits = new RetransmitQueue(ring, outbox, encoder, rumors, random, ceilingNs);
+    }
+
+    /** Returns the capacity of the queue. Further writes would be late, so they are announced by id at once. */
+    private int queueCapacity() {
+        return (int) Math.min(MAX_QUEUED, WAITING_TICKS * (outbox.flow().bytesPerTick() / USUAL_LENGTH));
+    }
+
+    /** {@return whether any other member understands broadcasts} */
+    public boolean hasPeers() {
+        return !ring.isEmpty();
+    }
+
+    /** Notes that a member has joined, returned or changed its zone. */
+    public void onJoined(final long nowNs) {
+        unsettledUntilNs = nowNs + UNSETTLED_NS;
+    }
+
+    /** Notes that local or remote writes of an owner have become visible. */
+    public void onPublish(
+            final long owner, final long fromVersionExclusive, final boolean isNewLife, final long nowNs) {
+        // The writes of a batch count as one.
+        if (owner != own || isNewLife || !coalescer.isOpen()) {
+            recent.onPublish(owner, fromVersionExclusive, isNewLife, nowNs);
+        }
+    }
+
+    /** Notes that a broadcast held the writes after that version. The subtree may lack some that this node already had. */
+    public void onShared(final long owner, final long fromVersionExclusive) {
+        if (owner != own) {
+            recent.onShared(owner, fromVersionExclusive);
+        }
+    }
+
+    /** {@return whether the owner has recently written several times in quick succession} */
+    public boolean writesOften(final long owner) {
+        return recent.writesOften(owner);
+    }
+
+    /** Drops the state of an owner that is no longer held. */
+    public void forget(final long owner) {
+        recent.remove(owner);
+    }
+
+    /** Queues a local write for the next {@link #run}, or for the next batch if it is part of a series. */
+    public void spread(final long owner, final long nowNs) {
+        if (coalescer.isEarly(nowNs) && encoder.hasRoomForMore(owner)) {
+            coalescer.open();
+            return;
+        }
+        coalescer.close();
+        // A local broadcast that is still queued will carry these writes too.
+        if (ownQueued == null || !encoder.isSeries(owner)) {
+            final int before = queue.size();
+            add(owner, table.isZoned() ? zones : ring, 0, -1, 0, nowNs);
+            ownQueued = queue.size() > before ? queue.peekLast() : ownQueued;
+        }
+    }
+
+    /** Notes that a write arrived as a rumor or by anti-entropy, so the broadcast of its owner has not reached this node. */
+    public void onUnshared(final long owner, final long nowNs) {
+        if (takesOver(owner, nowNs)) {
+            add(owner, ring, 0, -1, 0, nowNs);
+        }
+    }
+
+    /** Returns whether this node broadcasts a write to all members on behalf of its owner, see {@link RelayPolicy}. */
+    boolean takesOver(final long owner, final long nowNs) {
+        final Member member = table.findPresent(owner);
+        // The first release spreads all writes as rumors. Queued broadcasts have not been charged yet.
+        return relays.isOverloaded(member, nowNs)
+                && member.knowsSchema(SCHEMA_VERSION)
+                && nowNs >= unsettledUntilNs
+                && queue.size() < MANY_WAITING
+                && outbox.flow().hasPlenty();
+    }
+
+    /** Sends the open batch now, because members forward nothing for a node that has left. */
+    public void flush(final long nowNs) {
+        if (coalescer.isOpen()) {
+            coalescer.hurry();
+            spread(own, nowNs);
+            run(nowNs);
+        }
+    }
+
+    /**
+     * Queues a received write for the range that it came with.
+     *
+     * @param owner the hash of its owner
+     * @param lifeTag the short hash of the owner's generation
+     * @param version its version
+     * @param isByZone whether the range is in the order by zones, rather than by hashes
+     * @param from the first position of the range
+     * @param to the last position of the range
+     * @param token the token of the broadcast
+     * @param nowNs the current time
+     */
+    void forward(
+            final long owner,
+            final int lifeTag,
+            final long version,
+            final boolean isByZone,
+            final long from,
+            final long to,
+            final int token,
+            final long nowNs) {
+        final boolean isDetour = RetransmitQueue.isDetour(token);
+        final BroadcastTree tree = isByZone ? zones : ring;
+        if (duplicates.tryAdd(owner, lifeTag, version, from, to)) {
+            add(owner, tree, from, to, isDetour ? 1 : 0, nowNs);
+        } else if (isDetour && duplicates.tryAdd(owner, lifeTag, ~version, from, to)) {
+            // The range has come back, so this node could not reach its members either.
+            add(owner, tree, from, to, RetransmitQueue.FIRST_DETOUR, nowNs);
+        }
+    }
+
+    private void add(
+            final long owner,
+            final BroadcastTree tree,
+            final long from,
+            final long to,
+            final int tries,
+            final long nowNs) {
+        final boolean isFull = queue.size() >= queueCapacity();
+        if (isFull || nowNs < unsettledUntilNs) {
+            tellById(owner);
+        }
+        if (isFull) {
+            return;
+        }
+        final QueuedBroadcast queued = spares.isEmpty() ? new QueuedBroadcast() : spares.pollLast();
+        queued.owner = owner;
+        queued.ring = tree;
+        queued.from = from;
+        queued.to = to;
+        queued.tries = tries;
+        queued.fromVersionExclusive = recent.last(owner);
+        queued.sinceNs = nowNs;
+        queue.addLast(queued);
+        queueDueNs = isWaiting ? queueDueNs : nowNs;
+    }
+
+    private void tellById(final long owner) {
+        rumors.tellById(owner, recent.before(owner));
+    }
+
+    /** Acknowledges a broadcast whose write has been merged or requested. */
+    void acknowledge(final Member sender, final int token) {
+        retransmits.batcher.acknowledge(sender, token);
+    }
+
+    /** Handles the acknowledgement of a broadcast. */
+    public void onTaken(final Member sender, final Lane lane, final int token, final long nowNs) {
+        retransmits.onTaken(sender, lane, token, nowNs);
+    }
+
+    /** {@return how long to wait for a reply from the member} An unmeasured member of another zone gets the longest timeout. */
+    public long timeoutNs(final Member member) {
+        final boolean isUnknown =
+                table.isZoned() && zones.isInOtherZone(member) && !member.link().isRoundTripKnown();
+        return isUnknown ? outbox.waitNs(member, ceilingNs) : retransmits.timeoutNs(member);
+    }
+
+    /** Returns the number of unacknowledged broadcasts. */
+    int openCount() {
+        return retransmits.size();
+    }
+
+    @Override
+    public long deadlineNs() {
+        final long freshNs = Math.min(queueDueNs, coalescer.deadlineNs());
+        return Math.min(freshNs, Math.min(retransmits.deadlineNs(), retransmits.batcher.deadlineNs()));
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        if (coalescer.deadlineNs() <= nowNs) {
+            spread(own, nowNs);
+        }
+        if (queueDueNs <= nowNs) {
+            sendQueued(nowNs);
+        }
+        retransmits.run(nowNs);
+        retransmits.batcher.send();
+    }
+
+    private void sendQueued(final long nowNs) {
+        while (!queue.isEmpty()) {
+            if (outbox.flow().affordable(TrafficClass.BROADCAST, 1) == 0) {
+                await(nowNs);
+                return;
+            }
+            final QueuedBroadcast queued = queue.pollFirst();
+            forward(queued, nowNs);
+            recycle(queued);
+        }
+        isWaiting = false;
+        queueDueNs = NEVER;
+    }
+
+    private void recycle(final QueuedBroadcast queued) {
+        ownQueued = queued == ownQueued ? null : ownQueued;
+        spares.addLast(queued);
+    }
+
+    private void await(final long nowNs) {
+        if (!isWaiting) {
+            isWaiting = true;
+            outbox.counters().onWithheld(Lane.BEST_EFFORT);
+        }
+        outbox.flow().onBlocked();
+        // When this many members write, most writes will be late, and queueing them first would only waste the budget.
+        if (queue.size() > MANY_WAITING && ring.count(0, -1) > queueCapacity()) {
+            overloadedUntilNs = nowNs + OVERLOAD_NS;
+        }
+        while (!queue.isEmpty() && isLate(queue.peekFirst(), nowNs)) {
+            final QueuedBroadcast late = queue.pollFirst();
+            overloadedUntilNs = nowNs + OVERLOAD_NS;
+            tellById(late.owner);
+            recycle(late);
+        }
+        queueDueNs = nowNs + RetransmitQueue.MIN_TIMEOUT_NS;
+    }
+
+    private boolean isLate(final QueuedBroadcast queued, final long nowNs) {
+        return nowNs - queued.sinceNs >= (nowNs < overloadedUntilNs ? RetransmitQueue.MIN_TIMEOUT_NS : LATE_NS);
+    }
+
+    private void forward(final QueuedBroadcast queued, final long nowNs) {
+        final BroadcastTree tree = queued.ring;
+        queued.isOfSeries = encoder.isSeries(queued.owner);
+        if (queued.isOfSeries && queued.owner == own) {
+            coalescer.onSent(nowNs);
+        }
+        if (queued.isOfSeries && !outbox.flow().hasPlenty()) {
+            outbox.flow().onDraining();
+        }
+        final int members = tree.count(queued.from, queued.to);
+        final int length = queued.isOfSeries || members == 0 ? 0 : encoder.length(queued.owner);
+        queued.length = length == 0 ? outbox.maxPacketLength() : length;
+        if (queued.tries >= RetransmitQueue.FIRST_DETOUR) {
+            final Member detour = tree.drawIn(0, -1, tree.drawIn(queued.from, queued.to, null));
+            if (detour != null) {
+                retransmits.send(queued, queued.from, queued.to, detour, nowNs);
+            }
+            return;
+        }
+        final int count =
+                tree.cut(queued.from, queued.to, queued.isOfSeries ? seriesFanOut() : fanOut(members, queued.length));
+        for (int i = 0; i < count; i++) {
+            final BroadcastTree.Subtree part = tree.part(i);
+            retransmits.send(queued, part.from, part.to, relays.choose(tree, part, nowNs), nowNs);
+        }
+        tellLeftOut(queued.owner, tree, nowNs);
+    }
+
+    /** The owner of a long series cannot afford eight copies. With three rather than two, a loss delays fewer members. */
+    private int seriesFanOut() {
+        return outbox.flow().hasPlenty() ? MIN_FAN_OUT + 1 : MIN_FAN_OUT;
+    }
+
+    private int fanOut(final int members, final int length) {
+        if (retransmits.batcher.hasRoomFor(Math.min(members, MAX_FAN_OUT) * length)) {
+            return MAX_FAN_OUT;
+        }
+        retransmits.batcher.send();
+        return Math.max(MIN_FAN_OUT, Math.min(MAX_FAN_OUT, outbox.flow().affordable(TrafficClass.BROADCAST, length)));
+    }
+
+    /** Members that do not understand broadcasts get a direct copy, or rumors if there are many of them. */
+    private void tellLeftOut(final long owner, final BroadcastTree tree, final long nowNs) {
+        final int count = tree.leftOutCount();
+        if (count > MAX_FAN_OUT) {
+            rumors.tell(owner, recent.last(owner), nowNs);
+        } else if (count > 0 && encoder.tryTell(owner)) {
+            for (int i = 0; i < count; i++) {
+                final Member member = tree.leftOut(i);
+                outbox.sendPacket(member);
+            }
+        }
+    }
+}

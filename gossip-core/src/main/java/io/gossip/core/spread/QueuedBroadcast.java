@@ -1,0 +1,23 @@
+package io.gossip.core.spread;
+
+/** A write that is queued to be broadcast within a range of members. Pooled. */
+final class QueuedBroadcast {
+    long owner;
+    /** The order that the range refers to. */
+    BroadcastTree ring;
+
+    long from;
+    long to;
+    /** The attempts that count as made: 0 normally, more if the range arrived on a detour. */
+    int tries;
+
+    /** The version before the write. */
+    long fromVersionExclusive;
+    /** Whether the write is part of a {@linkplain BroadcastEncoder#isSeries series}. Set when it is sent. */
+    boolean isOfSeries;
+
+    /** The length of a packet with this broadcast. Set when it is sent. */
+    int length;
+
+    long sinceNs;
+}

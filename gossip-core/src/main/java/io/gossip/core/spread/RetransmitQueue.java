@@ -1,0 +1,271 @@
+package io.gossip.core.spread;
+
+import io.gossip.NodeCounter;
+import io.gossip.core.flow.RoundTripEstimator;
+import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberTable;
+import io.gossip.core.send.Outbox;
+import io.gossip.core.task.TimedTask;
+import io.gossip.spi.Lane;
+import java.util.ArrayDeque;
+import java.util.PriorityQueue;
+import java.util.random.RandomGenerator;
+import org.agrona.collections.Int2ObjectHashMap;
+
+/**
+ * Tracks unacknowledged broadcasts and retransmits them: first to the same member, then to other members of the range, and
+ * finally on a detour through a member outside it. A retransmission carries the writes that are visible by then. Protocol thread
+ * only; allocates nothing in steady state.
+ */
+final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
+    /** The minimum retransmission timeout, which exceeds the usual delays of a busy machine. */
+    static final long MIN_TIMEOUT_NS = 5_000_000;
+
+    static final int MAX_TRIES = 12;
+    static final int MAX_OPEN = 8_192;
+    private static final int MAX_DOUBLINGS = 5;
+    private static final long WITHHELD_NS = 50_000_000;
+    /** The attempt from which a range of one member takes a detour. Each further member postpones it by one attempt. */
+    static final int FIRST_DETOUR = 3;
+    /** A larger range is sent to the same member three times instead of twice, since another would repeat it to all. */
+    static final int WIDE = 8;
+
+    /** The bytes that a detour must leave in the bucket for a fresh write. */
+    private static final int WRITE_LENGTH = 2_000;
+    /** A detour that has found no room for this long is left to anti-entropy. */
+    private static final long ROOM_WITHIN_NS = 600_000_000;
+    /** Set in the token of a detour. */
+    private static final int DETOUR_BIT = 1;
+    /** These bits of the token number the attempt, so that every acknowledgement yields a round trip. */
+    private static final int TRY_SHIFT = 1;
+
+    private static final int TRY_MODULUS = 8;
+    private static final int FLAG_BITS = DETOUR_BIT | (TRY_MODULUS - 1) << TRY_SHIFT;
+
+    private final BroadcastTree ring;
+    private final MemberTable table;
+    private final Outbox outbox;
+    /** Collects the broadcasts and acknowledgements of this duty cycle. */
+    final PacketBatcher batcher;
+
+    private final RandomGenerator random;
+    private final long ceilingNs;
+
+    private final PriorityQueue<UnackedBroadcast> byTime = new PriorityQueue<>();
+    private final Int2ObjectHashMap<UnackedBroadcast> byToken = new Int2ObjectHashMap<>();
+    private final ArrayDeque<UnackedBroadcast> spares = new ArrayDeque<>();
+    /** Flow control allows no retransmission before this time. */
+    private long blockedUntilNs = Long.MIN_VALUE;
+
+    RetransmitQueue(
+            final BroadcastTree ring,
+            final Outbox outbox,
+            final BroadcastEncoder encoder,
+            final Rumors rumors,
+            final RandomGenerator random,
+            final long ceilingNs) {
+        this.ring = ring;
+        this.table = ring.table;
+        this.outbox = outbox;
+        this.batcher = new PacketBatcher(outbox, encoder, rumors, this);
+        this.random = random;
+        this.ceilingNs = ceilingNs;
+    }
+
+    /** Returns whether the sender of this token could not reach any member of the range. */
+    static boolean isDetour(final int token) {
+        return (token & DETOUR_BIT) != 0;
+    }
+
+    /** Returns whether the token is that of a first transmission. Tokens of older releases mostly are not. */
+    static boolean isFirstTry(final int token) {
+        return (token & FLAG_BITS) == 0;
+    }
+
+    /** Sends a broadcast to the member that is to forward it within the given range. */
+    void send(final QueuedBroadcast queued, final long from, final long to, final Member target, final long nowNs) {
+        final UnackedBroadcast broadcast = spares.isEmpty() ? new UnackedBroadcast() : spares.pollLast();
+        broadcast.owner = queued.owner;
+        broadcast.ring = queued.ring;
+        broadcast.from = from;
+        broadcast.to = to;
+        broadcast.isOfSeries = queued.isOfSeries;
+        broadcast.length = queued.length;
+        broadcast.fromVersionExclusive = queued.fromVersionExclusive;
+        broadcast.token = random.nextInt() & ~FLAG_BITS;
+        broadcast.tries = queued.tries;
+        broadcast.isAcknowledged = false;
+        broadcast.isFresh = true;
+        send(broadcast, target, nowNs);
+    }
+
+    private void send(final UnackedBroadcast broadcast, final Member target, final long nowNs) {
+        final boolean isDetour = !BroadcastTree.isIn(broadcast.ring.placeOf(target), broadcast.from, broadcast.to);
+        broadcast.wireToken =
+                broadcast.token | broadcast.tries % TRY_MODULUS << TRY_SHIFT | (isDetour ? DETOUR_BIT : 0);
+        broadcast.sentNs = nowNs;
+        batcher.add(broadcast, target);
+    }
+
+    @Override
+    public void onSent(final UnackedBroadcast broadcast, final Member target, final boolean isWithheld) {
+        broadcast.isWithheld = isWithheld;
+        broadcast.target = target.hash();
+        broadcast.isDatagram = target.lane() == Lane.BEST_EFFORT;
+        broadcast.triesNs[broadcast.tries % TRY_MODULUS] = broadcast.sentNs;
+        broadcast.nextNs = isWithheld ? broadcast.sentNs + WITHHELD_NS : nextNs(broadcast, target);
+        broadcast.tries += isWithheld ? 0 : 1;
+        if (!broadcast.isFresh) {
+            byTime.add(broadcast);
+        } else if (byTime.size() < MAX_OPEN) {
+            broadcast.isFresh = false;
+            byToken.put(broadcast.token, broadcast);
+            byTime.add(broadcast);
+        } else {
+            spares.addLast(broadcast);
+        }
+    }
+
+    @Override
+    public void onNothing(final UnackedBroadcast broadcast) {
+        abandon(broadcast);
+    }
+
+    private long nextNs(final UnackedBroadcast broadcast, final Member target) {
+        // Exponential backoff, because each attempt adds to the congestion.
+        final boolean isRare = outbox.flow().isPacingRemotePeers()
+                && outbox.flow().roundTrips().isRemote(target.link(), broadcast.sentNs);
+        return broadcast.sentNs + (timeoutNs(target) << (isRare ? Math.min(broadcast.tries + 1, MAX_DOUBLINGS) : 0));
+    }
+
+    /** Returns the retransmission timeout for the member. */
+    long timeoutNs(final Member target) {
+        return outbox.waitNs(target, usualTimeoutNs(target));
+    }
+
+    private long usualTimeoutNs(final Member target) {
+        final RoundTripEstimator roundTrips = outbox.flow().roundTrips();
+        if (roundTrips.hasSample(target.link()) || target.lane() == Lane.RELIABLE) {
+            return roundTrips.retransmitTimeoutNs(target.link(), MIN_TIMEOUT_NS, ceilingNs, outbox.nowNs());
+        }
+        // Before the first acknowledgement, use the probes of another member: a short timeout would duplicate
+        // every write on long paths.
+        final Member known = ring.findMeasured();
+        return known == null ? ceilingNs : known.link().timeoutNs(MIN_TIMEOUT_NS, ceilingNs);
+    }
+
+    /** Handles an acknowledgement. Only datagrams yield a round trip: on a stream, a lost segment would distort it. */
+    void onTaken(final Member sender, final Lane lane, final int token, final long nowNs) {
+        final UnackedBroadcast broadcast = byToken.remove(token & ~FLAG_BITS);
+        if (broadcast == null) {
+            return;
+        }
+        broadcast.isAcknowledged = true;
+        if (broadcast.isDatagram && lane == Lane.BEST_EFFORT) {
+            reportRoundTrip(broadcast, sender, (token & FLAG_BITS) >> TRY_SHIFT, nowNs);
+        }
+        // Acknowledged entries must not wake the thread.
+        while (!byTime.isEmpty() && byTime.peek().isAcknowledged) {
+            spares.addLast(byTime.poll());
+        }
+    }
+
+    private void reportRoundTrip(
+            final UnackedBroadcast broadcast, final Member sender, final int number, final long nowNs) {
+        final long roundTripNs = nowNs - broadcast.triesNs[number];
+        final boolean wasGivenUp = (number + 1) % TRY_MODULUS != broadcast.tries % TRY_MODULUS;
+        final int lost = sender.link().takeUnanswered() - (wasGivenUp ? 1 : 0);
+        outbox.flow().onBroadcastAck(sender.link(), roundTripNs, broadcast.tries == 1, Math.max(0, lost), nowNs);
+    }
+
+    /** Returns the number of unacknowledged broadcasts. */
+    int size() {
+        return byToken.size();
+    }
+
+    @Override
+    public long deadlineNs() {
+        return byTime.isEmpty() ? NEVER : Math.max(blockedUntilNs, byTime.peek().nextNs);
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        while (!byTime.isEmpty() && byTime.peek().nextNs <= nowNs) {
+            if (outbox.flow().affordable(TrafficClass.BROADCAST, 1) == 0) {
+                blockedUntilNs = nowNs + MIN_TIMEOUT_NS;
+                return;
+            }
+            final UnackedBroadcast broadcast = byTime.poll();
+            if (!needsRoom(broadcast) || hasRoomForDetours()) {
+                retransmit(broadcast, nowNs);
+            } else if (nowNs - broadcast.sentNs < ROOM_WITHIN_NS) {
+                broadcast.nextNs = nowNs + 2 * MIN_TIMEOUT_NS;
+                byTime.add(broadcast);
+            } else {
+                abandon(broadcast);
+            }
+        }
+    }
+
+    private static boolean needsRoom(final UnackedBroadcast broadcast) {
+        return !broadcast.isAcknowledged && broadcast.tries >= FIRST_DETOUR && broadcast.tries < MAX_TRIES;
+    }
+
+    /** Detours must not starve fresh writes, since half of a cluster may fall silent at once. */
+    private boolean hasRoomForDetours() {
+        return outbox.flow().affordable(TrafficClass.BROADCAST, WRITE_LENGTH) > 1;
+    }
+
+    private void retransmit(final UnackedBroadcast broadcast, final long nowNs) {
+        final Member silent =
+                broadcast.isAcknowledged || broadcast.isWithheld ? null : table.findPresent(broadcast.target);
+        if (silent != null) {
+            outbox.flow().onBroadcastTimeout(silent.link(), nowNs);
+        }
+        final Member target = broadcast.isAcknowledged || broadcast.tries >= MAX_TRIES ? null : nextTarget(broadcast);
+        if (target == null) {
+            abandon(broadcast);
+            return;
+        }
+        if (!broadcast.isWithheld) {
+            outbox.counters().incrementRelease(NodeCounter.SHARES_REPEATED);
+        }
+        send(broadcast, target, nowNs);
+    }
+
+    private void abandon(final UnackedBroadcast broadcast) {
+        if (byToken.get(broadcast.token) == broadcast) {
+            byToken.remove(broadcast.token);
+            outbox.counters().incrementRelease(NodeCounter.SHARES_ABANDONED);
+        }
+        spares.addLast(broadcast);
+    }
+
+    private static boolean isAskedAgain(final UnackedBroadcast broadcast, final Member last, final int members) {
+        if (broadcast.isWithheld) {
+            return true;
+        }
+        // Within another zone duplicates are cheap, while a further timeout across zones is expensive.
+        final boolean isCostly = members > 1 && broadcast.ring.isInOtherZone(last);
+        // A single member has no substitute, and its silence may be just three lost packets.
+        final boolean isPassedOver = members > 1 && last.link().isSilent();
+        return !isCostly && !isPassedOver && broadcast.tries < (members > WIDE ? 3 : 2);
+    }
+
+    private Member nextTarget(final UnackedBroadcast broadcast) {
+        final Member last = table.findPresent(broadcast.target);
+        final int members = broadcast.ring.count(broadcast.from, broadcast.to);
+        if (last != null && isAskedAgain(broadcast, last, members)) {
+            return last;
+        }
+        final Member next = broadcast.ring.nextIn(broadcast.from, broadcast.to, last);
+        final boolean isDoubted =
+                next != null && (next.isDoubted() || next.link().isSilent());
+        if (!isDoubted && members > broadcast.tries - FIRST_DETOUR + 1) {
+            return next;
+        }
+        // If the whole range is silent, a detour seldom helps: most of the cluster may have failed.
+        return isDoubted && !outbox.flow().hasPlenty() ? null : broadcast.ring.drawIn(0, -1, last);
+    }
+}
