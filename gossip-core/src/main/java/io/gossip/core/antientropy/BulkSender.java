@@ -156,6 +156,9 @@ public final class BulkSender implements TimedTask {
         }
         if (sequence == transfer.sequence) {
             transfer.window.onAck(transfer.length, nowNs - transfer.sentNs, baseRoundTripNs(transfer.peer), nowNs);
+            if (transfer.fragmented != null) {
+                paths.onFragmented(transfer.peer, nowNs);
+            }
             endMessage(transfer, true, nowNs);
         } else if (transfer.fragmented != null && transfer.probes > 0 && sequence == transfer.probeSequence) {
             // Another burst would overflow the same queue that has delayed the probe.

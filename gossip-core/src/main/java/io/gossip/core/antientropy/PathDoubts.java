@@ -11,6 +11,9 @@ public interface PathDoubts {
 
         @Override
         public void onAskedInVain(final Member peer, final long nowNs) {}
+
+        @Override
+        public void onFragmented(final Member peer, final long nowNs) {}
     };
 
     /** Something has been missing here for long, and the peer is one of those who were asked. */
@@ -18,4 +21,7 @@ public interface PathDoubts {
 
     /** The peer asks again and again for what it was sent. */
     void onAskedInVain(Member peer, long nowNs);
+
+    /** A large value was exchanged with the peer in fragments, which also pass a path that would drop a larger record. */
+    void onFragmented(Member peer, long nowNs);
 }

@@ -21,11 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Networks that let only some packets through, and tell nobody: values arrive all the same, and people are told. */
 class PathSimulation {
     private static final StoreKey<String> LONG = StoreKey.utf8("long");
-    private static final StoreKey<String> MEDIUM = StoreKey.utf8("medium");
     private static final StoreKey<String> SHORT = StoreKey.utf8("short");
-    /** Fits a datagram of 1,400 bytes, but none of 1,232. Longer values are sent in fragments that get through. */
-    private static final String LOST_IN_ONE_PACKET = "x".repeat(1_180);
-
     /** In which people are to be told. */
     private static final Duration NEWS = Duration.ofSeconds(30);
 
@@ -65,9 +61,7 @@ class PathSimulation {
         final VirtualCluster cluster =
                 settled(VirtualCluster.builder().nodes(nodes).seed(nodes));
         forEachPair(cluster, cluster::cutStreams);
-        // One large value travels in datagrams anyway. These two need the reliable lane.
-        cluster.node("n0").store().updateSelf(StoreKey.utf8("first"), "x".repeat(40_000));
-        cluster.node("n0").store().updateSelf(LONG, "x".repeat(40_000));
+        cluster.write("n0", LONG, "x".repeat(1_300));
         cluster.write("n0", SHORT, "behind it");
         cluster.await("all know why", () -> allFind(cluster, FindingCode.STREAMS_LOST), NEWS);
         cluster.await("the later write", () -> cluster.views().allHold("n0", SHORT, "behind it"), NEWS);
@@ -85,7 +79,10 @@ class PathSimulation {
         final VirtualCluster cluster =
                 settled(VirtualCluster.builder().nodes(nodes).seed(nodes));
         forEachPair(cluster, (from, to) -> cluster.narrow(from, to, 1_232));
-        cluster.nodes().forEach(node -> cluster.write(node.id().value(), MEDIUM, LOST_IN_ONE_PACKET));
+        // Two of them fit a packet, and together with its headers none that gets through.
+        for (int i = 0; i < 8; i++) {
+            cluster.write("n0", StoreKey.utf8("key-" + i), "x".repeat(600));
+        }
         cluster.write("n1", LONG, "x".repeat(5_000));
         cluster.await("all know why", () -> allFind(cluster, FindingCode.LONG_PACKETS_LOST), NEWS);
         awaitAgreement(cluster, NEWS);
@@ -105,7 +102,7 @@ class PathSimulation {
                     .link(LinkModel.lan().withLatency(Duration.ofMillis(40), Duration.ofMillis(48))));
             cluster.run(Duration.ofSeconds(30));
             forEachPair(cluster, (from, to) -> cluster.narrow(from, to, 1_232));
-            cluster.nodes().forEach(node -> cluster.write(node.id().value(), MEDIUM, LOST_IN_ONE_PACKET));
+            cluster.write("n0", LONG, "x".repeat(5_000));
             cluster.write("n0", SHORT, "behind it");
             cluster.write("n1", LONG, "x".repeat(5_000));
             awaitAgreement(cluster, NEWS);
