@@ -5,6 +5,7 @@ import io.gossip.StoreLimits;
 import io.gossip.spi.Arguments;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /** The role of the protocol thread: routes chunks to the rules, keeps the root hash and counts rounds. */
@@ -391,6 +392,11 @@ final class PeerReplica implements Replica, Merger.Publisher {
 
     @Override
     public void onRound() {
+        onRound(ownerHash -> false);
+    }
+
+    @Override
+    public void onRound(final LongPredicate isConverging) {
         if (isSettled()) {
             return;
         }
@@ -399,7 +405,7 @@ final class PeerReplica implements Replica, Merger.Publisher {
         }
         // A copy: the listener may release owners.
         for (final PeerRecord owner : unsettled.toArray(new PeerRecord[0])) {
-            countRound(owner);
+            countRound(owner, isConverging);
             if (owner.stage() == null && !rules.isFarBelow(owner)) {
                 unsettled.remove(owner);
                 owner.settle();
@@ -407,14 +413,14 @@ final class PeerReplica implements Replica, Merger.Publisher {
         }
     }
 
-    private void countRound(final PeerRecord owner) {
+    private void countRound(final PeerRecord owner, final LongPredicate isConverging) {
         owner.countFarBelow(rules.isFarBelow(owner));
         if (rules.forgets(owner.roundsFarBelow())) {
             count(owner); // no longer
             owner.forget();
             tell(owner, 0, 0, 0);
         }
-        if (owner.stage() != null) {
+        if (owner.stage() != null && !isConverging.test(owner.hash())) {
             owner.countStagedRound();
             if (rules.dropsStage(owner.roundsWithoutProgress())) {
                 owner.dropStage();

@@ -1,6 +1,7 @@
 package io.gossip.store;
 
 import io.gossip.NodeId;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -132,6 +133,16 @@ public interface Replica {
 
     /** Counts one anti-entropy round: drops stages without progress, asks for complete transfers, forgets (L, J). */
     void onRound();
+
+    /**
+     * Counts one round like {@link #onRound()}, except for stages whose transfer is known to approach its end. On a narrow link, rule L
+     * would otherwise request those records a second time.
+     *
+     * @param isConverging tests the hash of an owner that has a stage
+     */
+    default void onRound(final LongPredicate isConverging) {
+        onRound();
+    }
 
     /** {@return hash of all visible (owner, generation, version), self included; equal for equal states} */
     long rootHash();

@@ -45,6 +45,7 @@ public final class DownloadTracker implements TimedTask {
         long progressNs;
         long exclusiveUntilNs = Long.MIN_VALUE;
         long fewestMissingVersions = Long.MAX_VALUE;
+        long convergingUntilNs = Long.MIN_VALUE;
 
         Download(final long ownerHash, final long nowNs) {
             this.ownerHash = ownerHash;
@@ -59,8 +60,6 @@ public final class DownloadTracker implements TimedTask {
     private final List<Download> due = new ArrayList<>();
     private final OwnerDigest visible = new OwnerDigest();
     private long deadlineNs = NEVER;
-    private long convergingOwner;
-    private long convergingUntilNs = Long.MIN_VALUE;
 
     DownloadTracker(final Replica replica, final Requester requester, final long tickNs) {
         this.replica = replica;
@@ -121,13 +120,9 @@ public final class DownloadTracker implements TimedTask {
         final long intervalNs = nowNs - download.progressNs;
         download.progressNs = nowNs;
         download.exclusiveUntilNs = nowNs + stallTimeoutNs(intervalNs, messageLength);
-        if (missingVersions < download.fewestMissingVersions) {
-            download.fewestMissingVersions = missingVersions;
-            convergingOwner = ownerHash;
-            convergingUntilNs = nowNs + MAX_STALL_NS;
-        } else {
-            endConvergence(ownerHash);
-        }
+        download.convergingUntilNs =
+                missingVersions < download.fewestMissingVersions ? nowNs + MAX_STALL_NS : Long.MIN_VALUE;
+        download.fewestMissingVersions = Math.min(download.fewestMissingVersions, missingVersions);
         schedule(download, member, Math.max(timeoutNs, 2 * intervalNs), nowNs);
     }
 
@@ -139,8 +134,8 @@ public final class DownloadTracker implements TimedTask {
         final Download download = downloads.isEmpty() ? null : downloads.get(ownerHash);
         if (download != null && isReceiving(ownerHash, nowNs) && download.source.hash() != senderHash) {
             download.exclusiveUntilNs = Math.max(download.exclusiveUntilNs, nowNs + stallTimeoutNs(0, messageLength));
-            if (ownerHash == convergingOwner && isConverging(nowNs)) {
-                convergingUntilNs = nowNs + MAX_STALL_NS;
+            if (nowNs < download.convergingUntilNs) {
+                download.convergingUntilNs = nowNs + MAX_STALL_NS;
             }
         }
     }
@@ -156,7 +151,7 @@ public final class DownloadTracker implements TimedTask {
         if (download == null) {
             return;
         }
-        endConvergence(ownerHash);
+        download.convergingUntilNs = Long.MIN_VALUE;
         final boolean isBehind = download.announcer != null
                 && replica.visible(ownerHash, visible)
                 && visible.lifeTag() == download.announcedTag
@@ -174,10 +169,6 @@ public final class DownloadTracker implements TimedTask {
         deadlineNs = downloads.isEmpty() ? NEVER : deadlineNs;
     }
 
-    private void endConvergence(final long ownerHash) {
-        convergingUntilNs = ownerHash == convergingOwner ? Long.MIN_VALUE : convergingUntilNs;
-    }
-
     private void schedule(final Download download, final Member source, final long timeoutNs, final long atNs) {
         download.source = source;
         download.timeoutNs = timeoutNs;
@@ -192,9 +183,21 @@ public final class DownloadTracker implements TimedTask {
         return download != null && nowNs < download.exclusiveUntilNs && !download.source.isDoubted();
     }
 
-    /** Returns whether some download has recently come closer to its end. */
-    boolean isConverging(final long nowNs) {
-        return nowNs < convergingUntilNs;
+    /** Returns whether the download of the owner has recently come closer to its end. */
+    boolean isConverging(final long ownerHash, final long nowNs) {
+        final Download download = downloads.isEmpty() ? null : downloads.get(ownerHash);
+        return download != null && nowNs < download.convergingUntilNs;
+    }
+
+    boolean isAnyConverging(final long nowNs) {
+        if (!downloads.isEmpty()) {
+            for (final Download download : downloads.values()) {
+                if (nowNs < download.convergingUntilNs) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.gossip.NodeInfo;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.HashSet;
@@ -105,6 +106,8 @@ class KeyChurnSimulation {
         }
         runJobs(8_000);
         cluster.crash("away");
+        // An unlimited link would deliver the record before the owner's next purge.
+        cluster.bandwidth("away", Bandwidth.ofKilobits(4_000));
         cluster.restart("away");
         final long floorBefore = store("owner").localNodeInfo(OWNER).purgeFloor();
         for (int step = 0; store("away").value(OWNER, job(jobs - 1)).isEmpty(); step++) {
