@@ -47,8 +47,6 @@ class SpringCloudClientsIT {
     private static final String FAILED = "failed";
     private static final int CALLS = 6;
 
-    private final HttpClient http =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
     private final Gossiper peer = node("peer");
     private final Services services = Services.of(peer);
@@ -152,7 +150,13 @@ class SpringCloudClientsIT {
         return response.statusCode() == 200 ? response.body() : FAILED;
     }
 
-    private HttpResponse<String> get(final URI uri) throws IOException, InterruptedException {
+    /**
+     * Sends a request on a connection of its own. On a reused connection, the application's Reactor Netty server sometimes leaves a request
+     * unanswered that closely follows an error response.
+     */
+    private static HttpResponse<String> get(final URI uri) throws IOException, InterruptedException {
+        final HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
         return http.send(HttpRequest.newBuilder(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofString());
     }
 
