@@ -1,5 +1,7 @@
 package io.gossip.core.node;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.gossip.core.fixture.Cluster.declaration;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -232,6 +234,29 @@ class NodeReportsTest {
         b.node.store().updateSelf(KEY, "5");
         net.run(Duration.ofSeconds(1));
         assertEquals(5, watcher.told.size(), "nobody watches");
+    }
+
+    /** A subscription that begins within a duty cycle reads the view of the last cycle, which may not show the peer yet. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReportANewKeyWhenItIsWatchedBetweenAChangeAndItsReport(final boolean isFirstSubscription) {
+        final Net.Peer a = start(0, 0, 1);
+        final Net.Peer b = start(1, 0, 1);
+        b.node.store().updateSelf(KEY, "1");
+        await("replicated", () -> a.node.store().value(B, KEY).isPresent());
+        final Watcher watcher = new Watcher();
+        watcher.keys = isFirstSubscription ? Set.of() : Set.of("other");
+        a.node.memory.keyListener(watcher);
+        final NodeReports reports = new NodeReports(a.node.memory, event -> {});
+        reports.startOver();
+        reports.report(id -> null);
+
+        reports.onValues(B, id -> null);
+        watcher.keys = Set.of("key", "other");
+        reports.report(id -> null);
+        reports.report(id -> null);
+
+        assertEquals(List.of("1 [key]"), watcher.words());
     }
 
     @Test
