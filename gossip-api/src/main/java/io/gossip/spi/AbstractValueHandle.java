@@ -52,6 +52,11 @@ public abstract class AbstractValueHandle<T> implements ValueHandle<T> {
     /** {@return where the copy starts in that buffer} */
     protected abstract int offset();
 
+    /** {@return the copy as a little-endian number, if it has 8 bytes} */
+    protected long bits() {
+        return buffer().getLong(offset(), ByteOrder.LITTLE_ENDIAN);
+    }
+
     /** Called before a {@link CodecException} is thrown. Does nothing unless overridden. */
     protected void onUndecodable() {}
 
@@ -59,7 +64,7 @@ public abstract class AbstractValueHandle<T> implements ValueHandle<T> {
     public final long getLong(final long absent) {
         final int length = refresh();
         if (isInt64 && length == Long.BYTES) {
-            return buffer().getLong(offset(), ByteOrder.LITTLE_ENDIAN);
+            return bits();
         }
         return length == ABSENT ? absent : decodeAs(Long.class, length);
     }
@@ -68,7 +73,7 @@ public abstract class AbstractValueHandle<T> implements ValueHandle<T> {
     public final double getDouble(final double absent) {
         final int length = refresh();
         if (isFloat64 && length == Double.BYTES) {
-            return buffer().getDouble(offset(), ByteOrder.LITTLE_ENDIAN);
+            return Double.longBitsToDouble(bits());
         }
         return length == ABSENT ? absent : decodeAs(Double.class, length);
     }

@@ -1,5 +1,6 @@
 package io.gossip.store;
 
+import java.nio.ByteOrder;
 import io.gossip.NodeId;
 import io.gossip.store.memory.Memory;
 import java.lang.invoke.VarHandle;
@@ -17,18 +18,20 @@ final class KeyCursor implements ValueCursor {
     private final View view = new View();
     private final CopyBuffer copy = new CopyBuffer();
 
-    // The copy is current while this block is visible and the watched word in it has not changed.
+    // The copy is current while this block is visible and the watched word in it has not changed. The buffer is null
+    // while nothing is watched.
     private OwnerRecord record;
     private long publish;
+    private ByteBuffer watched;
     private int watchedIndex;
     private long watchedWord;
-    private boolean isWatching;
 
     private boolean hasValue;
     private long counter;
     private long nonce;
     private int offset;
     private int length;
+    private long bits;
 
     KeyCursor(final OwnerTable owners, final NodeId owner, final KnownKey key) {
         this.owners = owners;
@@ -41,12 +44,12 @@ final class KeyCursor implements ValueCursor {
         VarHandle.acquireFence(); // so that a caller that polls reads the word anew each time
         // The block is checked last: only then is the word known to have been read from it.
         final boolean isCurrent =
-                isWatching && view.bytes().getLong(watchedIndex) == watchedWord && record.isStill(publish);
+                watched != null && watched.getLong(watchedIndex) == watchedWord && record.isStill(publish);
         return isCurrent ? hasValue : lookUp();
     }
 
     private boolean lookUp() {
-        isWatching = false;
+        watched = null;
         // A released record stays empty, and its owner gets a new one if it returns.
         if (record == null || OwnerRecord.address(record.lastPublish()) == Memory.NONE) {
             record = owners.byId(owner);
@@ -57,7 +60,8 @@ final class KeyCursor implements ValueCursor {
                 break;
             }
             if (record.tryShow(publish, view) && tryCopy()) {
-                isWatching = true;
+                watched = view.bytes();
+                bits = hasValue && length == Long.BYTES ? buffer().getLong(offset, ByteOrder.LITTLE_ENDIAN) : 0;
                 return hasValue;
             }
         }
@@ -116,5 +120,10 @@ final class KeyCursor implements ValueCursor {
     @Override
     public int length() {
         return length;
+    }
+
+    @Override
+    public long bits() {
+        return bits;
     }
 }

@@ -41,6 +41,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     private final SelfLog log;
     private final Expiries expiries = new Expiries();
     private final EventLog events;
+    private final SelfWrite primitive = new SelfWrite();
 
     // Used by the merging thread.
     private final View pinnedView = new View();
@@ -89,13 +90,14 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         }
     }
 
+    /** No code of the application encodes a primitive, so that happens under the lock and needs no buffer of the thread. */
     @Override
     public void putLong(final StoreKey<?> key, final long bits) {
-        final ThreadScratch scratch = ThreadScratch.take();
+        lock.lock();
         try {
-            writeValue(scratch.write().putLong(key, bits, limits));
+            writeValueLocked(primitive.putLong(key, bits, limits));
         } finally {
-            scratch.release();
+            lock.unlock();
         }
     }
 
@@ -147,12 +149,16 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     private void writeValue(final SelfWrite value) {
         lock.lock();
         try {
-            final boolean isPlain = value.ttlNs() == 0 && refusal == null && !expiries.contains(value.key());
-            if (!isPlain || !log.tryOverwrite(value)) {
-                writeLocked(value.asBatch());
-            }
+            writeValueLocked(value);
         } finally {
             lock.unlock();
+        }
+    }
+
+    private void writeValueLocked(final SelfWrite value) {
+        final boolean isPlain = value.ttlNs() == 0 && refusal == null && !expiries.contains(value.key());
+        if (!isPlain || !log.tryOverwrite(value)) {
+            writeLocked(value.asBatch());
         }
     }
 

@@ -1,5 +1,7 @@
 package io.gossip.store;
 
+import java.lang.invoke.VarHandle;
+import java.lang.invoke.MethodHandles;
 import io.gossip.InvalidValueException;
 import io.gossip.LimitExceededException;
 import io.gossip.StoreKey;
@@ -15,7 +17,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * One write of this node, validated and encoded as an entry ({@link EntryDescriptor}) that still lacks its version.
- * Encoding runs the application's codec, so it happens before the writers' lock is taken.
+ * Encoding runs the application's codec, so it happens before the writers' lock is taken, except for primitives.
  *
  * <p>Not thread-safe. An instance can be filled again, and then allocates only for a longer entry than before.
  */
@@ -23,6 +25,7 @@ final class SelfWrite {
     private static final Duration MIN_TTL = Duration.ofMillis(1);
     private static final Duration MAX_TTL = Duration.ofDays(3_650);
     private static final byte[] EMPTY = {};
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, EntryDescriptor.ORDER);
 
     private byte[] array = EMPTY;
     private final NioBuffer entry = NioBuffer.wrapping(EMPTY);
@@ -75,7 +78,7 @@ final class SelfWrite {
     SelfWrite putLong(final StoreKey<?> to, final long bits, final StoreLimits limits) {
         checkKey(to, limits);
         beginValue(to, Long.BYTES, limits);
-        entry.putLong(valueIndex(), bits, EntryDescriptor.ORDER);
+        LONGS.set(array, valueIndex(), bits);
         return this;
     }
 
@@ -164,12 +167,14 @@ final class SelfWrite {
         beginKeyed(to, EntryKind.SET, length);
     }
 
-    /** A thread often writes one key many times in a row. Then everything before the value is in place already. */
+    /** Consecutive writes often have the same key, or the same lengths. What they have in common is in place already. */
     @SuppressWarnings("ReferenceEquality")
     private void beginKeyed(final StoreKey<?> to, final int ofKind, final int length) {
         if (key != to || kind != ofKind || valueLength != length) {
             key = null;
-            begin(ofKind, to.length(), length);
+            if (keyLength != to.length() || kind != ofKind || valueLength != length) {
+                begin(ofKind, to.length(), length);
+            }
             to.putUtf8(entry, EntryDescriptor.KEY_OFFSET);
             key = to;
         }
@@ -181,11 +186,12 @@ final class SelfWrite {
         if (length > entry.capacity()) {
             reserve(length);
         }
+        keyLength = 0; // no key has that length, so a head that an error leaves half written is not reused
+        EntryDescriptor.putHead(entry, 0, 0, ofKind, ofKeyLength);
+        entry.putInt(EntryDescriptor.KEY_OFFSET + ofKeyLength, ofValueLength, EntryDescriptor.ORDER);
         kind = ofKind;
         keyLength = ofKeyLength;
         valueLength = ofValueLength;
-        EntryDescriptor.putHead(entry, 0, 0, ofKind, ofKeyLength);
-        entry.putInt(EntryDescriptor.KEY_OFFSET + ofKeyLength, ofValueLength, EntryDescriptor.ORDER);
     }
 
     private void reserve(final int length) {
@@ -248,13 +254,13 @@ final class SelfWrite {
                 || EntryDescriptor.valueLength(view.bytes(), replaced, keyLength) != valueLength) {
             return false;
         }
-        entry.putLong(0, view.version() + 1, EntryDescriptor.ORDER);
+        LONGS.set(array, 0, view.version() + 1);
         return appender.tryOverwrite(row, hash, array, valueIndex() + valueLength);
     }
 
     /** Gives this its version and adds it to the writes of a publish. */
     void addTo(final Writes writes, final long version) {
-        entry.putLong(0, version, EntryDescriptor.ORDER);
+        LONGS.set(array, 0, version);
         writes.addEncoded(version, kind, entry, 0, keyLength);
     }
 }

@@ -30,4 +30,7 @@ public interface ValueCursor {
 
     /** {@return the length of the value in bytes} */
     int length();
+
+    /** {@return the value as a little-endian number, if it has 8 bytes} */
+    long bits();
 }

@@ -36,6 +36,7 @@ final class View {
     static final int ABSENT = -1;
 
     private Segment segment;
+    private ByteBuffer bytes;
     private int base;
     private int length;
     private int rows;
@@ -50,9 +51,9 @@ final class View {
         }
         // The collector's write barrier makes storing a reference more expensive than comparing it.
         if (segment != next) {
+            bytes = next.bytes();
             segment = next;
         }
-        final ByteBuffer bytes = next.bytes();
         base = next.offset(address);
         final long commit = commitAt(bytes, base);
         rows = ViewDescriptor.committedRows(commit);
@@ -87,11 +88,11 @@ final class View {
     }
 
     long counter() {
-        return bytes().getLong(base + COUNTER_OFFSET);
+        return bytes.getLong(base + COUNTER_OFFSET);
     }
 
     long nonce() {
-        return bytes().getLong(base + NONCE_OFFSET);
+        return bytes.getLong(base + NONCE_OFFSET);
     }
 
     /** Not for a block that may have been reused, because the constructor validates. */
@@ -105,7 +106,7 @@ final class View {
     }
 
     long version() {
-        return versionAt(bytes(), base, rows);
+        return versionAt(bytes, base, rows);
     }
 
     /** Returns the row of the purge entry, or {@link #ABSENT}. */
@@ -140,7 +141,7 @@ final class View {
 
     /** Returns a 32-bit field of the header. */
     int header(final int offset) {
-        return bytes().getInt(base + offset);
+        return bytes.getInt(base + offset);
     }
 
     /** Returns the segment as a buffer that may be passed to other code. */
@@ -150,7 +151,7 @@ final class View {
 
     /** Returns the segment for the store's own use. */
     ByteBuffer bytes() {
-        return segment.bytes();
+        return bytes;
     }
 
     /** Returns where the block starts in the segment. */
@@ -160,7 +161,7 @@ final class View {
 
     /** Returns whether a row belongs to this version: it was neither replaced nor purged. */
     boolean isCurrent(final int row) {
-        return ViewDescriptor.isCurrent(bytes().getInt(retiredIndex(row)), rows);
+        return ViewDescriptor.isCurrent(bytes.getInt(retiredIndex(row)), rows);
     }
 
     /** Returns where the retirement mark of a row is in the segment. */
@@ -199,7 +200,7 @@ final class View {
 
     /** Returns the first word of a row. */
     long row(final int row) {
-        return bytes().getLong(base + rowOffset(row));
+        return bytes.getLong(base + rowOffset(row));
     }
 
     /** Returns where the entry of a row starts in the segment. */
@@ -209,21 +210,21 @@ final class View {
 
     /** Returns where the entry that starts at that index of the segment ends, which is always inside the block. */
     int endOf(final int entry) {
-        final int keyLength = EntryDescriptor.keyLength(bytes(), entry);
+        final int keyLength = EntryDescriptor.keyLength(bytes, entry);
         final int left = base + length - EntryDescriptor.valueIndex(entry, keyLength);
         if (left < 0) {
             return base + length;
         }
-        final int valueLength = EntryDescriptor.valueLength(bytes(), entry, keyLength) & Integer.MAX_VALUE;
+        final int valueLength = EntryDescriptor.valueLength(bytes, entry, keyLength) & Integer.MAX_VALUE;
         return EntryDescriptor.valueIndex(entry, keyLength) + Math.min(valueLength, left);
     }
 
     long rowVersion(final int row) {
-        return EntryDescriptor.version(bytes(), entry(row));
+        return EntryDescriptor.version(bytes, entry(row));
     }
 
     int kind(final int row) {
-        return EntryDescriptor.kind(bytes(), entry(row));
+        return EntryDescriptor.kind(bytes, entry(row));
     }
 
     boolean isValue(final int row) {
@@ -239,12 +240,12 @@ final class View {
     }
 
     int keyLength(final int row) {
-        return EntryDescriptor.keyLength(bytes(), entry(row));
+        return EntryDescriptor.keyLength(bytes, entry(row));
     }
 
     int valueIndex(final int row) {
         final int entry = entry(row);
-        return EntryDescriptor.valueIndex(entry, EntryDescriptor.keyLength(bytes(), entry));
+        return EntryDescriptor.valueIndex(entry, EntryDescriptor.keyLength(bytes, entry));
     }
 
     int valueLength(final int row) {
@@ -281,7 +282,7 @@ final class View {
         final int index = base + length - indexSlots * INDEX_SLOT_LENGTH;
         int place = ViewDescriptor.firstIndexSlot(ViewDescriptor.hash(slot), indexSlots);
         for (int probes = 0; probes < indexSlots; probes++) {
-            final int link = bytes().getInt(index + place * INDEX_SLOT_LENGTH);
+            final int link = bytes.getInt(index + place * INDEX_SLOT_LENGTH);
             if (link == 0) {
                 break;
             }
@@ -300,7 +301,7 @@ final class View {
         while (row >= rows) {
             VarHandle.acquireFence(); // a row is written before the link to it
             final int previous = row < (length - HEADER_LENGTH) / ROW_LENGTH
-                    ? bytes().getInt(base + rowOffset(row) + ROW_PREVIOUS_OFFSET) - 1
+                    ? bytes.getInt(base + rowOffset(row) + ROW_PREVIOUS_OFFSET) - 1
                     : ABSENT;
             row = previous < row ? previous : ABSENT;
         }
@@ -317,8 +318,8 @@ final class View {
         final int entry = base + entryOffset;
         return entryOffset >= 0
                 && entryOffset <= length - EntryDescriptor.OVERHEAD - keyLength
-                && EntryDescriptor.keyLength(bytes(), entry) == keyLength
-                && (EntryDescriptor.kind(bytes(), entry) == EntryKind.PURGE)
+                && EntryDescriptor.keyLength(bytes, entry) == keyLength
+                && (EntryDescriptor.kind(bytes, entry) == EntryKind.PURGE)
                         == (ViewDescriptor.kind(slot) == EntryKind.PURGE)
                 && areEqual(EntryDescriptor.keyIndex(entry), key, offset, keyLength);
     }
@@ -342,13 +343,13 @@ final class View {
         if (EntryDescriptor.kind(head) != EntryKind.SET
                 || entryOffset >= length - EntryDescriptor.OVERHEAD - keyLength
                 || entry > from.capacity() - EntryDescriptor.OVERHEAD - keyLength
-                || EntryDescriptor.head(bytes(), base + entryOffset) != head) {
+                || EntryDescriptor.head(bytes, base + entryOffset) != head) {
             return ABSENT;
         }
         final int held = base + entryOffset + EntryDescriptor.KIND_OFFSET;
         final int last = EntryDescriptor.KEY_OFFSET - EntryDescriptor.KIND_OFFSET + keyLength - Long.BYTES;
         final boolean isSame = last <= 0
-                || (bytes().getLong(held + last) == from.getLong(other + last)
+                || (bytes.getLong(held + last) == from.getLong(other + last)
                         && (last <= Long.BYTES || areEqualByWords(held, from, other, last)));
         return isSame ? keyLength : ABSENT;
     }
@@ -359,14 +360,14 @@ final class View {
             return areEqualByBytes(index, key, offset, keyLength);
         }
         final int last = keyLength - Long.BYTES;
-        return bytes().getLong(index + last) == key.getLong(offset + last)
-                && (last == 0 || bytes().getLong(index) == key.getLong(offset))
+        return bytes.getLong(index + last) == key.getLong(offset + last)
+                && (last == 0 || bytes.getLong(index) == key.getLong(offset))
                 && (last <= Long.BYTES || areEqualByWords(index, key, offset, last));
     }
 
     private boolean areEqualByWords(final int index, final NioBuffer key, final int offset, final int end) {
         for (int i = Long.BYTES; i < end; i += Long.BYTES) {
-            if (bytes().getLong(index + i) != key.getLong(offset + i)) {
+            if (bytes.getLong(index + i) != key.getLong(offset + i)) {
                 return false;
             }
         }
@@ -375,7 +376,7 @@ final class View {
 
     private boolean areEqualByBytes(final int index, final NioBuffer key, final int offset, final int keyLength) {
         for (int i = 0; i < keyLength; i++) {
-            if (bytes().get(index + i) != key.getByte(offset + i)) {
+            if (bytes.get(index + i) != key.getByte(offset + i)) {
                 return false;
             }
         }

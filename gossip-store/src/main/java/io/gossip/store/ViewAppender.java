@@ -1,5 +1,7 @@
 package io.gossip.store;
 
+import java.nio.ByteOrder;
+import java.lang.invoke.MethodHandles;
 import static io.gossip.store.ViewDescriptor.APPENDING;
 import static io.gossip.store.ViewDescriptor.COMMIT_OFFSET;
 import static io.gossip.store.ViewDescriptor.ENTRY_BYTES_OFFSET;
@@ -31,6 +33,11 @@ import java.nio.ByteBuffer;
  * </ol>
  */
 final class ViewAppender {
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
+    /** Up to this length a loop over words is faster than the JVM's routine for copying. */
+    private static final int MAX_LOOPED_LENGTH = 64;
+
     private final ViewChange change;
     private final Writes writes;
     private final View view;
@@ -100,11 +107,24 @@ final class ViewAppender {
             return false;
         }
         out.putInt(base + LOWEST_ENTRY_OFFSET, APPENDING);
-        out.put(base + lowestEntry, entry, 0, length);
+        copy(entry, length, out, base + lowestEntry);
         addRow(row, hash, lowestEntry, replacedRow);
         out.putInt(view.retiredIndex(replacedRow), row + 1);
         commitWord = ViewDescriptor.commit(row + 1, view.liveCount());
         return true;
+    }
+
+    /** An entry is longer than a word, so the last word can overlap the one before it. */
+    private static void copy(final byte[] entry, final int length, final ByteBuffer out, final int index) {
+        if (length > MAX_LOOPED_LENGTH) {
+            out.put(index, entry, 0, length);
+            return;
+        }
+        final int last = length - Long.BYTES;
+        for (int i = 0; i < last; i += Long.BYTES) {
+            out.putLong(index + i, (long) WORDS.get(entry, i));
+        }
+        out.putLong(index + last, (long) WORDS.get(entry, last));
     }
 
     private void addRow(final int row, final int hash, final int entryOffset, final int replacedRow) {

@@ -70,6 +70,11 @@ final class CursorHandle<T> extends AbstractValueHandle<T> {
     }
 
     @Override
+    protected long bits() {
+        return cursor.bits();
+    }
+
+    @Override
     protected void onUndecodable() {
         memory.counters.increment(NodeCounter.VALUES_UNDECODED);
     }
