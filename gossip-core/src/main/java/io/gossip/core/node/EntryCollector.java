@@ -19,6 +19,7 @@ final class EntryCollector implements ViewVisitor, EntryVisitor {
     private final Map<String, NodeInfo.Entry> entries = new HashMap<>();
     private Generation generation = Generation.NONE;
     private long version;
+    private int liveKeys;
     private long purgeFloor;
 
     EntryCollector(final Set<String> keys) {
@@ -26,9 +27,10 @@ final class EntryCollector implements ViewVisitor, EntryVisitor {
     }
 
     @Override
-    public void onView(final long counter, final long nonce, final long ofVersion, final int liveKeys) {
+    public void onView(final long counter, final long nonce, final long ofVersion, final int live) {
         generation = new Generation(counter, nonce);
         version = ofVersion;
+        liveKeys = live;
     }
 
     @Override
@@ -58,6 +60,11 @@ final class EntryCollector implements ViewVisitor, EntryVisitor {
         final byte[] bytes = new byte[length];
         buffer.getBytes(offset, bytes);
         return bytes;
+    }
+
+    /** Returns the number of keys that have a value in the whole record. */
+    int liveKeys() {
+        return liveKeys;
     }
 
     /** Returns the floor of a purge among the visited entries, or 0. */

@@ -17,12 +17,14 @@ import io.gossip.ValueCodec;
 import io.gossip.ValueHandle;
 import io.gossip.ValueVisitor;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.NioBuffer;
 import io.gossip.store.LifePredicate;
 import io.gossip.store.OwnerReader;
 import io.gossip.store.OwnerSnapshot;
 import io.gossip.store.SelfWriter;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -156,28 +158,32 @@ final class LocalStore implements GossipStore, LifePredicate {
         final Map<NodeId, NodeValue<T>> values = new TreeMap<>();
         for (final ClusterView.Member member : view().members().values()) {
             if (member.status().isValid()) {
-                final KeyLookup<T> found = new KeyLookup<>(key, member.id(), memory.counters);
-                found.in(reader);
-                if (!memory.snapshots.isShownIn(member, found.generation)) {
-                    found.clear();
-                }
-                if (found.hasBytes || found.liveKeys == 0) {
-                    values.put(member.id(), value(member, found));
+                final EntryCollector collector = new EntryCollector(Set.of(key.name()));
+                reader.readAll(member.id(), List.of(key), collector, collector);
+                final OwnerValues found = collector.values(member.id());
+                if (!memory.snapshots.isShownIn(member, found.generation())) {
+                    values.put(member.id(), value(member, key, OwnerValues.none(member.id())));
+                } else if (!found.values().isEmpty() || collector.liveKeys() == 0) {
+                    values.put(member.id(), value(member, key, found));
                 }
             }
         }
         return values;
     }
 
-    private <T> NodeValue<T> value(final ClusterView.Member member, final KeyLookup<T> found) {
+    private <T> NodeValue<T> value(final ClusterView.Member member, final StoreKey<T> key, final OwnerValues found) {
+        final KeyLookup<T> lookup = new KeyLookup<>(key, member.id(), memory.counters);
+        Optional.ofNullable(found.values().get(key.name()))
+                .flatMap(NodeInfo.Entry::value)
+                .ifPresent(bytes -> lookup.decode(NioBuffer.wrapping(bytes), 0, bytes.length));
         return new NodeValue<>(
                 member.id(),
-                found.generation,
-                found.version,
+                found.generation(),
+                found.version(),
                 lastUpdate(member.id()),
                 member.status(),
-                found.value(),
-                found.error());
+                lookup.value(),
+                lookup.error());
     }
 
     @Override
