@@ -1,10 +1,10 @@
 package io.gossip.store;
 
-import java.nio.ByteOrder;
 import io.gossip.NodeId;
 import io.gossip.store.memory.Memory;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
 /**

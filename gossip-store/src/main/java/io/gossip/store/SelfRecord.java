@@ -31,6 +31,10 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     /** The merging thread tries again after this time if there is no memory for its write. */
     private static final long NO_ROOM_RETRY_NS = 10_000_000_000L;
 
+    // Bounds of one backoff, in spin-wait hints. All backoffs together take some tens of microseconds.
+    private static final int MIN_SPINS = 64;
+    private static final int MAX_SPINS = 1 << 10;
+
     private final StoreLimits limits;
     private final SelfRules rules;
     private final ReentrantLock lock = new ReentrantLock();
@@ -93,7 +97,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     /** No code of the application encodes a primitive, so that happens under the lock and needs no buffer of the thread. */
     @Override
     public void putLong(final StoreKey<?> key, final long bits) {
-        lock.lock();
+        lockForWrite();
         try {
             writeValueLocked(primitive.putLong(key, bits, limits));
         } finally {
@@ -146,8 +150,24 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         }
     }
 
+    /**
+     * Spins with exponential backoff before it parks. Waking a parked thread costs the lock's holder as much as many writes,
+     * and the backoff lets it write several times while the log is in its cache.
+     */
+    private void lockForWrite() {
+        for (int spins = MIN_SPINS; !lock.tryLock(); spins *= 2) {
+            if (spins > MAX_SPINS) {
+                lock.lock();
+                return;
+            }
+            for (int i = 0; i < spins; i++) {
+                Thread.onSpinWait();
+            }
+        }
+    }
+
     private void writeValue(final SelfWrite value) {
-        lock.lock();
+        lockForWrite();
         try {
             writeValueLocked(value);
         } finally {
@@ -163,7 +183,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     }
 
     private boolean write(final List<SelfWrite> batch) {
-        lock.lock();
+        lockForWrite();
         try {
             return writeLocked(batch);
         } finally {

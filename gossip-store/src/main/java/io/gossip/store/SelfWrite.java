@@ -1,7 +1,5 @@
 package io.gossip.store;
 
-import java.lang.invoke.VarHandle;
-import java.lang.invoke.MethodHandles;
 import io.gossip.InvalidValueException;
 import io.gossip.LimitExceededException;
 import io.gossip.StoreKey;
@@ -10,6 +8,8 @@ import io.gossip.Topic;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.NioBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

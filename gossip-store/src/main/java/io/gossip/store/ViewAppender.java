@@ -1,7 +1,5 @@
 package io.gossip.store;
 
-import java.nio.ByteOrder;
-import java.lang.invoke.MethodHandles;
 import static io.gossip.store.ViewDescriptor.APPENDING;
 import static io.gossip.store.ViewDescriptor.COMMIT_OFFSET;
 import static io.gossip.store.ViewDescriptor.ENTRY_BYTES_OFFSET;
@@ -15,8 +13,10 @@ import static io.gossip.store.ViewDescriptor.ROW_PREVIOUS_OFFSET;
 import static io.gossip.store.ViewDescriptor.ROW_RETIRED_OFFSET;
 import static io.gossip.store.ViewDescriptor.rowOffset;
 
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 
 /**
  * Carries out a change inside the block of its base, while other threads read that block. For the one thread that
