@@ -200,8 +200,8 @@ final class NodeAgent implements Runnable, UserCode.Steps {
             node.onSuspended(suspendedNs);
         }
         int work = runCommands(nowNs);
-        for (final Upkeep task : upkeep) {
-            work += task.run(node, nowNs);
+        for (int i = 0; i < upkeep.size(); i++) { // an iterator would be garbage in every cycle
+            work += upkeep.get(i).run(node, nowNs);
         }
         try {
             work += node.doWork(nowNs);
@@ -255,11 +255,11 @@ final class NodeAgent implements Runnable, UserCode.Steps {
 
     private long nextDueNs() {
         long earliestNs = node.nextDeadlineNs();
-        for (final Upkeep task : upkeep) {
-            earliestNs = Math.min(earliestNs, task.deadlineNs());
+        for (int i = 0; i < upkeep.size(); i++) {
+            earliestNs = Math.min(earliestNs, upkeep.get(i).deadlineNs());
         }
-        for (final JoinWatch watch : watches) {
-            earliestNs = Math.min(earliestNs, watch.deadlineNs);
+        for (int i = 0; i < watches.size(); i++) {
+            earliestNs = Math.min(earliestNs, watches.get(i).deadlineNs);
         }
         return earliestNs;
     }
