@@ -80,11 +80,7 @@ public class RecordReadBenchmark {
         @Setup(Level.Trial)
         public void setUp() {
             final RecordShape shape = RecordShape.parse(record);
-            gossiper = Gossiper.node("owner")
-                    .transport("udp")
-                    .limits(shape.limits())
-                    .build();
-            shape.fill(gossiper);
+            gossiper = shape.newOwner("udp");
             key = shape.keys().get(0);
             handle = gossiper.handle(gossiper.nodeId(), key);
         }

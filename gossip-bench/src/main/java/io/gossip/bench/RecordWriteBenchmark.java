@@ -6,6 +6,7 @@ import io.gossip.bench.baseline.OverlayRecord;
 import io.gossip.bench.baseline.PagedRecord;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.report.GarbageFree;
+import io.gossip.bench.workload.NodePair;
 import io.gossip.bench.workload.RecordShape;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,9 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
 
 /**
- * Overwrites one {@code long} through {@link Gossiper}, by the size of the record. Compactions are included. The node is
- * not started, so this is the cost to the writing thread without a protocol thread that competes for its cache lines.
+ * Overwrites one {@code long} through {@link Gossiper}, by the size of the record. Compactions are included. By default
+ * the node is not started, so this is the cost to the writing thread alone. With {@code -p running=true} it replicates to a
+ * peer in the same process, and both protocol threads compete with the writer for cores and cache lines.
  */
 @GarbageFree
 @BenchmarkMode(Mode.AverageTime)
@@ -37,7 +39,11 @@ public class RecordWriteBenchmark {
         @Param({"8", "1000", "10000", "1MB"})
         public String record;
 
+        @Param("false")
+        public boolean running;
+
         final Map<String, Long> map = new ConcurrentHashMap<>();
+        NodePair pair;
         Gossiper gossiper;
         List<StoreKey<Long>> keys;
         PagedRecord paged;
@@ -46,11 +52,8 @@ public class RecordWriteBenchmark {
         @Setup(Level.Trial)
         public void setUp() {
             final RecordShape shape = RecordShape.parse(record);
-            gossiper = Gossiper.node("owner")
-                    .transport("udp")
-                    .limits(shape.limits())
-                    .build();
-            shape.fill(gossiper);
+            pair = running ? new NodePair("udp", shape) : null;
+            gossiper = running ? pair.owner() : shape.newOwner("udp");
             keys = shape.keys();
             keys.forEach(key -> map.put(key.name(), 1L));
             final List<String> names = keys.stream().map(StoreKey::name).toList();
@@ -64,7 +67,11 @@ public class RecordWriteBenchmark {
 
         @TearDown(Level.Trial)
         public void tearDown() {
-            gossiper.close();
+            if (running) {
+                pair.close();
+            } else {
+                gossiper.close();
+            }
         }
     }
 

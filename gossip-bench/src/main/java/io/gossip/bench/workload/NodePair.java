@@ -19,15 +19,8 @@ public final class NodePair implements AutoCloseable {
      * @param shape the owner's record
      */
     public NodePair(final String transport, final RecordShape shape) {
-        owner = Gossiper.node("owner")
-                .transport(transport)
-                .limits(shape.limits())
-                .build();
-        reader = Gossiper.node("reader")
-                .transport(transport)
-                .limits(shape.limits())
-                .build();
-        shape.fill(owner);
+        owner = shape.newOwner(transport);
+        reader = shape.newNode("reader", transport);
         owner.start();
         reader.start(owner.address());
         final StoreKey<Long> key = shape.keys().get(0);

@@ -1,8 +1,9 @@
 package io.gossip.bench.workload;
 
-import io.gossip.GossipStore;
+import io.gossip.Gossiper;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -60,16 +61,28 @@ public record RecordShape(int smallKeys, int largeKeys) {
     }
 
     /**
-     * Writes such a record, with the value 1 under each small key.
+     * Builds a node that has written such a record, with the value 1 under each small key.
      *
-     * @param store an empty store
+     * @param transport name of the transport
+     * @return the node, not started
      */
-    public void fill(final GossipStore store) {
-        store.updateSelf(batch -> {
+    public Gossiper newOwner(final String transport) {
+        final Gossiper owner = newNode("owner", transport);
+        owner.updateSelf(batch -> {
             large().forEach(key -> batch.put(key, new byte[LARGE_VALUE_LENGTH]));
             for (int i = 0; i < smallKeys; i++) {
                 batch.put(StoreKey.int64(Workload.keyName(i)), 1L);
             }
         });
+        return owner;
+    }
+
+    /** Builds a node with room for such a record. It closes at once, because no peer outlives it. */
+    Gossiper newNode(final String id, final String transport) {
+        return Gossiper.node(id)
+                .transport(transport)
+                .limits(limits())
+                .leaveAtClose(Duration.ZERO)
+                .build();
     }
 }
