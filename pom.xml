@@ -89,6 +89,8 @@
     <spring-cloud-5.version>5.0.4</spring-cloud-5.version>
     <grpc.version>1.85.1</grpc.version>
     <shedlock.version>7.10.1</shedlock.version>
+    <!-- Not published for the version above. -->
+    <shedlock-test-support.version>6.6.1</shedlock-test-support.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <gson.version>2.14.0</gson.version>
     <snakeyaml.version>2.5</snakeyaml.version>

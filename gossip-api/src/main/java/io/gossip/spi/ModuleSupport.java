@@ -14,7 +14,7 @@ public interface ModuleSupport {
 
     /**
      * Shows in {@link io.gossip.Gossiper#health}, after the node's own, what a module or the application has found wrong. It stands in every
-     * phase, until it is replaced. That a node is ready depends on none of it.
+     * phase, until it is replaced. It is also logged. It does not affect readiness; see {@link #delayReadiness}.
      *
      * @param source whose problems these are, for example {@code gossip.duties}: they replace what was reported under this name
      * @param problems the worst first; empty when all is well
@@ -23,6 +23,18 @@ public interface ModuleSupport {
     default void reportProblems(final String source, final List<NodeHealth.Problem> problems) {
         Arguments.notNull(source, "source");
         Arguments.copyOf(problems, "problems");
+    }
+
+    /**
+     * Keeps {@link NodeHealth#ready} false while a module is starting, so that a rolling restart waits for it.
+     *
+     * @param source the module, as in {@link #reportProblems}
+     * @param reason shown in the summary of the node's health; empty to end the delay
+     * @throws io.gossip.InvalidValueException when an argument is null
+     */
+    default void delayReadiness(final String source, final String reason) {
+        Arguments.notNull(source, "source");
+        Arguments.notNull(reason, "reason");
     }
 
     /**

@@ -7,15 +7,15 @@ import io.gossip.duties.Term;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The example of docs/duties.md: each member consumes its share of the orders. */
+/** The example of docs/sharding.md: each member consumes its share of the orders. */
 final class Orders implements Duty {
     private final Map<Integer, Consumer> consumers = new ConcurrentHashMap<>();
     private final Database database;
 
     Orders(final Gossiper node, final Database database) {
         this.database = database;
-        final Duties duties = Duties.of(node, "shop-[0-2]"); // who confirms: the same names everywhere
-        duties.offer("orders", 64, this); // this member takes its share of 64 parts
+        final Duties duties = Duties.of(node, "shop-[0-2]"); // The voters, the same on all members.
+        duties.offer("orders", 64, this); // This member takes its share of 64 shards.
     }
 
     @Override

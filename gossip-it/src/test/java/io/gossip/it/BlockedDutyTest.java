@@ -64,7 +64,7 @@ class BlockedDutyTest {
         try (Gossiper node = DutyNodes.node("a", 1);
                 Duties duties = Duties.of(node, "a")) {
             node.start();
-            duties.offer("stuck", beginsForEver);
+            duties.handOverTimeout(Duration.ofSeconds(1)).offer("stuck", beginsForEver);
             assertTrue(node.await(seen -> duties.holder("stuck").isPresent(), PATIENCE));
             duties.offer("report", DutyNodes.IDLE);
             assertTrue(node.await(
@@ -84,7 +84,7 @@ class BlockedDutyTest {
             voter.start();
             node.start(voter.address());
             try (Duties duties = Duties.of(node, "a")) {
-                duties.offer("report", endsForEver);
+                duties.handOverTimeout(Duration.ofSeconds(1)).offer("report", endsForEver);
                 assertTrue(voter.await(seen -> voting.holder("report").isPresent(), PATIENCE));
             }
             voting.offer("report", DutyNodes.IDLE);

@@ -9,20 +9,29 @@ import java.util.List;
 
 /** The protocol and the store of a release, beside the present ones in one JVM; the API and the simulated network are shared. */
 final class ReleasedCore extends URLClassLoader {
-    private static final List<String> OWN =
+    private static final List<String> CORE =
             List.of("io.gossip.core.", "io.gossip.store.", ReleasedMember.class.getName());
 
-    private ReleasedCore(final URL[] places) {
+    /** Prefixes of the classes that are not shared with the present build. */
+    private final List<String> own;
+
+    private ReleasedCore(final URL[] places, final List<String> own) {
         super(places, ReleasedCore.class.getClassLoader());
+        this.own = own;
     }
 
     static ReleasedCore of(final ReleasedBuild build) throws IOException {
+        return of(build, CORE);
+    }
+
+    /** Returns a loader for other classes of the release, given by the prefixes of their names. */
+    static ReleasedCore of(final ReleasedBuild build, final List<String> own) throws IOException {
         final List<URL> places = new ArrayList<>();
         places.add(ReleasedMember.class.getProtectionDomain().getCodeSource().getLocation());
         for (final Path jar : build.jars()) {
             places.add(jar.toUri().toURL());
         }
-        return new ReleasedCore(places.toArray(URL[]::new));
+        return new ReleasedCore(places.toArray(URL[]::new), own);
     }
 
     VirtualMember newMember() {
@@ -37,7 +46,7 @@ final class ReleasedCore extends URLClassLoader {
 
     @Override
     protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException {
-        if (OWN.stream().noneMatch(name::startsWith)) {
+        if (own.stream().noneMatch(name::startsWith)) {
             return super.loadClass(name, resolve);
         }
         synchronized (getClassLoadingLock(name)) {

@@ -17,61 +17,45 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
- * Who does what in a cluster: each part of a duty, and each lock, belongs to one member at a time. Members propose by gossip who should have
- * it, a majority of <i>voters</i> confirms it, and everybody sees it. No server is needed.
+ * The entry point for {@linkplain #election leader election}, {@linkplain #lock locks} and {@linkplain #offer(String, int, Duty) sharding}.
+ * All three are leases, which a majority of a fixed set of members, the <i>voters</i>, grants to one member at a time. A <i>duty</i> is a named
+ * task whose shards (<i>parts</i>) are leased, and the <i>duty time</i> is the duration of a lease.
  *
- * <p>Voters are three or five members with names that stay, the same everywhere. One {@code Duties} for a node; any thread. It goes on over stops
- * and starts of its node. When that says good-bye, all work is ended first, so that others go on at once.
+ * <p>A node has one instance, which is thread-safe and survives stops and starts of the node. When the node leaves gracefully, it first {@linkplain
+ * #handOver hands over} its work.
  */
 public final class Duties implements AutoCloseable {
     private static final Duration DEFAULT_TIME = Duration.ofSeconds(3);
     private static final Duration MIN_TIME = Duration.ofSeconds(1);
-    private static final Duration LONGEST = Duration.ofDays(365);
     private static final Duration GRACE = Duration.ofSeconds(2);
     private static final int MAX_VOTERS = 15;
 
-    private final ModuleNode node;
+    private final DutyContext context;
     private final DutyAgent agent;
+    /** Empty in virtual time. */
     private final Optional<NodeThread> thread;
-    private final WaitingRoom room;
-    private final Duration dutyTime;
+
     private final String prefix;
 
-    /** Lets time pass for whoever waits. */
-    private interface WaitingRoom {
-        void wait(Future<?> until, Duration limit) throws InterruptedException, ExecutionException, TimeoutException;
-    }
-
-    private Duties(
-            final ModuleNode node,
-            final DutyAgent agent,
-            final Optional<NodeThread> thread,
-            final WaitingRoom room,
-            final Duration dutyTime,
-            final String prefix) {
-        this.node = node;
-        this.agent = agent;
+    private Duties(final DutyContext context, final Optional<NodeThread> thread, final String prefix) {
+        this.context = context;
+        this.agent = context.agent();
         this.thread = thread;
-        this.room = room;
-        this.dutyTime = dutyTime;
         this.prefix = prefix;
     }
 
     /**
-     * Takes part in duties. The duty time, 3 s unless it is set, is that of {@link io.gossip.GossiperBuilder#dutyTime}.
+     * Lets a node take part in leases. The duty time is that of {@link io.gossip.GossiperBuilder#dutyTime}, 3 s by default. If the node is one
+     * of the voters, it is not ready until it votes, which takes one duty time.
      *
-     * @param node may be started before or after this
-     * @param voters who confirms: ids of members, {@code shop-[0-2]} stands for three. Without any, those of {@link
+     * @param node may be started before or after this call
+     * @param voters ids of the voters, the same on all members; {@code shop-[0-2]} stands for three. If none is given, those of {@link
      *     io.gossip.GossiperBuilder#voters}
-     * @return to be closed before the node is
-     * @throws InvalidValueException when an argument is null, there is no voter or more than 15, or a name is none
-     * @throws LifecycleException when the node is closed, or has duties already
+     * @return the instance, to be closed before the node
+     * @throws InvalidValueException if an argument is null, there is no voter or more than 15, or an id is invalid
+     * @throws LifecycleException if the node is closed or has an instance already
      */
     public static Duties of(final Gossiper node, final String... voters) {
         final ModuleSupport support = Arguments.notNull(node, "node").moduleSupport();
@@ -79,18 +63,13 @@ public final class Duties implements AutoCloseable {
                 Arguments.notNull(voters, "voters").length == 0 ? support.voters() : NodeId.named(voters);
         final Duration dutyTime = support.dutyTime().orElse(DEFAULT_TIME);
         if (support instanceof ModuleNode virtual) {
-            return open(virtual, Optional.empty(), (until, limit) -> await(node, until, limit), dutyTime, named);
+            return open(virtual, Optional.empty(), Waiter.inVirtualTime(node), dutyTime, named);
         }
         final NodeThread thread = new NodeThread(node);
         boolean isOpen = false;
         try {
-            final Duties duties = open(
-                    thread,
-                    Optional.of(thread),
-                    (until, limit) -> until.get(limit.toNanos(), TimeUnit.NANOSECONDS),
-                    dutyTime,
-                    named);
-            support.beforeLeaving(duties::leave);
+            final Duties duties = open(thread, Optional.of(thread), Waiter.REAL_TIME, dutyTime, named);
+            support.beforeLeaving(duties::handOver);
             isOpen = true;
             return duties;
         } finally {
@@ -100,38 +79,31 @@ public final class Duties implements AutoCloseable {
         }
     }
 
-    /** In virtual time, which the node lets pass. */
-    private static void await(final Gossiper node, final Future<?> until, final Duration limit)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        node.await(seen -> until.isDone(), limit);
-        until.get(0, TimeUnit.NANOSECONDS);
-    }
-
     /**
-     * The same for a module that stands on a node itself. Nothing here waits then: ask by {@link #takeLater}.
+     * Lets a module that drives a node itself take part in leases. Methods that would block throw a {@link LifecycleException}; use their
+     * asynchronous forms.
      *
-     * @param node which runs; in its next life it needs another {@code Duties}
+     * @param node a running node; after a restart it needs a new instance
      * @param dutyTime 1 s to 10 minutes
-     * @param voters who confirms
-     * @throws InvalidValueException when an argument is null or out of range, there is no voter or more than 15, or a name is none
+     * @param voters ids of the voters
+     * @return the instance
+     * @throws InvalidValueException if an argument is null or out of range, there is no voter or more than 15, or an id is invalid
      */
     public static Duties of(final ModuleNode node, final Duration dutyTime, final String... voters) {
         Arguments.inRange(dutyTime, MIN_TIME, DutyTimes.LONGEST, "dutyTime");
-        final WaitingRoom none = (until, limit) -> {
-            throw new LifecycleException("whoever calls this lets time pass, and cannot wait: ask by takeLater");
-        };
-        return open(Arguments.notNull(node, "node"), Optional.empty(), none, dutyTime, NodeId.named(voters));
+        return open(
+                Arguments.notNull(node, "node"), Optional.empty(), Waiter.UNSUPPORTED, dutyTime, NodeId.named(voters));
     }
 
     private static Duties open(
             final ModuleNode node,
             final Optional<NodeThread> thread,
-            final WaitingRoom room,
+            final Waiter waiter,
             final Duration dutyTime,
             final Set<NodeId> voters) {
         if (voters.isEmpty()) {
             throw new InvalidValueException(
-                    "nobody confirms duties: name three members here, by voters(…) or by GOSSIP_VOTERS, voters=[]");
+                    "no voters are configured: name three members here, by voters(…) or by GOSSIP_VOTERS, voters=[]");
         }
         Arguments.inRange(voters.size(), 1, MAX_VOTERS, "voters");
         if (node.isOnlooker() && voters.contains(node.store().nodeId())) {
@@ -140,21 +112,21 @@ public final class Duties implements AutoCloseable {
         }
         final DutyAgent agent = new DutyAgent(node, List.copyOf(voters), dutyTime);
         agent.start();
-        return new Duties(node, agent, thread, room, dutyTime, "");
+        return new Duties(new DutyContext(node, agent, waiter, dutyTime), thread, "");
     }
 
     /**
-     * The same duties for one of several applications of a cluster, whose names may be the same as those of others.
+     * Returns a view that prefixes all names, so that applications in one cluster do not collide.
      *
-     * @param name stands before each name that others see, with a slash
-     * @return these with that name; closing either closes both
-     * @throws InvalidValueException when it is null, empty or has a slash
+     * @param name the prefix; other members see it before each name, followed by a slash
+     * @return the view; closing either object closes both
+     * @throws InvalidValueException if the name is null, empty or contains a slash
      */
     public Duties application(final String name) {
         if (Arguments.notNull(name, "application").isEmpty() || name.indexOf('/') >= 0) {
             throw new InvalidValueException("must not be empty or have a slash, application='" + name + "'");
         }
-        return new Duties(node, agent, thread, room, dutyTime, new DutyPart(name, 0).duty() + '/');
+        return new Duties(context, thread, new DutyPart(name, 0).duty() + '/');
     }
 
     private DutyPart part(final String duty, final int number) {
@@ -162,138 +134,203 @@ public final class Duties implements AutoCloseable {
     }
 
     /**
-     * Takes part in a duty that one member has at a time.
+     * Sets how long this member keeps renewing a lease while {@link Duty#end} or {@link LeadershipListener#onRevoked} runs, and how long {@link
+     * #handOver} and {@link #close} wait. The default is 30 s. It applies to all views of this instance.
      *
-     * @param name the same everywhere, at most 200 characters with the application's
-     * @param duty told when this member has it, and when no more
-     * @throws InvalidValueException when an argument is null or the name none
-     * @throws LifecycleException when closed, or on an {@linkplain io.gossip.GossiperBuilder#onlooker onlooker}
+     * @param timeout 1 ms to 365 days
+     * @return this object
+     * @throws InvalidValueException if it is null or out of range
+     * @throws LifecycleException if closed
+     */
+    public Duties handOverTimeout(final Duration timeout) {
+        Arguments.inRange(timeout, Duration.ofMillis(1), DutyContext.LONGEST, "handOverTimeout");
+        agent.handOverTimeout(timeout);
+        return this;
+    }
+
+    /**
+     * Makes this member a candidate in a leader election.
+     *
+     * @param name the same on all candidates; at most 200 characters including the application's prefix
+     * @return the candidacy
+     * @throws InvalidValueException if the name is invalid
+     * @throws LifecycleException if this member already has an election or a duty of this name, is an onlooker, or is closed
+     */
+    public LeaderElection election(final String name) {
+        return election(name, new LeadershipListener() {});
+    }
+
+    /**
+     * Does the same as {@link #election(String)}, with a listener.
+     *
+     * @param name the same on all candidates
+     * @param listener may be called before this method returns
+     * @return the candidacy
+     */
+    public LeaderElection election(final String name, final LeadershipListener listener) {
+        context.requireMember();
+        return LeaderElection.join(context, part(name, 0), name, Arguments.notNull(listener, "listener"));
+    }
+
+    /**
+     * Offers to perform a duty that has a single shard.
+     *
+     * @param name the same on all members; at most 200 characters including the application's prefix
+     * @param duty called when this member acquires the shard and when it must stop
+     * @throws InvalidValueException if an argument is null or the name is invalid
+     * @throws LifecycleException if closed, or on an {@linkplain io.gossip.GossiperBuilder#onlooker onlooker}
      */
     public void offer(final String name, final Duty duty) {
         offer(name, 1, duty);
     }
 
     /**
-     * Takes a share of a duty of several parts: nobody has more than that, rounded up. Who has a part keeps it while others come.
+     * Offers to perform a share of a duty's shards. The loads of the members that offer it differ by at most one. A second offer of the same
+     * name replaces the first for shards that begin later; a running shard is ended by the object that began it.
      *
-     * @param name the same everywhere
-     * @param parts how many there are, 1 to 10,000
-     * @param duty told of each part
-     * @throws InvalidValueException when an argument is null or out of range
-     * @throws LifecycleException when closed, or on an {@linkplain io.gossip.GossiperBuilder#onlooker onlooker}
+     * @param name the same on all members
+     * @param parts the number of shards, 1 to 10,000
+     * @param duty called for each shard
+     * @throws InvalidValueException if an argument is null or out of range
+     * @throws LifecycleException if closed, on an {@linkplain io.gossip.GossiperBuilder#onlooker onlooker}, or if an election has the name
      */
     public void offer(final String name, final int parts, final Duty duty) {
-        requireMember();
-        agent.offer(part(name, 0).duty(), name, DutyRecord.checkedParts(parts), Arguments.notNull(duty, "duty"));
+        context.requireMember();
+        agent.shards.offer(
+                part(name, 0).duty(),
+                new ShardRunner.Offer(name, DutyRecord.checkedParts(parts), Arguments.notNull(duty, "duty"), null));
     }
 
     /**
-     * Takes part in a duty no more. What this member has of it is ended, and others go on.
+     * Withdraws an offer without blocking. The shards that this member holds are ended and handed over.
      *
-     * @throws InvalidValueException when the name is none
-     * @throws LifecycleException when closed
+     * @param name the name of the duty
+     * @throws InvalidValueException if the name is invalid
+     * @throws LifecycleException if closed
      */
     public void withdraw(final String name) {
-        agent.withdraw(part(name, 0).duty());
+        agent.shards.withdraw(part(name, 0).duty());
     }
 
-    /** {@return who has a duty of one part, or a lock that is held for a second or more, as far as this node knows; empty for nobody} */
+    /**
+     * Looks up the holder of a single-shard duty, the leader of an election, or the holder of a lock that has been held for at least a second.
+     *
+     * @param name its name
+     * @return the member as far as gossip has told this node; empty if none is known
+     */
     public Optional<NodeId> holder(final String name) {
         return holder(name, 0);
     }
 
-    /** {@return who has that part, as far as this node knows; empty for nobody} */
+    /**
+     * Looks up the holder of a shard.
+     *
+     * @param name the name of the duty
+     * @param part the number of the shard
+     * @return the member as far as gossip has told this node; empty if none is known
+     */
     public Optional<NodeId> holder(final String name, final int part) {
-        return DutyTable.holder(node.store(), part(name, part));
+        return DutyTable.holder(context.node().store(), part(name, part));
     }
 
     /**
-     * Takes a lock, if it is free. A lock and a duty of one name exclude each other.
+     * Describes a lock, without acquiring it. A lock, an election and shard 0 of a duty exclude each other if they have the same name.
      *
-     * @param name the same everywhere
-     * @param atMost how long it lasts unless it is given back, 1 ms to 365 days. It ends sooner when this member loses sight of most voters
-     * @return the lock; empty when somebody has it, this process included, or no majority of voters answers: {@code health()} tells
-     * @throws InvalidValueException when an argument is null or out of range
-     * @throws LifecycleException when closed, or on an {@linkplain io.gossip.GossiperBuilder#onlooker onlooker}
-     * @throws GossipException when this thread is interrupted; the lock is given back then
+     * @param name the same on all members; at most 200 characters including the application's prefix
+     * @param atMost the maximum hold time, 1 ms to 365 days, after which the lock ends unless it was extended
+     * @return the lock
+     * @throws InvalidValueException if an argument is null or out of range
+     */
+    public DistributedLock lock(final String name, final Duration atMost) {
+        return new DistributedLock(context, part(name, 0), name, atMost, Duration.ZERO, false);
+    }
+
+    /**
+     * Acquires a lock if it is free. This is short for {@code lock(name, atMost).tryAcquire(Duration.ZERO)}, which also gives the reason for a
+     * failure. It blocks for one round trip to the voters, or for up to a duty time and a second if they are starting or silent.
+     *
+     * @param name the same on all members
+     * @param atMost the maximum hold time, 1 ms to 365 days. The lock ends sooner if this member cannot reach a majority of the voters
+     * @return the lock; empty if it is held, by this process too, or the voters do not grant it for a reason that {@code health()} reports
+     * @throws InvalidValueException if an argument is null or out of range
+     * @throws LifecycleException if closed, or on an {@linkplain io.gossip.GossiperBuilder#onlooker onlooker}
+     * @throws GossipException if the thread is interrupted; the lock is not held then
      */
     public Optional<DutyLock> tryTake(final String name, final Duration atMost) {
         return tryTake(name, atMost, Duration.ZERO);
     }
 
     /**
-     * The same for a lock that nobody gets again for a while, even if this process gives it back or dies: so what several processes begin at
-     * about the same time is done once. Costs one more question.
+     * Does the same as {@link #tryTake(String, Duration)}, with a {@linkplain DistributedLock#atLeast minimum hold time}.
      *
-     * @param atLeast for how long, 0 to {@code atMost}
+     * @param name the same on all members
+     * @param atMost the maximum hold time
+     * @param atLeast the minimum hold time, zero to {@code atMost}
+     * @return the lock, or empty
      */
     public Optional<DutyLock> tryTake(final String name, final Duration atMost, final Duration atLeast) {
-        final CompletableFuture<Optional<DutyLock>> taken = takeLater(name, atMost, atLeast);
         try {
-            room.wait(taken, dutyTime.multipliedBy(2).plus(GRACE));
-            return taken.join();
-        } catch (final LifecycleException e) {
-            giveBackLater(taken);
-            throw e;
+            return lockOf(lock(name, atMost).atLeast(atLeast).tryAcquire(Duration.ZERO));
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            giveBackLater(taken);
             throw new GossipException("interrupted while waiting for voters, duty=" + name, e);
-        } catch (final TimeoutException e) {
-            giveBackLater(taken);
-            return Optional.empty();
-        } catch (final ExecutionException e) {
-            throw new GossipException("lock not taken, duty=" + name + " cause=" + e.getCause(), e);
         }
     }
 
-    /** The same without waiting. What hangs on the future must not wait for anything: it runs where duties are kept. */
+    /**
+     * Does the same as {@link #tryTake(String, Duration, Duration)} without blocking. See {@link DistributedLock#acquireAsync} for cancellation
+     * and for the thread that completes the future.
+     *
+     * @param name the same on all members
+     * @param atMost the maximum hold time
+     * @param atLeast the minimum hold time, zero to {@code atMost}
+     * @return the lock, or empty
+     */
     public CompletableFuture<Optional<DutyLock>> takeLater(
             final String name, final Duration atMost, final Duration atLeast) {
-        Arguments.inRange(atMost, Duration.ofMillis(1), LONGEST, "atMost");
-        Arguments.inRange(atLeast, Duration.ZERO, atMost, "atLeast");
-        requireMember();
-        return agent.lock(part(name, 0), name, atMost, atLeast);
+        return lock(name, atMost).atLeast(atLeast).acquireAsync(Duration.ZERO, Duties::lockOf);
     }
 
-    /** Others could not see what an onlooker has. */
-    private void requireMember() {
-        if (node.isOnlooker()) {
-            throw new LifecycleException(
-                    "an onlooker sees who has which duty, and takes none: let a member do it, nodeId="
-                            + node.store().nodeId());
-        }
+    private static Optional<DutyLock> lockOf(final LockAttempt attempt) {
+        return attempt.lock().map(DutyLock.class::cast);
     }
 
-    /** Nobody waits for it any more. */
-    private static void giveBackLater(final CompletableFuture<Optional<DutyLock>> taken) {
-        final Object unused = taken.whenComplete((lock, failure) -> {
-            if (lock != null && lock.isPresent()) {
-                lock.get().close();
-            }
-        });
-    }
-
-    /** Ends all work and waits for it, for the duty time at the most. */
-    private void leave() {
+    /**
+     * Prepares this member for a shutdown. It ends all shards and leaderships, refuses new locks, and waits until the application has released
+     * the locks that it holds, for the {@linkplain #handOverTimeout hand-over timeout} at most. A lock is never released on the application's
+     * behalf. A voter keeps voting. The member takes part again when its node has been restarted.
+     *
+     * @return whether the member holds nothing any more; false after the timeout or an interrupt
+     */
+    public boolean handOver() {
+        final CompletableFuture<Boolean> left;
         try {
-            room.wait(agent.leave(), dutyTime);
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (final ExecutionException | TimeoutException | LifecycleException e) {
-            // It is closed, or the user's code does not come back: then others wait until its time is over.
+            left = agent.leave();
+        } catch (final LifecycleException e) {
+            // Closed, so nothing is held.
+            return true;
         }
+        return context.waiter().awaitTrue(left, agent.handOverTimeout().plus(GRACE));
     }
 
-    /** Ends all work, waits for that for the duty time at the most, and takes part no more. Idempotent. */
+    /**
+     * {@linkplain #handOver Hands over} all work, and then stops voting and renewing. A lock that is still held after the hand-over timeout is
+     * reported as lost and expires at the voters. In virtual time this method does not wait. Idempotent.
+     */
     @Override
     public void close() {
+        if (!agent.tryBeginClose()) {
+            return;
+        }
         if (thread.isPresent()) {
-            leave();
-            agent.close();
-            thread.get().close();
+            try {
+                handOver();
+                context.waiter().awaitTrue(agent.close(), GRACE);
+            } finally {
+                thread.get().close();
+            }
         } else {
-            final Object unused = agent.leave().whenComplete((done, failure) -> agent.close());
+            final Object unused = agent.leave().thenCompose(isIdle -> agent.close());
         }
     }
 }

@@ -1,22 +1,24 @@
 package io.gossip.duties;
 
 /**
- * What one member does at a time. Called on threads of its own, so that it may take a while; of one part one call after the other. What it
- * throws, and a call that does not come back, {@code health()} tells, and other parts go on.
+ * Work that one member performs at a time, for each shard of a duty. The methods run on threads of the library and may block. Calls for one
+ * shard never overlap; calls for different shards do. A call that throws or blocks is reported by {@code health()} and affects no other shard.
  */
 public interface Duty {
     /**
-     * This member has a part now. When this throws, another member gets it.
+     * Called when this member has acquired a shard. If it throws, another member gets the shard. If it does not return, this member keeps the
+     * shard; a loop in this method must end when {@link Term#holds} becomes false.
      *
-     * @param term which part, and for how long; remember it until {@link #end}
+     * @param term the lease on the shard, which stays the same until {@link #end}
      */
     void begin(Term term);
 
     /**
-     * This member is to stop, since another one shall go on, this one leaves, or most voters are out of reach. The next one begins when this
-     * returns, or else when the duty time is over.
+     * Called after {@link #begin} has returned, when this member must stop working on a shard. In a planned hand-over, the successor begins only
+     * after this method returns or the {@linkplain Duties#handOverTimeout hand-over timeout} passes. If the voters cannot be reached, about a
+     * tenth of the duty time remains.
      *
-     * @param term the same as of {@link #begin}, which has returned
+     * @param term the same object as in {@link #begin}
      */
     void end(Term term);
 }

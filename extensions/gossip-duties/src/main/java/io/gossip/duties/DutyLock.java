@@ -1,8 +1,8 @@
 package io.gossip.duties;
 
-/** A lock that this member has. */
+/** A lock that this member has acquired. */
 public interface DutyLock extends Term, AutoCloseable {
-    /** Gives it back. Waits for nobody; idempotent, any thread. */
+    /** Releases the lock without waiting for the voters. Idempotent; any thread may call it. */
     @Override
     void close();
 }

@@ -1,25 +1,21 @@
 package io.gossip.duties;
 
-import io.gossip.duties.vote.Stake;
-import java.util.function.LongSupplier;
+import io.gossip.duties.vote.ShardLease;
 
-/** What the user holds of a stake. Any thread. */
-final class HeldTerm implements DutyLock {
+/** The application's view of the lease on a shard. Thread-safe. */
+final class HeldTerm implements Term {
     private final String duty;
-    private final Stake stake;
-    private final LongSupplier clock;
-    private final Runnable onClose;
+    private final ShardLease lease;
+    private final AgentLoop loop;
 
-    /**
-     * @param duty the name that the user gave it
-     * @param clock the holder's
-     * @param onClose has the voters told
-     */
-    HeldTerm(final String duty, final Stake stake, final LongSupplier clock, final Runnable onClose) {
+    HeldTerm(final String duty, final ShardLease lease, final AgentLoop loop) {
         this.duty = duty;
-        this.stake = stake;
-        this.clock = clock;
-        this.onClose = onClose;
+        this.lease = lease;
+        this.loop = loop;
+    }
+
+    ShardLease lease() {
+        return lease;
     }
 
     @Override
@@ -29,25 +25,17 @@ final class HeldTerm implements DutyLock {
 
     @Override
     public int part() {
-        return stake.part().number();
+        return lease.part().number();
     }
 
     @Override
     public long number() {
-        return stake.term();
+        return lease.token();
     }
 
     @Override
     public boolean holds() {
-        return stake.has(clock.getAsLong());
-    }
-
-    @Override
-    public void close() {
-        if (stake.has(clock.getAsLong())) {
-            stake.giveBack();
-            onClose.run();
-        }
+        return lease.isValid(loop.nowNs());
     }
 
     @Override

@@ -21,28 +21,28 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** A node in earnest as its duties see it: one thread for them, and more for the user's code while it runs. */
+/** Adapts a real node for the duties: one thread runs the lease protocol, and a pool runs the application's callbacks. */
 final class NodeThread implements ModuleNode, AutoCloseable {
     private static final int IDLE_SECONDS = 5;
     private static final Duration RETRY = Duration.ofMillis(100);
 
     private final Gossiper node;
-    private final ScheduledThreadPoolExecutor own;
-    private final ThreadPoolExecutor aside;
-    /** From the system's entropy: no other process draws the same. */
+    private final ScheduledThreadPoolExecutor protocol;
+    private final ThreadPoolExecutor callbacks;
+    /** Seeded from the entropy of the system, so that no other process draws the same id. */
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
     NodeThread(final Gossiper node) {
         this(node, task -> thread(node, task, "-duty"));
     }
 
-    /** @param threads make those for the user's code */
+    /** The factory creates the threads for the application's callbacks. */
     NodeThread(final Gossiper node, final ThreadFactory threads) {
         this.node = node;
-        this.own = new ScheduledThreadPoolExecutor(1, task -> thread(node, task, "-duties"));
-        this.aside = new ThreadPoolExecutor(
+        this.protocol = new ScheduledThreadPoolExecutor(1, task -> thread(node, task, "-duties"));
+        this.callbacks = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
-        own.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        protocol.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     private static Thread thread(final Gossiper node, final Runnable task, final String suffix) {
@@ -96,7 +96,7 @@ final class NodeThread implements ModuleNode, AutoCloseable {
     @Override
     public void runAfter(final Duration delay, final Runnable task) {
         try {
-            final Object unused = own.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+            final Object unused = protocol.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (final RejectedExecutionException e) {
             throw new LifecycleException("these duties are closed, nodeId=" + node.nodeId());
         }
@@ -107,14 +107,22 @@ final class NodeThread implements ModuleNode, AutoCloseable {
         return node.subscribe(event -> task.run(), key);
     }
 
-    /** Later, when there is no thread to be had now: a part whose call never ends has nobody at work. */
+    /** Retries if no thread can be created now, because a dropped callback would leave its shard held but idle. */
     @Override
     public void runAside(final Runnable task) {
         try {
-            aside.execute(task);
+            callbacks.execute(task);
         } catch (final OutOfMemoryError e) {
             runAfter(RETRY, () -> runAside(task));
+        } catch (final RejectedExecutionException e) {
+            // Closed. The last notifications are still owed to the application.
+            thread(node, task, "-duty").start();
         }
+    }
+
+    @Override
+    public void delayReadiness(final String source, final String reason) {
+        node.moduleSupport().delayReadiness(source, reason);
     }
 
     @Override
@@ -122,10 +130,10 @@ final class NodeThread implements ModuleNode, AutoCloseable {
         node.moduleSupport().reportProblems(source, problems);
     }
 
-    /** What waits is dropped; the user's code that runs is let finish. */
+    /** Drops the timers. Callbacks that are running may finish. */
     @Override
     public void close() {
-        own.shutdown();
-        aside.shutdown();
+        protocol.shutdown();
+        callbacks.shutdown();
     }
 }

@@ -1,22 +1,22 @@
 package io.gossip.duties;
 
-/** The time for which one member has one part of a duty, or a lock. Any thread. */
+/** The lease that one member has on a shard or a lock, from its acquisition to its end. Thread-safe. */
 public interface Term {
-    /** {@return name of the duty, as it was offered} */
+    /** {@return the name of the duty or lock, without the application's prefix} */
     String duty();
 
-    /** {@return which part, from 0} */
+    /** {@return the number of the shard, from 0} */
     int part();
 
     /**
-     * {@return rises with each holder. Write it beside what the duty writes, and let the database refuse a lower one: the process may
-     * stand still between {@link #holds} and the write}
+     * {@return the fencing token, which is higher for each new holder} A process can pause between {@link #holds} and a write. Store the token
+     * with the data, and let the database refuse writes with a lower one.
      */
     long number();
 
     /**
-     * {@return whether this member still has it now, by the clock; costs a glance at it. A virtual machine that its host had paused may be
-     * wrong until it hears the voters}
+     * {@return whether the lease is valid now} It reads the clock and sends nothing. A virtual machine that its host has paused may get a wrong
+     * result until it hears from the voters.
      */
     boolean holds();
 }

@@ -1,6 +1,6 @@
 /**
- * Who does what: each part of a duty, and each lock, belongs to one member at a time, confirmed by a majority of named voters. {@link
- * io.gossip.duties.Duties} is the way in. Depends on the API of gossip only.
+ * Leader election, locks and sharding, built on leases that a majority of named voters grants to one member at a time. The entry point is
+ * {@link io.gossip.duties.Duties}. This package depends only on the API of gossip.
  */
 @NullMarked
 package io.gossip.duties;

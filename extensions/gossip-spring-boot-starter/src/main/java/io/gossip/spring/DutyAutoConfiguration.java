@@ -14,17 +14,18 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
-/** Duties and locks, where the application has gossip-duties and one node. */
+/** Provides {@link Duties} and a ShedLock provider if the application has gossip-duties and exactly one node. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnProperty(prefix = "gossip", name = "enabled", matchIfMissing = true)
 @ConditionalOnClass(name = "io.gossip.duties.Duties")
 @ConditionalOnSingleCandidate(Gossiper.class)
 public class DutyAutoConfiguration {
-    /** Under the name of the application: others of its cluster may have duties of the same names. */
+    /** Prefixes all names with the application's, since other applications in the cluster may use the same names. */
     @Bean
     @Lazy
     @ConditionalOnMissingBean
@@ -41,7 +42,12 @@ public class DutyAutoConfiguration {
         }
     }
 
-    /** Others need a voter, though nothing here asks for duties. */
+    @Bean
+    DutyLifecycle gossipDutyLifecycle(final ConfigurableApplicationContext context) {
+        return new DutyLifecycle(context);
+    }
+
+    /** Creates the lazy bean if voters are configured, because this node must vote even if the application uses no lease. */
     @Bean
     SmartInitializingSingleton gossipVoter(final Gossiper node, final ObjectProvider<Duties> duties) {
         return () -> {
@@ -51,18 +57,18 @@ public class DutyAutoConfiguration {
         };
     }
 
-    /** For ShedLock, where the application has that and no other provider. */
+    /** Applies if the application has ShedLock and no other provider. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "net.javacrumbs.shedlock.core.LockProvider")
     static class Locks {
         @Bean
         @Lazy
-        @ConditionalOnMissingBean
-        LockProvider gossipLockProvider(final Duties duties) {
+        @ConditionalOnMissingBean(LockProvider.class)
+        GossipLockProvider gossipLockProvider(final Duties duties) {
             return new GossipLockProvider(duties);
         }
 
-        /** Where jobs have locks, fails at the start and not at midnight if that cannot be. */
+        /** Creates the provider if jobs use locks, so that missing voters fail the start and not the first job. */
         @Bean
         SmartInitializingSingleton gossipLockCheck(
                 final ObjectProvider<LockConfigurationExtractor> jobs, final ObjectProvider<LockProvider> locks) {

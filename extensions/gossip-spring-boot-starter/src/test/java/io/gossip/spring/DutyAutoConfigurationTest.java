@@ -8,7 +8,7 @@ import io.gossip.Gossiper;
 import io.gossip.NodeStatus;
 import io.gossip.duties.Duties;
 import io.gossip.spi.duty.DutyPart;
-import io.gossip.spi.duty.DutyRecord;
+import io.gossip.spi.duty.DutyTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockConfigurationExtractor;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.Banner;
@@ -85,12 +86,17 @@ class DutyAutoConfigurationTest {
             final LockConfiguration nightly = new LockConfiguration(Instant.now(), "nightly", atLeast, atLeast);
             final Gossiper node = context.getBean(Gossiper.class);
             assertTrue(node.awaitStatus(NodeStatus.UP, PATIENCE));
-            while (locks.lock(nightly).isEmpty()) {
+            Optional<SimpleLock> lock = locks.lock(nightly);
+            while (lock.isEmpty()) {
                 assertEquals(NodeStatus.UP, node.selfStatus());
+                lock = locks.lock(nightly);
             }
             assertTrue(locks.lock(nightly).isEmpty(), "somebody has it");
-            final DutyRecord said = node.value(node.nodeId(), DutyRecord.KEY).orElseThrow();
-            assertTrue(said.rests().containsKey(new DutyPart("shop/nightly", 0)), said::toString);
+            assertTrue(node.await(
+                    store -> DutyTable.holder(store, new DutyPart("shop/nightly", 0))
+                            .isPresent(),
+                    PATIENCE));
+            lock.get().unlock();
         }
     }
 

@@ -21,7 +21,7 @@ public record DutyPart(String duty, int number) implements Comparable<DutyPart> 
     private static final Comparator<DutyPart> ORDER =
             Comparator.comparing(DutyPart::duty).thenComparingInt(DutyPart::number);
 
-    /** @throws InvalidValueException when the name is null, empty, over-long or with control characters, or the number out of range */
+    /** @throws InvalidValueException when the name is null, empty, over-long, has control characters or an unpaired surrogate, or the number out of range */
     public DutyPart {
         if (Arguments.notNull(duty, "duty").isEmpty()
                 || duty.length() > MAX_LENGTH
@@ -29,7 +29,16 @@ public record DutyPart(String duty, int number) implements Comparable<DutyPart> 
             throw new InvalidValueException("must have 1 to " + MAX_LENGTH
                     + " characters and no control characters, duty='" + PlainText.of(duty) + "'");
         }
+        if (hasUnpairedSurrogate(duty)) {
+            throw new InvalidValueException(
+                    "has half of a surrogate pair and cannot be sent as UTF-8: do not cut a name inside a"
+                            + " character, duty='" + PlainText.of(duty) + "'");
+        }
         Arguments.inRange(number, 0, MAX_PARTS - 1, "part");
+    }
+
+    private static boolean hasUnpairedSurrogate(final String name) {
+        return name.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE);
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
  * rest:1767225600123:k3x9:3600000 0 nightly        a voter: nobody but that asker has it for so many milliseconds more
  * bound 1767229200123                              a voter: it has confirmed no term above
  * time 3000                                        it goes by words of voters, or a voter's words are gone by, for so many milliseconds
+ * revision 1                                       the protocol revision of a voter or candidate, unless it is 0
  * </pre>
  *
  * @param offers how many parts the member takes its share of, by duty
@@ -34,6 +35,7 @@ import java.util.stream.Collectors;
  * @param rests what nobody else may have for a while; of voters
  * @param bound no term above it was confirmed; of voters, 0 of others
  * @param timeMs the longest duty time by which the member goes, or others may by its word; 0 where it has had nothing and confirms nothing
+ * @param revision the revision of the lease protocol that the member implements
  */
 public record DutyRecord(
         Map<String, Integer> offers,
@@ -41,7 +43,11 @@ public record DutyRecord(
         Map<DutyPart, Held> held,
         Map<DutyPart, Rest> rests,
         long bound,
-        long timeMs) {
+        long timeMs,
+        int revision) {
+
+    /** The current revision of the lease protocol. Revision 1 added reservations, wait queues and the even division of shards. */
+    public static final int REVISION = 1;
 
     /** Nothing. */
     public static final DutyRecord NONE = new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), 0, 0);
@@ -56,6 +62,7 @@ public record DutyRecord(
     private static final String REST = "rest:";
     private static final String BOUND = "bound ";
     private static final String TIME = "time ";
+    private static final String REVISION_LINE = "revision ";
     private static final int RADIX = 36;
 
     /**
@@ -77,6 +84,17 @@ public record DutyRecord(
         away = Collections.unmodifiableSet(new TreeSet<>(Arguments.notNull(away, "away")));
         held = Collections.unmodifiableMap(new TreeMap<>(Arguments.notNull(held, "held")));
         rests = Collections.unmodifiableMap(new TreeMap<>(Arguments.notNull(rests, "rests")));
+    }
+
+    /** Creates a record of revision 0. */
+    public DutyRecord(
+            final Map<String, Integer> offers,
+            final Set<DutyPart> away,
+            final Map<DutyPart, Held> held,
+            final Map<DutyPart, Rest> rests,
+            final long bound,
+            final long timeMs) {
+        this(offers, away, held, rests, bound, timeMs, 0);
     }
 
     /**
@@ -110,11 +128,11 @@ public record DutyRecord(
         if (locks.isEmpty() && !rests.isEmpty()) {
             final Map<DutyPart, Rest> fewer = new TreeMap<>(rests);
             fewer.keySet().removeAll(secondHalf(fewer.keySet()));
-            return new DutyRecord(offers, away, held, fewer, bound, timeMs);
+            return new DutyRecord(offers, away, held, fewer, bound, timeMs, revision);
         }
         final Map<DutyPart, Held> fewer = new TreeMap<>(held);
         fewer.keySet().removeAll(secondHalf(locks.isEmpty() ? held.keySet() : locks.keySet()));
-        return new DutyRecord(offers, away, fewer, rests, bound, timeMs);
+        return new DutyRecord(offers, away, fewer, rests, bound, timeMs, revision);
     }
 
     private static Set<DutyPart> secondHalf(final Set<DutyPart> all) {
@@ -144,6 +162,7 @@ public record DutyRecord(
         text.append(PartLines.write(marked));
         append(BOUND, bound, text);
         append(TIME, timeMs, text);
+        append(REVISION_LINE, revision, text);
         return text.toString();
     }
 
@@ -160,6 +179,7 @@ public record DutyRecord(
         final Map<DutyPart, Rest> rests = new TreeMap<>();
         long bound = 0;
         long timeMs = 0;
+        int revision = 0;
         final Map<DutyPart, String> said = new TreeMap<>();
         for (final String line : text.split("\n", -1)) {
             said.clear();
@@ -167,6 +187,8 @@ public record DutyRecord(
                 bound = Long.parseLong(line.substring(BOUND.length()));
             } else if (line.startsWith(TIME)) {
                 timeMs = Long.parseLong(line.substring(TIME.length()));
+            } else if (line.startsWith(REVISION_LINE)) {
+                revision = Integer.parseInt(line.substring(REVISION_LINE.length()));
             } else if (line.startsWith(OFFER + ' ')) {
                 final String[] words = line.split(" ", 3);
                 final int parts = checkedParts(Integer.parseInt(words[1]));
@@ -190,7 +212,7 @@ public record DutyRecord(
                     offers.values().stream().mapToLong(parts -> parts).sum();
             checkedParts((int) Math.max(1, Math.max(offered, away.size() + held.size() + rests.size())));
         }
-        return new DutyRecord(offers, away, held, rests, bound, timeMs);
+        return new DutyRecord(offers, away, held, rests, bound, timeMs, revision);
     }
 
     /**

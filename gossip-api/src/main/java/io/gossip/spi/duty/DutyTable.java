@@ -119,9 +119,16 @@ public final class DutyTable {
     public static Optional<NodeId> holder(final GossipStore store, final DutyPart part) {
         Arguments.notNull(store, "store");
         Arguments.notNull(part, "part");
+        return holder(up(store), part);
+    }
+
+    /** Returns the holder of a shard according to the records of the members that are up; of several, the one with the highest token. */
+    public static Optional<NodeId> holder(final Map<NodeId, DutyRecord> up, final DutyPart part) {
+        Arguments.notNull(up, "up");
+        Arguments.notNull(part, "part");
         Optional<NodeId> holder = Optional.empty();
         long top = 0;
-        for (final Map.Entry<NodeId, DutyRecord> one : up(store).entrySet()) {
+        for (final Map.Entry<NodeId, DutyRecord> one : up.entrySet()) {
             final DutyRecord.Held held = one.getValue().held().get(part);
             if (held != null && held.term() > top) {
                 holder = Optional.of(one.getKey());

@@ -17,6 +17,7 @@ public final class NodeLog {
     private final Logger logger;
     private final EventLines events;
     private final FindingLines findings;
+    private final ModuleProblemLines moduleProblems;
     private final Readiness readiness;
     private boolean isRunning;
     private boolean hasLeft;
@@ -30,6 +31,7 @@ public final class NodeLog {
         this.logger = logger;
         this.events = new EventLines(subject, logger);
         this.findings = new FindingLines(subject, logger);
+        this.moduleProblems = new ModuleProblemLines(subject, logger);
         this.readiness = new Readiness(subject, logger);
     }
 
@@ -51,6 +53,7 @@ public final class NodeLog {
         if (isRunning) {
             isRunning = false;
             findings.end();
+            moduleProblems.end();
             readiness.end();
             write(hasLeft ? "left" : "stopped");
         }
@@ -95,6 +98,7 @@ public final class NodeLog {
         if (isWriting()) {
             events.look(nowNs);
             findings.look(nowNs);
+            moduleProblems.look(nowNs);
             readiness.look(nowNs);
         }
     }
@@ -106,6 +110,9 @@ public final class NodeLog {
 
     /** @return when {@link #look} is due; {@link Long#MAX_VALUE} when nothing is */
     public long dueNs() {
-        return isWriting() ? Math.min(events.dueNs(), Math.min(findings.dueNs(), readiness.dueNs())) : Long.MAX_VALUE;
+        return isWriting()
+                ? Math.min(
+                        Math.min(events.dueNs(), moduleProblems.dueNs()), Math.min(findings.dueNs(), readiness.dueNs()))
+                : Long.MAX_VALUE;
     }
 }

@@ -51,6 +51,9 @@ final class Readiness {
         } else if (dueNs == NEVER) {
             sinceNs = nowNs;
             dueNs = nowNs + START_NS;
+        } else if (nowNs >= dueNs && nowNs - sinceNs < OFTEN_NS && subject.isWaitingForModule()) {
+            // A voter needs a few seconds at every start, which is no reason for a warning.
+            dueNs = sinceNs + OFTEN_NS;
         } else if (nowNs >= dueNs) {
             dueNs = nowNs + pauseNs(health, nowNs);
             if (logger.isLoggable(Level.WARNING)) {

@@ -26,6 +26,12 @@ public interface Subject {
     /** @return what is wrong */
     List<Finding> findings();
 
+    /** Returns the problems that modules and the application report. The same object is returned until they change. */
+    List<NodeHealth.Problem> moduleProblems();
+
+    /** Returns whether only a starting module keeps the node from being ready. */
+    boolean isWaitingForModule();
+
     /** @return where another node is or was; empty when that is not held any more */
     Optional<NodeAddress> addressOf(NodeId node);
 

@@ -245,6 +245,11 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
         health.replace(source, problems);
     }
 
+    /** See {@link ModuleSupport#delayReadiness}. */
+    public void delayReadiness(final String source, final String reason) {
+        health.delayReadiness(source, reason);
+    }
+
     @Override
     public ModuleSupport moduleSupport() {
         return module;

@@ -38,6 +38,11 @@ final class NodeSupport implements ModuleSupport {
     }
 
     @Override
+    public void delayReadiness(final String source, final String reason) {
+        health.delayReadiness(source, reason);
+    }
+
+    @Override
     public long suspendedTimeNs() {
         return surroundings.suspensions().totalNs(surroundings.monotonicClock().nanoTime());
     }

@@ -51,6 +51,7 @@ final class OperatorLog implements Runnable {
     private final ReentrantLock turn = new ReentrantLock();
     private volatile long dueNs = Long.MAX_VALUE;
     private List<Finding> seen = List.of();
+    private List<NodeHealth.Problem> seenOfModules = List.of();
     /** Before that nothing is written of a run that goes on. */
     private long beginNs;
     /** Made with the first line. */
@@ -79,7 +80,7 @@ final class OperatorLog implements Runnable {
     }
 
     /** What the log has to know of a node. */
-    record Node(NodeMemory memory, EpochClock clock, Supplier<NodeHealth> check) implements Subject {
+    record Node(NodeMemory memory, EpochClock clock, ReportedHealth check) implements Subject {
         @Override
         public NodeId id() {
             return memory.store().nodeId();
@@ -98,6 +99,16 @@ final class OperatorLog implements Runnable {
         @Override
         public NodeHealth health() {
             return check.get();
+        }
+
+        @Override
+        public List<NodeHealth.Problem> moduleProblems() {
+            return check.reported();
+        }
+
+        @Override
+        public boolean isWaitingForModule() {
+            return check.isWaitingForModule();
         }
 
         @Override
@@ -151,9 +162,11 @@ final class OperatorLog implements Runnable {
     /** A cycle is over. Protocol thread only. */
     void onCycle(final long nowNs) {
         final List<Finding> findings = subject.findings();
-        final boolean isDue = findings != seen || nowNs >= dueNs || count.get() > 0;
+        final List<NodeHealth.Problem> ofModules = subject.moduleProblems();
+        final boolean isDue = findings != seen || ofModules != seenOfModules || nowNs >= dueNs || count.get() > 0;
         if (isDue && nowNs >= beginNs) {
             seen = findings;
+            seenOfModules = ofModules;
             schedule();
         }
     }

@@ -2,9 +2,11 @@ package io.gossip.core.shell;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeHealth.Problem;
+import io.gossip.core.operator.Condition;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.PlainText;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -17,12 +19,14 @@ final class ReportedHealth implements Supplier<NodeHealth> {
 
     private final Supplier<NodeHealth> own;
     private final Map<String, List<Problem>> bySource = new ConcurrentSkipListMap<>();
+    private final Map<String, String> readinessDelays = new ConcurrentSkipListMap<>();
+    private volatile List<Problem> reported = List.of();
 
     ReportedHealth(final Supplier<NodeHealth> own) {
         this.own = own;
     }
 
-    void replace(final String source, final List<Problem> problems) {
+    synchronized void replace(final String source, final List<Problem> problems) {
         Arguments.notNull(source, "source");
         final List<Problem> shown = new ArrayList<>();
         for (final Problem problem : Arguments.copyOf(problems, "problems")) {
@@ -36,6 +40,25 @@ final class ReportedHealth implements Supplier<NodeHealth> {
         } else {
             bySource.put(source, List.copyOf(shown));
         }
+        final List<Problem> all = new ArrayList<>();
+        for (final List<Problem> ofSource : bySource.values()) {
+            all.addAll(ofSource);
+        }
+        reported = List.copyOf(all);
+    }
+
+    /** Returns the problems of all sources. The same object is returned until one of them reports again. */
+    List<Problem> reported() {
+        return reported;
+    }
+
+    void delayReadiness(final String source, final String reason) {
+        Arguments.notNull(source, "source");
+        if (Arguments.notNull(reason, "reason").isEmpty()) {
+            readinessDelays.remove(source);
+        } else {
+            readinessDelays.put(source, PlainText.of(reason));
+        }
     }
 
     /** The sentence is about the first problem of others only where the node has nothing to say. */
@@ -43,8 +66,10 @@ final class ReportedHealth implements Supplier<NodeHealth> {
     public NodeHealth get() {
         final NodeHealth health = own.get();
         final List<Problem> all = new ArrayList<>(health.problems());
-        for (final List<Problem> problems : bySource.values()) {
-            all.addAll(problems);
+        all.addAll(reported);
+        final Iterator<String> delays = readinessDelays.values().iterator();
+        if (health.ready() && delays.hasNext()) {
+            return new NodeHealth(health.live(), false, Condition.NOT_READY + delays.next() + '.', all);
         }
         if (all.size() == health.problems().size()) {
             return health;
@@ -53,5 +78,10 @@ final class ReportedHealth implements Supplier<NodeHealth> {
         final boolean isSilent = health.ready() && health.problems().isEmpty();
         final String summary = isSilent ? "Ready, but " + first.fact() + "; " + first.remedy() + '.' : health.summary();
         return new NodeHealth(health.live(), health.ready(), summary, all);
+    }
+
+    /** Returns whether only a module keeps the node from being ready. */
+    boolean isWaitingForModule() {
+        return !readinessDelays.isEmpty() && own.get().ready();
     }
 }

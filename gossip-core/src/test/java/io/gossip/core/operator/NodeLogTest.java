@@ -49,6 +49,18 @@ class NodeLogTest {
         private QuorumStatus quorum = tally(1, 1);
         private NodeHealth health = new NodeHealth(true, true, "Ready.", List.of());
         private List<Finding> findings = List.of();
+        private List<NodeHealth.Problem> moduleProblems = List.of();
+        private boolean isWaitingForModule;
+
+        @Override
+        public List<NodeHealth.Problem> moduleProblems() {
+            return moduleProblems;
+        }
+
+        @Override
+        public boolean isWaitingForModule() {
+            return isWaitingForModule;
+        }
 
         @Override
         public NodeId id() {
@@ -164,6 +176,31 @@ class NodeLogTest {
         assertEquals(
                 List.of("INFO started, node=a address=10.0.0.1:7946", "INFO stopped, node=a address=10.0.0.1:7946"),
                 lines.take());
+    }
+
+    @Test
+    void shouldLogAProblemOfAModuleOnceAMinuteAndWhenItIsOver() {
+        start();
+        final List<String> warning = List.of("WARNING voters not reached, node=a: 0 of 3 answer; start them.");
+        node.moduleProblems = List.of(new NodeHealth.Problem("voters-not-reached", "0 of 3 answer", "start them"));
+        assertEquals(warning, after());
+        assertEquals(List.of(), afterSeconds(59));
+        assertEquals(nowNs + SECOND_NS, log.dueNs());
+        assertEquals(warning, afterSeconds(1));
+        node.moduleProblems = List.of();
+        assertEquals(List.of("INFO over, problem=voters-not-reached"), after());
+        assertEquals(List.of(), afterSeconds(120));
+    }
+
+    @Test
+    void shouldWarnOfAModuleThatDelaysReadinessOnlyIfItTakesLong() {
+        node.health = new NodeHealth(true, false, "Not ready: this voter is waiting.", List.of());
+        node.isWaitingForModule = true;
+        start();
+        assertEquals(List.of(), afterSeconds(9));
+        final List<String> later = afterSeconds(1);
+        assertEquals(1, later.size(), later::toString);
+        assertEquals("WARNING not ready", later.get(0).split(",", -1)[0]);
     }
 
     @Test

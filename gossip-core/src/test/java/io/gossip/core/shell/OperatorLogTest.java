@@ -32,7 +32,8 @@ class OperatorLogTest {
     private long nowNs;
     private int lookUps;
     private final OperatorLog log = new OperatorLog(
-            new OperatorLog.Node(memory, () -> 1_000_000, () -> new NodeHealth(true, true, "Ready.", List.of())),
+            new OperatorLog.Node(
+                    memory, () -> 1_000_000, new ReportedHealth(() -> new NodeHealth(true, true, "Ready.", List.of()))),
             () -> {
                 lookUps++;
                 return logger;

@@ -46,6 +46,7 @@ public final class AddOns {
             }
             final Optional<DutyLock> lock = duties.tryTake("cleanup", Duration.ofMinutes(1));
             System.out.println("locked=" + lock.orElseThrow().holds());
+            lock.orElseThrow().close();
         }
     }
 }

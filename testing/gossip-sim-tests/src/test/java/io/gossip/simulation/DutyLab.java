@@ -7,9 +7,11 @@ import io.gossip.Messenger;
 import io.gossip.NodeHealth;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
+import io.gossip.duties.DistributedLock;
 import io.gossip.duties.Duties;
 import io.gossip.duties.Duty;
 import io.gossip.duties.DutyLock;
+import io.gossip.duties.LockAttempt;
 import io.gossip.duties.Term;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
@@ -46,6 +48,9 @@ final class DutyLab {
 
     final List<Long> gapsMs = new ArrayList<>();
     final Map<String, Duties> duties = new TreeMap<>();
+    /** How long a member's {@code begin} and {@code end} take, by its id. Virtual time has no threads, so the call is delayed instead. */
+    final Map<String, Duration> callbackDelays = new HashMap<>();
+
     private final int parts;
     private final boolean isDurable;
     private final Map<String, byte[]> onDisk = new HashMap<>();
@@ -126,7 +131,7 @@ final class DutyLab {
 
         @Override
         public void runAside(final Runnable task) {
-            machine.runAside(task);
+            machine.runAfter(lab.callbackDelays.getOrDefault(machine.id().value(), Duration.ZERO), task);
         }
 
         @Override
@@ -220,24 +225,32 @@ final class DutyLab {
         breaches.add(fact + " elapsed=" + cluster.elapsed());
     }
 
-    /** A member asks for a lock, whatever anybody proposes, and keeps it for a while or for ever. */
+    /** Requests a lock with random options. The request may be cancelled, and the lock may be extended, released or abandoned. */
     void lock(final String id, final int number) {
         final String name = "lock" + number;
         final Map<Integer, Term> mine = held.get(id);
         final Duration atMost = Duration.ofMillis(random.nextInt(1, 8_000));
-        final boolean isGivenBack = random.nextBoolean();
+        final int fate = random.nextInt(4);
         final Duration after = Duration.ofMillis(random.nextInt(0, 3_000));
         final VirtualNode node = cluster.node(id);
-        final Object unused = duties.get(id)
-                .takeLater(name, atMost, Duration.ZERO)
-                .thenAccept(taken -> taken.ifPresent(lock -> {
-                    onHeld(name, id, lock);
-                    mine.put(1_000 + number, lock);
-                    moves++;
-                    if (isGivenBack) {
-                        node.runAfter(after, lock::close);
-                    }
-                }));
+        final DistributedLock plain = duties.get(id).lock(name, atMost);
+        final CompletableFuture<LockAttempt> attempt = (random.nextInt(3) == 0 ? plain.reserved() : plain)
+                .acquireAsync(random.nextBoolean() ? Duration.ZERO : after);
+        final Object unused = attempt.thenAccept(result -> result.lock().ifPresent(lock -> {
+            onHeld(name, id, lock);
+            mine.put(1_000 + number, lock);
+            moves++;
+            if (fate < 2) {
+                node.runAfter(after, lock::close);
+            } else if (fate == 2) {
+                node.runAfter(after, () -> {
+                    final Object unusedResult = lock.extendAsync(atMost, Duration.ZERO);
+                });
+            }
+        }));
+        if (random.nextInt(4) == 0) {
+            node.runAfter(Duration.ofNanos(random.nextInt(2_000_000)), () -> attempt.cancel(false));
+        }
     }
 
     /** A member asks for a lock for ever. */
@@ -304,6 +317,13 @@ final class DutyLab {
             }
         });
         return holders;
+    }
+
+    /** Returns the members whose {@code begin} has been called for a shard and whose {@code end} has not, whatever their leases say. */
+    List<String> workers(final int part) {
+        return held.keySet().stream()
+                .filter(id -> held.get(id).containsKey(part))
+                .toList();
     }
 
     /** @return how many parts a member has */

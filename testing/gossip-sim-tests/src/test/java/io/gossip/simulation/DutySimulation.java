@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,7 +173,7 @@ class DutySimulation {
 
     /**
      * Faults one after the other, the list of voters changed by one name now and then, and the duty time to a longer or shorter one, while
-     * anybody asks for locks.
+     * members request, cancel and extend locks, shut down gracefully and have slow callbacks.
      */
     private static final class Schedule {
         private static final int STEPS = 60;
@@ -192,6 +193,8 @@ class DutySimulation {
 
         private final Map<String, Integer> lists = new HashMap<>();
         private final Map<String, Duration> times = new HashMap<>();
+        /** The members that are shutting down gracefully. */
+        private final Set<String> closed = new HashSet<>();
 
         Schedule(final long seed) {
             random = new SeededRandom(seed);
@@ -213,6 +216,7 @@ class DutySimulation {
                 lab.run(Duration.ofMillis(10L * random.nextInt(1, 100)));
             }
             cluster.heal();
+            lab.callbackDelays.clear();
             cluster.nodes().forEach(this::mend);
             while (restartOneWithout(lab.dutyTime, times)) {
                 lab.run(Duration.ofSeconds(1));
@@ -228,6 +232,7 @@ class DutySimulation {
         }
 
         private void serve(final String id) {
+            closed.remove(id);
             lists.put(id, list);
             times.put(id, lab.dutyTime);
             lab.serve(id, LISTS.get(list));
@@ -240,7 +245,7 @@ class DutySimulation {
 
         private void step(final VirtualNode node) {
             final String id = node.id().value();
-            switch (random.nextInt(13)) {
+            switch (random.nextInt(16)) {
                 case 0, 1 -> {
                     if (node.isLive()) {
                         lab.crash(id);
@@ -274,6 +279,13 @@ class DutySimulation {
                 case 7, 8 -> cluster.heal();
                 case 9 -> changeVoters();
                 case 10, 11 -> changeTime();
+                case 12 -> {
+                    if (node.isLive()) {
+                        closed.add(id);
+                        lab.duties.get(id).close();
+                    }
+                }
+                case 13, 14 -> lab.callbackDelays.put(id, Duration.ofMillis(random.nextInt(3) * 2_500L));
                 default -> mend(node);
             }
         }
@@ -312,6 +324,9 @@ class DutySimulation {
 
         private void mend(final VirtualNode node) {
             final String id = node.id().value();
+            if (node.isRunning() && closed.contains(id)) {
+                lab.crash(id);
+            }
             if (!node.isRunning()) {
                 restart(id);
             } else if (node.isPaused() && node.clock().isSuspended()) {

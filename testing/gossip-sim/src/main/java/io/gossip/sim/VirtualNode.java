@@ -153,6 +153,7 @@ public final class VirtualNode implements ModuleNode {
         if (gossiper == null) {
             gossiper = new DrivenGossiper(node.config(), memory, new GossiperHost(node), this);
             process.problems.forEach(gossiper::showProblems);
+            process.readinessDelays.forEach(gossiper::delayReadiness);
         }
         return gossiper;
     }
@@ -220,6 +221,15 @@ public final class VirtualNode implements ModuleNode {
         process.problems.put(Arguments.notNull(source, "source"), Arguments.copyOf(problems, "problems"));
         if (gossiper != null) {
             gossiper.showProblems(source, problems);
+        }
+    }
+
+    @Override
+    public void delayReadiness(final String source, final String reason) {
+        requireRunning();
+        process.readinessDelays.put(Arguments.notNull(source, "source"), Arguments.notNull(reason, "reason"));
+        if (gossiper != null) {
+            gossiper.delayReadiness(source, reason);
         }
     }
 
@@ -460,6 +470,7 @@ public final class VirtualNode implements ModuleNode {
         private final UserTimers timers = new UserTimers();
         private final RandomGenerator random = cluster.streams().stream("module/" + id + "/" + life);
         private final Map<String, List<NodeHealth.Problem>> problems = new TreeMap<>();
+        private final Map<String, String> readinessDelays = new TreeMap<>();
         private final SpinWatch spinWatch = new SpinWatch();
         private long suspendedNs = clock.suspendedNs();
 

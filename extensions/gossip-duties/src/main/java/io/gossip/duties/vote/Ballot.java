@@ -12,49 +12,50 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What a member asks the voters. Text: a line with kind, asker, its duty time in milliseconds, voters and rest, then its parts, {@code TERM
- * 0-5,7 NAME}. Of {@link Kind#KEEP_ALL} kind, asker, count and digest.
+ * A member's request to the voters, sent as text. The first line has the kind, the requester, its duty time in milliseconds, the voters and
+ * the minimum hold time, optionally followed by the other {@link LockFields}. Further lines name the shards as {@code TOKEN 0-5,7 NAME}. A {@link
+ * Kind#RENEW_ALL} has only the kind, the requester, the count and the digest.
  *
- * @param kind what it wants
- * @param asker a number that no other process has, nor this one after a new start
- * @param dutyTimeMs how long the member counts on a word, in whole
- * @param voters short hashes of the voters' names, sorted: lists that differ much could have two majorities
- * @param restMs how long nobody may have these parts anew, whatever becomes of the member; only with {@link Kind#KEEP}
- * @param terms by part; of {@link Kind#KEEP_ALL} none, but their number and a digest in the next two
- * @param count how many parts the member has
- * @param digest of them and their terms
+ * @param kind the operation
+ * @param requester the random id of the requesting process, which is new at each start
+ * @param dutyTimeMs the requester's duty time
+ * @param voters sorted short hashes of the voters' names; lists that differ by more than one name could have disjoint majorities
+ * @param lock the options of a lock
+ * @param tokens the fencing token of each lease; empty for {@link Kind#RENEW_ALL}
+ * @param count the number of leases of a {@link Kind#RENEW_ALL}
+ * @param digest a digest of their names and tokens
  */
 public record Ballot(
         Kind kind,
-        long asker,
+        long requester,
         long dutyTimeMs,
         List<Integer> voters,
-        long restMs,
-        Map<DutyPart, Long> terms,
+        LockFields lock,
+        Map<DutyPart, Long> tokens,
         int count,
         long digest) {
-    /** Under which voters are asked, in the text of a ballot; the answer is that of a {@link Reply}. */
+    /** Carries the text of a ballot to a voter, and the text of its {@link Reply} back. */
     public static final Question<String, String> QUESTION = Question.utf8("gossip.duty");
 
     private static final int RADIX = 36;
     private static final int WORDS = 5;
     private static final int WORDS_OF_ALL = 4;
-    /** Sums are cut to so many bits: one in 10^15 sets is taken for another. */
+    /** Digests are truncated to this length. Two sets collide with a probability of about 10^-15. */
     private static final int DIGEST_BITS = 50;
 
     private static final long FNV_OFFSET = 0xCBF29CE484222325L;
     private static final long FNV_PRIME = 0x100000001B3L;
 
-    /** What a member wants. */
+    /** The operations of the protocol. */
     public enum Kind {
-        /** To have parts. */
-        TAKE("t"),
-        /** To go on with parts, each of which is named. */
-        KEEP("k"),
-        /** To go on with all that the voter knows it to have: as short for a thousand as for one. */
-        KEEP_ALL("a"),
-        /** Nothing: it has stopped, or has not got them. */
-        BACK("b");
+        /** Acquires the named leases. */
+        ACQUIRE("t"),
+        /** Renews the named leases. */
+        RENEW("k"),
+        /** Renews all leases of the requester. Its length does not depend on their number. */
+        RENEW_ALL("a"),
+        /** Releases the named leases, or withdraws a request for them. */
+        RELEASE("b");
 
         private final String letter;
 
@@ -68,35 +69,35 @@ public record Ballot(
                     return kind;
                 }
             }
-            throw new InvalidValueException("no such kind of question, letter='" + letter + "'");
+            throw new InvalidValueException("unknown kind of ballot, letter='" + letter + "'");
         }
     }
 
-    /** @return whether an answer to it says something of that part of the asker's */
+    /** Returns whether a reply to this ballot applies to the given lease. */
     boolean isAbout(final DutyPart part) {
-        return kind == Kind.KEEP_ALL || terms.containsKey(part);
+        return kind == Kind.RENEW_ALL || tokens.containsKey(part);
     }
 
-    /** @return the sum of a hash of each, so that no order matters */
-    static long digest(final Map<DutyPart, Long> terms) {
+    /** Returns the sum of the hashes of all entries, which does not depend on their order. */
+    static long digest(final Map<DutyPart, Long> tokens) {
         long sum = 0;
-        for (final Map.Entry<DutyPart, Long> entry : terms.entrySet()) {
+        for (final Map.Entry<DutyPart, Long> entry : tokens.entrySet()) {
             sum += digest(entry.getKey(), entry.getValue());
         }
-        return cut(sum);
+        return truncate(sum);
     }
 
-    static long cut(final long sum) {
+    static long truncate(final long sum) {
         return sum >>> (Long.SIZE - DIGEST_BITS);
     }
 
-    static long digest(final DutyPart part, final long term) {
+    static long digest(final DutyPart part, final long token) {
         long hash = hash(part.duty());
         hash = (hash ^ part.number()) * FNV_PRIME;
-        return mixed(hash ^ mixed(term));
+        return mixed(hash ^ mixed(token));
     }
 
-    /** @return 64 bits of a name, the same on every machine */
+    /** Returns a hash that is the same on every machine. */
     static long hash(final String name) {
         long hash = FNV_OFFSET;
         for (int i = 0; i < name.length(); i++) {
@@ -105,36 +106,38 @@ public record Ballot(
         return mixed(hash);
     }
 
-    /** @return what stands for a voter's name in {@link #voters} */
+    /** Returns the hash that represents a voter's name in {@link #voters}. */
     public static int shortHash(final String name) {
         return (int) hash(name);
     }
 
-    /** @return SplitMix64's scrambling of 64 bits */
+    /** Applies the finalizer of SplitMix64. */
     static long mixed(final long value) {
         final long a = (value ^ (value >>> 30)) * 0xBF58476D1CE4E5B9L;
         final long b = (a ^ (a >>> 27)) * 0x94D049BB133111EBL;
         return b ^ (b >>> 31);
     }
 
-    /** Sent every second by who has anything, so shorter than the others: what it leaves out the voters have seen before. */
-    private static Ballot all(final long asker, final int count, final long digest) {
-        return new Ballot(Kind.KEEP_ALL, asker, 0, List.of(), 0, Map.of(), count, digest);
+    /** Omits the settings, which the voters have checked when they granted the leases. */
+    private static Ballot all(final long requester, final int count, final long digest) {
+        return new Ballot(Kind.RENEW_ALL, requester, 0, List.of(), LockFields.NONE, Map.of(), count, digest);
     }
 
-    /** @return what is sent, the same to all voters */
+    /** Returns the text that is sent to every voter. */
     public String toText() {
-        final String who = kind.letter + ' ' + Long.toString(asker, RADIX) + ' ';
-        if (kind == Kind.KEEP_ALL) {
-            return who + count + ' ' + Long.toString(digest, RADIX);
+        final String head = kind.letter + ' ' + Long.toString(requester, RADIX) + ' ';
+        if (kind == Kind.RENEW_ALL) {
+            return head + count + ' ' + Long.toString(digest, RADIX);
         }
-        final Map<DutyPart, String> said = new TreeMap<>();
-        terms.forEach((part, term) -> said.put(part, Long.toString(term, RADIX)));
+        final Map<DutyPart, String> fields = new TreeMap<>();
+        tokens.forEach((part, token) -> fields.put(part, Long.toString(token, RADIX)));
         final String names = voters.stream().map(Integer::toHexString).collect(Collectors.joining(","));
-        return who + dutyTimeMs + ' ' + names + ' ' + restMs + '\n' + PartLines.write(said);
+        final String appended =
+                lock.needsRevision1() ? " " + lock.reserveMs() + ' ' + lock.serial() + ' ' + lock.ticket() : "";
+        return head + dutyTimeMs + ' ' + names + ' ' + lock.holdMs() + appended + '\n' + PartLines.write(fields);
     }
 
-    /** @return empty where a later release asks otherwise */
+    /** Parses a ballot, and returns empty if it is malformed or of an unknown kind. */
     public static Optional<Ballot> read(final String text) {
         try {
             return Optional.of(parse(text));
@@ -146,25 +149,30 @@ public record Ballot(
     private static Ballot parse(final String text) {
         final String[] lines = text.split("\n", -1);
         final String[] words = lines[0].split(" ", -1);
-        if (words.length == WORDS_OF_ALL && Kind.of(words[0]) == Kind.KEEP_ALL) {
+        if (words.length == WORDS_OF_ALL && Kind.of(words[0]) == Kind.RENEW_ALL) {
             return all(Long.parseLong(words[1], RADIX), Integer.parseInt(words[2]), Long.parseLong(words[3], RADIX));
         }
         if (words.length < WORDS) {
-            throw new InvalidValueException("no question of duties, words=" + words.length);
+            throw new InvalidValueException("malformed ballot, words=" + words.length);
         }
-        final Map<DutyPart, String> said = new TreeMap<>();
+        final Map<DutyPart, String> fields = new TreeMap<>();
         for (int i = 1; i < lines.length - 1; i++) {
-            PartLines.read(lines[i], said);
+            PartLines.read(lines[i], fields);
         }
-        final Map<DutyPart, Long> terms = new TreeMap<>();
-        said.forEach((part, term) -> terms.put(part, Long.parseLong(term, RADIX)));
+        final Map<DutyPart, Long> tokens = new TreeMap<>();
+        fields.forEach((part, token) -> tokens.put(part, Long.parseLong(token, RADIX)));
         final String[] names = words[3].split(",", -1);
         final List<Integer> voters = new ArrayList<>();
         for (final String name : names) {
             voters.add(Integer.parseUnsignedInt(name, 16));
         }
-        final long asker = Long.parseLong(words[1], RADIX);
-        return new Ballot(
-                Kind.of(words[0]), asker, Long.parseLong(words[2]), voters, Long.parseLong(words[4]), terms, 0, 0);
+        final long requester = Long.parseLong(words[1], RADIX);
+        final LockFields lock = new LockFields(number(words, 4), number(words, 5), number(words, 6), number(words, 7));
+        return new Ballot(Kind.of(words[0]), requester, Long.parseLong(words[2]), voters, lock, tokens, 0, 0);
+    }
+
+    /** Returns 0 for a field that the sender has left out. */
+    private static long number(final String[] words, final int index) {
+        return index < words.length ? Long.parseLong(words[index]) : 0;
     }
 }

@@ -1,77 +1,82 @@
 package io.gossip.duties.vote;
 
 /**
- * The words that a member has got for one part of a duty. It has the part when a majority of the voters has said yes to one question, for a
- * while from <i>before</i> it asked. Only answers to the question that is open count, and of each voter one. One thread, but for {@link
- * #has}, which any thread may ask.
+ * Counts the voters' grants for one lease. The lease is valid once a majority has granted one request, for a time that counts from
+ * <i>before</i> that request was sent. Only replies to the open request count, and only one of each voter. Not thread-safe, except for {@link
+ * #isValid} and {@link #remainingNs}.
  */
 final class Claim {
     private final int voterCount;
-    private final long trustNs;
-    private long question;
+    private final long validityNs;
+    private long request;
     private long askedNs;
     /** A bit for each voter. */
-    private long yes;
+    private long grants;
 
-    private volatile Had had = new Had(false, 0);
+    private volatile Validity validity = new Validity(false, 0);
 
-    /** In one piece: until when, if it has it at all. */
-    private record Had(boolean isSo, long untilNs) {}
+    /** One object, so that other threads read both fields together. */
+    private record Validity(boolean isGranted, long untilNs) {}
 
-    Claim(final int voterCount, final long trustNs) {
+    Claim(final int voterCount, final long validityNs) {
         this.voterCount = voterCount;
-        this.trustNs = trustNs;
+        this.validityNs = validityNs;
     }
 
     /**
-     * Asks all voters. An earlier question is closed by that.
+     * Opens a request and closes the previous one.
      *
-     * @param number of the question, not 0
-     * @param nowNs read before the first of them is asked
+     * @param number identifies the request; not 0
+     * @param nowNs read before the request is sent to the first voter
      */
     void ask(final long number, final long nowNs) {
-        question = number;
+        request = number;
         askedNs = nowNs;
-        yes = 0;
+        grants = 0;
     }
 
     /**
-     * A voter has given its word.
+     * Counts a grant.
      *
-     * @param number of the question that it answers
-     * @param voter its place among the voters
-     * @return whether that made the majority
+     * @param number the request that it answers
+     * @param voter the index of the voter
+     * @return whether it completed the majority
      */
     boolean onYes(final long number, final int voter, final long nowNs) {
-        if (number != question) {
+        if (number != request) {
             return false;
         }
-        yes |= 1L << voter;
-        final long untilNs = askedNs + trustNs;
-        if (Long.bitCount(yes) <= voterCount / 2 || untilNs - nowNs <= 0) {
+        grants |= 1L << voter;
+        final long untilNs = askedNs + validityNs;
+        if (Long.bitCount(grants) <= voterCount / 2 || untilNs - nowNs <= 0) {
             return false;
         }
-        question = 0;
-        final Had before = had;
-        had = before.isSo && before.untilNs - untilNs > 0 ? before : new Had(true, untilNs);
+        request = 0;
+        final Validity before = validity;
+        validity = before.isGranted && before.untilNs - untilNs > 0 ? before : new Validity(true, untilNs);
         return true;
     }
 
-    /** The member has it no more. The work has stopped by now; the words are given back after this and never before. */
+    /** Returns whether that request is the open one and has not reached a majority. */
+    boolean awaits(final long number) {
+        return request == number;
+    }
+
+    /** Ends the lease. The voters may be sent a release after this call, and never before it. */
     void end() {
-        question = 0;
-        had = new Had(false, 0);
+        request = 0;
+        validity = new Validity(false, 0);
     }
 
-    /** @return whether the member has it, by the clock */
-    boolean has(final long nowNs) {
-        final Had now = had;
-        return now.isSo && now.untilNs - nowNs > 0;
+    /** Returns whether the lease is valid at this time. */
+    boolean isValid(final long nowNs) {
+        final Validity now = validity;
+        return now.isGranted && now.untilNs - nowNs > 0;
     }
 
-    /** @return for how much longer, if nobody is asked; 0 when it has it not */
-    long leftNs(final long nowNs) {
-        final Had now = had;
-        return now.isSo ? Math.max(0, now.untilNs - nowNs) : 0;
+    /** Returns how long the lease stays valid without a renewal, or 0. */
+    long remainingNs(final long nowNs) {
+        final Validity now = validity;
+        return now.isGranted ? Math.max(0, now.untilNs - nowNs) : 0;
     }
 }

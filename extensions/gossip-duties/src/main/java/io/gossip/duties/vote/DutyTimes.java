@@ -4,42 +4,42 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The lengths that voters and askers agree on. Since clocks differ in speed, an asker trusts a word for less time than a voter keeps it.
+ * The durations that follow from a duty time. Because clocks differ in speed, a holder relies on a grant for less time than a voter keeps it.
  *
- * @param wordNs how long a voter's word lasts, and how long one that has just started gives none
- * @param trustNs how long a word counts for who has got it, from before it asked
- * @param answerNs longest wait for the answers to one question
+ * @param grantNs how long a grant lasts at a voter, and how long a voter refuses requests after its start
+ * @param validityNs how long a lease is valid for its holder, counted from before the request
+ * @param timeoutNs how long to wait for the replies to one request
  */
-public record DutyTimes(long wordNs, long trustNs, long answerNs) {
-    /** No member goes by a word for longer. */
+public record DutyTimes(long grantNs, long validityNs, long timeoutNs) {
+    /** The longest duty time. */
     public static final Duration LONGEST = Duration.ofMinutes(10);
 
-    /** What the clocks of any two members may differ in speed, and somewhat more: 1 in 20. */
+    /** The clocks of two members may differ in speed by less than 1 part in 20. */
     private static final int MARGIN = 20;
 
-    private static final long MAX_ANSWER_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final int ROUNDS = 3;
+    private static final long MAX_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final int RENEWALS_PER_LEASE = 3;
     private static final int STOP_EARLY = 10;
     private static final long NS_PER_MS = 1_000_000;
 
-    /** @param dutyTime how long a duty stays with a member that is silent */
+    /** Returns the durations for a duty time. */
     public static DutyTimes of(final Duration dutyTime) {
-        final long wordNs = dutyTime.toNanos();
-        return new DutyTimes(wordNs, wordNs - wordNs / MARGIN, Math.min(MAX_ANSWER_NS, wordNs / 4));
+        final long grantNs = dutyTime.toNanos();
+        return new DutyTimes(grantNs, grantNs - grantNs / MARGIN, Math.min(MAX_TIMEOUT_NS, grantNs / 4));
     }
 
-    /** @return how long a voter's word lasts, in milliseconds and no less */
-    long wordMs() {
-        return (wordNs + NS_PER_MS - 1) / NS_PER_MS;
+    /** Returns the duration of a grant in milliseconds, rounded up. */
+    long grantMs() {
+        return (grantNs + NS_PER_MS - 1) / NS_PER_MS;
     }
 
-    /** @return how long before its words are over work is told to stop */
+    /** Returns how long before the end of a lease the application is told to stop. */
     long stopNs() {
-        return wordNs / STOP_EARLY;
+        return grantNs / STOP_EARLY;
     }
 
-    /** @return time between two questions of who has something */
-    public long keepNs() {
-        return wordNs / ROUNDS;
+    /** Returns the interval between two renewals. */
+    public long renewalNs() {
+        return grantNs / RENEWALS_PER_LEASE;
     }
 }

@@ -6,34 +6,38 @@ import io.gossip.spi.duty.PartLines;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a voter answers. Text: a line with the verdict, how long to wait, and a term; then the parts that it says no to, {@code LEFT:ASKER 0-5,7
- * NAME}, with {@code :rests} behind the asker where that is why.
+ * A voter's reply, sent as text. The first line has the verdict, the wait and a token. Further lines name the refused leases as {@code
+ * REMAINING:OWNER 0-5,7 NAME}, with {@code :rests} after the owner if a reservation is the reason.
  *
- * @param verdict on the question as a whole
- * @param waitMs how long a voter that has just started says no to all
- * @param top a term must be above it to be confirmed; 0 where none was too low
- * @param refused parts that somebody else has, or that rest; those that were asked for and are not here it says yes to
+ * @param verdict applies to the whole request
+ * @param waitMs how long a voter that is starting will refuse all requests
+ * @param highestToken the next request for a refused lease needs a token above this one; 0 if none is refused
+ * @param refused the leases that are refused; with {@link Verdict#YES}, all others of the request are granted
+ * @param revision the voter's protocol revision, appended to the first line if the request {@linkplain LockFields#needsRevision1 needs it}; else 0
  */
-public record Reply(Verdict verdict, long waitMs, long top, Map<DutyPart, Refusal> refused) {
+public record Reply(Verdict verdict, long waitMs, long highestToken, Map<DutyPart, Refusal> refused, int revision) {
     private static final int RADIX = 36;
     private static final int WORDS = 3;
-    private static final String RESTS = ":rests";
+    private static final String RESERVED = ":rests";
 
-    /** What a voter says to a whole question. */
+    /** A voter's decision on a whole request. */
     public enum Verdict {
-        /** Yes, but for the parts that are named. */
+        /** All leases are granted except those that are listed as refused. */
         YES("y"),
-        /** Who is asked to let a member go on with all that it has knows of other parts: name them. */
-        WHICH("w"),
-        /** It has just started, and may have given its word to others before. */
-        YOUNG("n"),
-        /** Its list of voters is another by more than one name. */
+        /** The digest of a renewal does not match the grants of the voter, so the requester must name its leases. */
+        MISMATCH("w"),
+        /** The voter has just started, and grants from before its start may still be valid. */
+        STARTING("n"),
+        /** The voter's list of voters differs by more than one name. */
         OTHER_VOTERS("v"),
-        /** Its duty time is shorter than the member's. */
+        /** The voter's duty time is shorter than the requester's. */
         OTHER_TIME("t"),
-        /** It remembers as many parts as it may, or has yet to write a higher term to disk. */
+        /** It has no room for another grant or reservation. Revision 0 reads this as {@link #LATER}. */
+        FULL("f"),
+        /** It has yet to store a higher bound. In revision 0 this also stands for {@link #FULL}. */
         LATER("l");
 
         private final String letter;
@@ -44,35 +48,52 @@ public record Reply(Verdict verdict, long waitMs, long top, Map<DutyPart, Refusa
     }
 
     /**
-     * Why a part cannot be had.
+     * Why one lease is refused.
      *
-     * @param leftMs how long that lasts unless it is given back before; 0 for a term that was too low
-     * @param asker who has it, 0 for nobody
-     * @param rests whether nobody may have it for that time, even if it is given back
+     * @param remainingMs how long the refusal lasts unless the lease is released; 0 if the token was too low
+     * @param owner the process that holds the lease or is ahead in the queue; 0 for none
+     * @param isReserved whether a reservation is the reason
      */
-    public record Refusal(long leftMs, long asker, boolean rests) {}
+    public record Refusal(long remainingMs, long owner, boolean isReserved) {}
 
-    /** @return why that part cannot be had; null for yes */
+    /** Returns why the lease is refused, or null if it is granted. */
+    @Nullable
     Refusal refusal(final DutyPart part) {
         return verdict == Verdict.YES ? refused.get(part) : new Refusal(Math.max(1, waitMs), 0, false);
     }
 
-    static Reply of(final Verdict verdict, final long waitMs) {
-        return new Reply(verdict, waitMs, 0, Map.of());
+    /** Returns a reply that applies to the whole request. */
+    public static Reply of(final Verdict verdict, final long waitMs) {
+        return new Reply(verdict, waitMs, 0, Map.of(), 0);
     }
 
-    /** @return what is sent */
+    /** Returns this reply with the voter's protocol revision. */
+    public Reply withRevision(final int voterRevision) {
+        return new Reply(verdict, waitMs, highestToken, refused, voterRevision);
+    }
+
+    /** Returns the text that is sent. */
     public String toText() {
-        if (verdict == Verdict.YES && top == 0 && refused.isEmpty()) {
+        if (verdict == Verdict.YES && highestToken == 0 && refused.isEmpty() && revision == 0) {
             return verdict.letter;
         }
-        final Map<DutyPart, String> said = new TreeMap<>();
-        refused.forEach((part, no) ->
-                said.put(part, no.leftMs() + ":" + Long.toString(no.asker(), RADIX) + (no.rests() ? RESTS : "")));
-        return verdict.letter + ' ' + waitMs + ' ' + Long.toString(top, RADIX) + '\n' + PartLines.write(said);
+        final Map<DutyPart, String> reasons = new TreeMap<>();
+        refused.forEach((part, refusal) -> reasons.put(
+                part,
+                refusal.remainingMs() + ":" + Long.toString(refusal.owner(), RADIX)
+                        + (refusal.isReserved() ? RESERVED : "")));
+        final String appended = revision == 0 ? "" : " " + revision;
+        return verdict.letter
+                + ' '
+                + waitMs
+                + ' '
+                + Long.toString(highestToken, RADIX)
+                + appended
+                + '\n'
+                + PartLines.write(reasons);
     }
 
-    /** @return empty where a later release answers otherwise */
+    /** Parses a reply, and returns empty if it is malformed. */
     public static Optional<Reply> read(final String text) {
         try {
             return Optional.of(parse(text));
@@ -88,19 +109,23 @@ public record Reply(Verdict verdict, long waitMs, long top, Map<DutyPart, Refusa
             return of(Verdict.YES, 0);
         }
         if (words.length < WORDS) {
-            throw new InvalidValueException("no answer of a voter, words=" + words.length);
+            throw new InvalidValueException("malformed reply, words=" + words.length);
         }
-        final Map<DutyPart, String> said = new TreeMap<>();
+        final Map<DutyPart, String> reasons = new TreeMap<>();
         for (int i = 1; i < lines.length - 1; i++) {
-            PartLines.read(lines[i], said);
+            PartLines.read(lines[i], reasons);
         }
         final Map<DutyPart, Refusal> refused = new TreeMap<>();
-        said.forEach((part, no) -> {
-            final String[] fields = no.split(":", -1);
+        reasons.forEach((part, refusal) -> {
+            final String[] fields = refusal.split(":", -1);
             refused.put(
-                    part, new Refusal(Long.parseLong(fields[0]), Long.parseLong(fields[1], RADIX), no.endsWith(RESTS)));
+                    part,
+                    new Refusal(
+                            Long.parseLong(fields[0]), Long.parseLong(fields[1], RADIX), refusal.endsWith(RESERVED)));
         });
-        return new Reply(verdictOf(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2], RADIX), refused);
+        final int revision = words.length > WORDS ? Integer.parseInt(words[WORDS]) : 0;
+        return new Reply(
+                verdictOf(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2], RADIX), refused, revision);
     }
 
     private static Verdict verdictOf(final String letter) {
@@ -109,7 +134,7 @@ public record Reply(Verdict verdict, long waitMs, long top, Map<DutyPart, Refusa
                 return verdict;
             }
         }
-        // Of a later release: no yes, in any case.
+        // An unknown verdict of a later revision grants nothing.
         return Verdict.LATER;
     }
 }

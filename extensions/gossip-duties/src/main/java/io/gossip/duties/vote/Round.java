@@ -1,8 +1,8 @@
 package io.gossip.duties.vote;
 
+import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
-import io.gossip.duties.vote.Stake.State;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -10,139 +10,158 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** One question to all voters, and what they have answered so far. */
+/** One request to all voters, and their replies so far. Sets of voters have one bit for each. */
 final class Round {
-    /** When voters that have not answered are asked again: sooner than questions are repeated, since work rests meanwhile. */
+    /** Shorter than the messenger's own retransmission interval, because the work has no owner in the meantime. */
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A voter that did not answer will not say yes before. */
+    /** How long to assume that a voter which did not reply stays unavailable. */
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    final boolean isTake;
-    final List<Stake> stakes;
+    final Kind kind;
+    final List<Lease> leases;
+    final LockFields fields;
     final long askedNs;
     private final int voterCount;
-    private final Map<Stake, List<Refusal>> refusals = new HashMap<>();
-    /** Until when voters say no to all, whoever has what. */
-    private final List<Long> noUntilNs = new ArrayList<>();
+    private final Map<Lease, List<Refusal>> refusals = new HashMap<>();
+    /** For each voter that refuses everything, until when it will. */
+    private final List<Long> unavailableUntilNs = new ArrayList<>();
 
-    /** Answers that are still to come. */
-    private int open;
-
+    private int outstanding;
     private long answered;
-    /** Voters that have given no word. */
-    private long refusing;
+    /** The voters that decided on the individual leases. */
+    private long voting;
 
+    private long refusing;
+    private long full;
     private boolean isRepeated;
 
-    Round(final boolean isTake, final List<Stake> stakes, final long askedNs, final int voterCount) {
-        this.isTake = isTake;
-        this.stakes = stakes;
+    Round(
+            final Kind kind,
+            final List<Lease> leases,
+            final LockFields fields,
+            final long askedNs,
+            final int voterCount) {
+        this.kind = kind;
+        this.leases = leases;
+        this.fields = fields;
         this.askedNs = askedNs;
         this.voterCount = voterCount;
-        this.open = voterCount;
+        this.outstanding = voterCount;
     }
 
-    /** @return when voters that are silent are to be asked again, {@link Holder#NEVER} when not */
+    /** Returns when to retransmit to silent voters, or {@link Holder#NEVER}. */
     long repeatNs() {
-        return isTake && !isRepeated ? askedNs + REPEAT_NS : Holder.NEVER;
+        return kind == Kind.ACQUIRE && !isRepeated ? askedNs + REPEAT_NS : Holder.NEVER;
     }
 
     void onRepeat() {
         isRepeated = true;
     }
 
-    /** One more answer is to come. */
+    /** Expects one more reply. */
     void onAsked() {
-        open++;
+        outstanding++;
     }
 
-    /** @return whether that was the last answer, or silence, that was to come */
+    /** Counts a reply or timeout, and returns whether it was the last. */
     boolean isLast() {
-        return --open <= 0;
+        return --outstanding <= 0;
     }
 
     boolean hasAnswered(final int voter) {
         return (answered >> voter & 1) != 0;
     }
 
-    boolean hasAnswerOfMost() {
-        return Long.bitCount(answered) > voterCount / 2;
+    boolean hasMajorityAnswered() {
+        return isMajority(answered);
     }
 
-    /** @return voters that have surely given no word for any part, a bit for each */
+    private boolean isMajority(final long voters) {
+        return Long.bitCount(voters) > voterCount / 2;
+    }
+
+    /** Returns the voters that have certainly granted none of the leases. */
     long refusing() {
         return refusing;
     }
 
-    /** @param settingNs how long a voter says no whose settings are others: until somebody sets it right */
-    void onReply(final int voter, final Reply reply, final long settingNs, final long nowNs) {
-        answered |= 1L << voter;
-        final boolean isRefused =
-                reply.verdict() != Verdict.YES || reply.refused().size() >= stakes.size();
-        // One that was asked again may say yes to that, and the answer may be lost.
-        if (isRefused && !isRepeated) {
-            refusing |= 1L << voter;
-        }
-        if (reply.verdict() == Verdict.YOUNG) {
-            noUntilNs.add(nowNs + TimeUnit.MILLISECONDS.toNanos(reply.waitMs()));
-        } else if (reply.verdict() == Verdict.OTHER_VOTERS || reply.verdict() == Verdict.OTHER_TIME) {
-            noUntilNs.add(nowNs + settingNs);
-        }
+    /** Returns whether a majority was missed only because voters have no room. */
+    boolean isFull() {
+        return !isMajority(voting) && isMajority(voting | full);
+    }
+
+    /** Returns whether a majority decided on the individual leases. */
+    boolean hasMajorityVoted() {
+        return isMajority(voting);
+    }
+
+    /** Returns whether the lease was refused, and only because its token was too low. */
+    boolean wasTokenTooLow(final Lease lease) {
+        final List<Refusal> all = refusals(lease);
+        return !all.isEmpty() && all.stream().allMatch(refusal -> refusal.remainingMs() == 0);
+    }
+
+    /** Returns whether a voter refused because of a reservation. */
+    boolean isReserved(final Lease lease) {
+        return refusals(lease).stream().anyMatch(Refusal::isReserved);
     }
 
     /**
-     * A voter has said no to one part.
+     * Records the verdict of a reply.
      *
-     * @return whether a majority names one and the same other member that has it: nobody has to wait for the rest of the answers
+     * @param misconfiguredNs how long to assume that a voter with different settings keeps them
      */
-    boolean onRefusal(final Stake stake, final Refusal refusal, final long asker) {
-        final List<Refusal> all = refusals.computeIfAbsent(stake, any -> new ArrayList<>());
+    void onReply(final int voter, final Reply reply, final long misconfiguredNs, final long nowNs) {
+        final long bit = 1L << voter;
+        answered |= bit;
+        // After a retransmission the voter may grant the second copy, and that reply may be lost.
+        if (!isRepeated && (reply.verdict() != Verdict.YES || reply.refused().size() >= leases.size())) {
+            refusing |= bit;
+        }
+        switch (reply.verdict()) {
+            case YES -> voting |= bit;
+            case FULL -> full |= bit;
+            case STARTING -> unavailableUntilNs.add(nowNs + TimeUnit.MILLISECONDS.toNanos(reply.waitMs()));
+            case OTHER_VOTERS, OTHER_TIME -> unavailableUntilNs.add(nowNs + misconfiguredNs);
+            case MISMATCH, LATER -> {}
+        }
+    }
+
+    /** Records a refusal, and returns whether a majority has now named the same other process as the owner. */
+    boolean onRefusal(final Lease lease, final Refusal refusal, final long self) {
+        final List<Refusal> all = refusals.computeIfAbsent(lease, any -> new ArrayList<>());
         all.add(refusal);
-        final long who = refusal.asker();
-        final long count = all.stream().filter(one -> one.asker() == who).count();
-        return who != 0 && who != asker && count > voterCount / 2;
+        final long owner = refusal.owner();
+        return owner != 0
+                && owner != self
+                && all.stream().filter(one -> one.owner() == owner).count() > voterCount / 2;
     }
 
-    private List<Refusal> refusals(final Stake stake) {
-        return refusals.getOrDefault(stake, List.of());
-    }
-
-    /** @return whether the part rests after somebody has had it */
-    boolean isUsed(final Stake stake) {
-        return refusals(stake).stream().anyMatch(Refusal::rests);
+    private List<Refusal> refusals(final Lease lease) {
+        return refusals.getOrDefault(lease, List.of());
     }
 
     /**
-     * All answers are there: says when to ask again for what is not to be had.
+     * Sets the times of the next attempts after the round has ended.
      *
-     * @param randomNs how much later than possible, so that several members do not ask at once
-     * @return what still waits for a majority
+     * @param jitterNs keeps several members from retrying at the same moment
      */
-    List<Stake> pause(final long randomNs, final long nowNs) {
-        noUntilNs.addAll(Collections.nCopies(voterCount - Long.bitCount(answered), nowNs + SILENCE_NS));
-        final List<Stake> waiting = stakes.stream()
-                .filter(stake -> stake.state == State.ASKING || stake.state == State.RESTING)
-                .toList();
-        for (final Stake stake : waiting) {
-            final List<Refusal> all = refusals(stake);
-            // Where it was only that its term was too low nobody else asks.
-            final boolean isFree = !all.isEmpty() && all.stream().allMatch(no -> no.leftMs() == 0);
-            // A word may be given back before its time is over; nothing makes a voter older.
-            stake.soonestTryNs = least(noUntilNs, nowNs) + (isFree ? 0 : randomNs);
-            stake.nextTryNs = Math.max(stake.soonestTryNs, least(ends(all, nowNs), nowNs));
+    void scheduleRetries(final List<Lease> missed, final long jitterNs, final long nowNs) {
+        unavailableUntilNs.addAll(Collections.nCopies(voterCount - Long.bitCount(answered), nowNs + SILENCE_NS));
+        for (final Lease lease : missed) {
+            final List<Long> expiriesNs = refusals(lease).stream()
+                    .map(refusal -> nowNs + TimeUnit.MILLISECONDS.toNanos(refusal.remainingMs()))
+                    .toList();
+            // A grant can be released before it expires, but nothing shortens a voter's start.
+            lease.soonestTryNs =
+                    majorityAvailableNs(unavailableUntilNs, nowNs) + (wasTokenTooLow(lease) ? 0 : jitterNs);
+            lease.nextTryNs = Math.max(lease.soonestTryNs, majorityAvailableNs(expiriesNs, nowNs));
         }
-        return waiting;
     }
 
-    private static List<Long> ends(final List<Refusal> refusals, final long nowNs) {
-        return refusals.stream()
-                .map(refusal -> nowNs + TimeUnit.MILLISECONDS.toNanos(refusal.leftMs()))
-                .toList();
-    }
-
-    /** @return when so many voters are free again that they may be a majority, if each that says no does so until then */
-    private long least(final List<Long> untilNs, final long nowNs) {
+    /** Returns when a majority becomes possible, given until when each of the refusing voters refuses. */
+    private long majorityAvailableNs(final List<Long> untilNs, final long nowNs) {
         final int spare = voterCount - voterCount / 2 - 1;
         return untilNs.size() <= spare
                 ? nowNs

@@ -1,45 +1,48 @@
 package io.gossip.duties.vote;
 
 import io.gossip.duties.vote.Ballot.Kind;
+import io.gossip.duties.vote.Lease.State;
 import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
-import io.gossip.duties.vote.Stake.State;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Asks the voters for a member's parts, and counts their answers. One thread. */
+/** Sends the requests of one member to the voters, and counts the replies. Not thread-safe. */
 final class VoteRounds {
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Ballots ballots;
+    private final BallotFactory ballots;
     private final int voterCount;
     private final RandomGenerator random;
     private final Holder.Effects effects;
     private final Outcome outcome;
-    private final Map<Long, Round> open = new HashMap<>();
+    private final Map<Long, Round> open = new TreeMap<>();
     private long lastNumber;
-    private long topTerm;
-    /** Since when no majority answers, or {@link Holder#NEVER}. */
-    private long unheardNs = Holder.NEVER;
+    private long highestToken;
+    /** Since when no majority has replied, or {@link Holder#NEVER}. */
+    private long unreachableSinceNs = Holder.NEVER;
 
-    /** What has come of a question. */
+    /** Receives the result of a round for each of its leases. */
     interface Outcome {
-        /** A majority has said yes: the member has the part for another while. */
-        void onMajority(Stake stake, long nowNs, long epochMs);
+        /** A majority has granted or renewed the lease. */
+        void onMajority(Lease lease, long nowNs, long epochMs);
 
-        /** A majority says that another member has it. */
-        void onTaken(Stake stake);
+        /** A majority has named the same other process as the owner. */
+        void onTaken(Lease lease, long nowNs);
 
-        /** All have answered or are silent, and there was no majority. {@link Stake#soonestTryNs} says when to go on. */
-        void onMissed(Stake stake, boolean isUsed, long nowNs);
+        /** An acquisition or reservation has ended without a majority. {@link Lease#soonestTryNs} says when to try again. */
+        void onMissed(Lease lease, Round round, long nowNs);
     }
 
     VoteRounds(
-            final Ballots ballots, final RandomGenerator random, final Holder.Effects effects, final Outcome outcome) {
+            final BallotFactory ballots,
+            final RandomGenerator random,
+            final Holder.Effects effects,
+            final Outcome outcome) {
         this.ballots = ballots;
         this.voterCount = ballots.voters().size();
         this.random = random;
@@ -47,68 +50,81 @@ final class VoteRounds {
         this.outcome = outcome;
     }
 
-    /** Somebody has had a part by that term: new ones are above it. */
-    void learn(final long term) {
-        topTerm = term < Voter.MAX_TERM ? Math.max(topTerm, term) : topTerm;
+    /** Makes later tokens higher than one that another process has used. */
+    void observeToken(final long token) {
+        highestToken = token < Voter.MAX_TOKEN ? Math.max(highestToken, token) : highestToken;
     }
 
-    /** Asks for parts that the member has not got. */
-    void take(final List<Stake> wanted, final long nowNs, final long epochMs) {
-        for (final List<Stake> some : Ballots.pieces(wanted)) {
-            topTerm = Math.max(topTerm + 1, epochMs);
-            for (final Stake stake : some) {
-                stake.term = topTerm;
-                stake.state = State.ASKING;
+    long nextToken(final long epochMs) {
+        highestToken = Math.max(highestToken + 1, epochMs);
+        return highestToken;
+    }
+
+    /** Requests shards, in as few messages as possible. */
+    void acquire(final List<ShardLease> wanted, final long nowNs, final long epochMs) {
+        for (final List<Lease> some : BallotFactory.batches(wanted)) {
+            final long token = nextToken(epochMs);
+            for (final Lease shard : some) {
+                shard.token = token;
+                shard.state = State.ASKING;
             }
-            ask(Kind.TAKE, some, 0, nowNs);
+            start(Kind.ACQUIRE, some, LockFields.NONE, nowNs);
         }
     }
 
-    /** Asks to go on with all that the member has. With nothing it asks, too, while no majority answers: so it learns when one does. */
-    void keep(final List<Stake> kept, final long nowNs) {
-        if (!kept.isEmpty() || unheardNs != Holder.NEVER) {
-            ask(Kind.KEEP_ALL, kept, 0, nowNs);
+    /** Requests a lock with the token that has been set for this attempt. */
+    void acquire(final LockLease lock, final long nowNs) {
+        lock.state = State.ASKING;
+        start(Kind.ACQUIRE, List.of(lock), new LockFields(0, 0, 0, lock.ticket), nowNs);
+    }
+
+    /** Renews leases. While no majority replies, an empty request is sent to find out when one does. */
+    void renew(final List<Lease> held, final long nowNs) {
+        if (!held.isEmpty() || isUnreachable()) {
+            start(Kind.RENEW_ALL, held, LockFields.NONE, nowNs);
         }
     }
 
-    /** Asks to go on with a lock, and that nobody else gets it for its rest. */
-    void rest(final Stake lock, final long nowNs) {
+    /** Renews a lock and sends the current version of its reservation. */
+    void reserve(final LockLease lock, final long nowNs) {
         lock.soonestTryNs = Holder.NEVER;
-        ask(Kind.KEEP, List.of(lock), lock.terms().restMs(), nowNs);
+        start(Kind.RENEW, List.of(lock), lock.reservation(nowNs), nowNs);
     }
 
-    private void ask(final Kind kind, final List<Stake> some, final long restMs, final long nowNs) {
+    private void start(final Kind kind, final List<Lease> some, final LockFields fields, final long nowNs) {
         final long number = ++lastNumber;
-        open.put(number, new Round(kind == Kind.TAKE, some, nowNs, voterCount));
-        some.forEach(stake -> stake.claim.ask(number, nowNs));
-        effects.ask(ballots.of(kind, some, restMs), number, -1);
+        open.put(number, new Round(kind, some, fields, nowNs, voterCount));
+        some.forEach(lease -> lease.claim.ask(number, nowNs));
+        effects.ask(ballots.of(kind, some, fields), number, -1);
     }
 
-    /** Asks those again that are silent: a packet may be lost. */
+    /** Retransmits acquisitions to the voters that have not replied. */
     void repeat(final long nowNs) {
-        for (final Map.Entry<Long, Round> entry : open.entrySet()) {
-            final Round round = entry.getValue();
+        open.forEach((number, round) -> {
             if (nowNs >= round.repeatNs()) {
                 round.onRepeat();
-                final List<Stake> asked = round.stakes.stream()
-                        .filter(stake -> stake.state == State.ASKING)
-                        .toList();
-                for (int voter = 0; voter < voterCount && !asked.isEmpty(); voter++) {
+                final List<Lease> undecided = undecided(round, number);
+                for (int voter = 0; voter < voterCount && !undecided.isEmpty(); voter++) {
                     if (!round.hasAnswered(voter)) {
                         round.onAsked();
-                        effects.ask(ballots.of(Kind.TAKE, asked, 0), entry.getKey(), voter);
+                        effects.ask(ballots.of(Kind.ACQUIRE, undecided, round.fields), number, voter);
                     }
                 }
             }
-        }
+        });
     }
 
-    /** @return when {@link #repeat} is due, {@link Holder#NEVER} for never */
+    /** Returns the leases for which this round is still the one that counts. */
+    private static List<Lease> undecided(final Round round, final long number) {
+        return round.leases.stream().filter(lease -> lease.claim.awaits(number)).toList();
+    }
+
+    /** Returns when {@link #repeat} is due, or {@link Holder#NEVER}. */
     long repeatNs() {
         return open.values().stream().mapToLong(Round::repeatNs).min().orElse(Holder.NEVER);
     }
 
-    /** As {@link Holder#onReply}. */
+    /** See {@link Holder#onReply}. */
     void onReply(
             final long number,
             final int voter,
@@ -120,84 +136,98 @@ final class VoteRounds {
         if (round == null) {
             return;
         }
-        // A voter may have been asked twice to take.
-        if (!round.isTake || !round.hasAnswered(voter)) {
-            round.onReply(voter, reply, ballots.times().keepNs(), nowNs);
-            learn(reply.top());
-            if (reply.verdict() == Verdict.WHICH) {
-                nameAll(round, number, voter);
+        // A retransmitted acquisition can get two replies from one voter.
+        if (round.kind != Kind.ACQUIRE || !round.hasAnswered(voter)) {
+            round.onReply(voter, reply, ballots.times().renewalNs(), nowNs);
+            observeToken(reply.highestToken());
+            if (reply.verdict() == Verdict.MISMATCH) {
+                renewByName(round, number, voter);
             } else {
-                for (final Stake stake : round.stakes) {
-                    final boolean isMeant = asked.isAbout(stake.part());
-                    final Refusal refusal = reply.refusal(stake.part());
-                    if (isMeant && refusal == null && stake.claim.onYes(number, voter, nowNs)) {
-                        outcome.onMajority(stake, nowNs, epochMs);
-                    } else if (isMeant && refusal != null && round.onRefusal(stake, refusal, ballots.asker())) {
-                        outcome.onTaken(stake);
-                    }
-                }
+                round.leases.stream()
+                        .filter(lease -> asked.isAbout(lease.part()))
+                        .forEach(lease -> count(lease, number, voter, reply, nowNs, epochMs));
             }
         }
         onSilence(number, nowNs);
     }
 
-    private void nameAll(final Round round, final long number, final int voter) {
-        for (final List<Stake> some :
-                Ballots.pieces(round.stakes.stream().filter(Stake::isKept).toList())) {
-            round.onAsked();
-            effects.ask(ballots.of(Kind.KEEP, some, 0), number, voter);
+    private void count(
+            final Lease lease,
+            final long number,
+            final int voter,
+            final Reply reply,
+            final long nowNs,
+            final long epochMs) {
+        final Round round = open.get(number);
+        final Refusal refusal = reply.refusal(lease.part());
+        if (refusal != null) {
+            if (round.onRefusal(lease, refusal, ballots.requester())) {
+                outcome.onTaken(lease, nowNs);
+            }
+            return;
+        }
+        if (lease instanceof LockLease lock && round.fields.reserveMs() > 0 && reply.revision() > 0) {
+            lock.reservedBy |= 1L << voter;
+        }
+        if (lease.claim.onYes(number, voter, nowNs)) {
+            outcome.onMajority(lease, nowNs, epochMs);
         }
     }
 
-    /** As {@link Holder#onSilence}. */
+    private void renewByName(final Round round, final long number, final int voter) {
+        for (final List<Lease> some : BallotFactory.batches(
+                round.leases.stream().filter(Lease::isGranted).toList())) {
+            round.onAsked();
+            effects.ask(ballots.of(Kind.RENEW, some, LockFields.NONE), number, voter);
+        }
+    }
+
+    /** Counts one request of a round as finished, and closes the round after the last. */
     void onSilence(final long number, final long nowNs) {
         final Round round = open.get(number);
-        if (round != null && round.isLast()) {
-            open.remove(number);
-            unheardNs = round.hasAnswerOfMost() ? Holder.NEVER : Math.min(unheardNs, round.askedNs);
-            // One for all parts, which then fit one question again.
-            final List<Stake> waiting = round.pause(random.nextLong(SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS), nowNs);
-            if (round.isTake) {
-                giveBack(
-                        waiting.stream()
-                                .filter(stake -> stake.state == State.ASKING)
-                                .toList(),
-                        round.refusing());
+        if (round == null || !round.isLast()) {
+            return;
+        }
+        open.remove(number);
+        unreachableSinceNs = round.hasMajorityAnswered() ? Holder.NEVER : Math.min(unreachableSinceNs, round.askedNs);
+        if (round.kind != Kind.RENEW_ALL) {
+            final List<Lease> missed = undecided(round, number);
+            // One pause for all, so that they fit one request again.
+            round.scheduleRetries(missed, random.nextLong(SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS), nowNs);
+            if (round.kind == Kind.ACQUIRE) {
+                release(missed, round.refusing());
             }
-            waiting.forEach(stake -> outcome.onMissed(stake, round.isUsed(stake), nowNs));
+            missed.forEach(lease -> outcome.onMissed(lease, round, nowNs));
         }
     }
 
     /**
-     * First the member has them no more, then the voters are told, and never the other way round.
+     * Ends the claims first and tells the voters afterwards, never the other way round.
      *
-     * @param refusing voters that have given no word for any of them, a bit for each
+     * @param refusing a bit for each voter that has granted none of them and need not be told
      */
-    void giveBack(final List<Stake> some, final long refusing) {
-        some.forEach(stake -> stake.claim.end());
-        final List<Stake> back = some.stream()
-                .filter(stake -> stake.state != State.FREE && stake.state != State.OVER)
+    void release(final List<? extends Lease> some, final long refusing) {
+        some.forEach(lease -> lease.claim.end());
+        final List<? extends Lease> requested = some.stream()
+                .filter(lease -> lease.state != State.FREE && lease.state != State.OVER)
                 .toList();
-        for (final List<Stake> piece : Ballots.pieces(back)) {
-            final Ballot ballot = ballots.of(Kind.BACK, piece, 0);
-            for (int voter = 0; voter < voterCount && refusing != 0; voter++) {
+        for (final List<Lease> piece : BallotFactory.batches(requested)) {
+            final Ballot ballot = ballots.of(Kind.RELEASE, piece, LockFields.NONE);
+            for (int voter = 0; voter < voterCount; voter++) {
                 if ((refusing >> voter & 1) == 0) {
                     effects.ask(ballot, 0, voter);
                 }
             }
-            if (refusing == 0) {
-                effects.ask(ballot, 0, -1);
-            }
         }
     }
 
-    /** @return whether the last questions were not answered by a majority */
-    boolean isUnheard() {
-        return unheardNs != Holder.NEVER;
+    /** Returns whether the last round got no reply from a majority. */
+    boolean isUnreachable() {
+        return unreachableSinceNs != Holder.NEVER;
     }
 
-    /** @return whether that has been so for longer than a word lasts: the member leaves the work to others then */
+    /** Returns whether that has lasted longer than a lease time. The member then leaves its shards to others. */
     boolean isCutOff(final long nowNs) {
-        return isUnheard() && nowNs - unheardNs > ballots.times().wordNs();
+        return isUnreachable() && nowNs - unreachableSinceNs > ballots.times().grantNs();
     }
 }

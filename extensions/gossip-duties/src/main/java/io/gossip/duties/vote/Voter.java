@@ -12,371 +12,419 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Gives its word for each part to one member at a time. It has no disk for that: after a start it says no to all for as long as a word of an
- * earlier life may last, whatever the duty time was then. What it does write is a term that all it confirms are below, long before they get
- * there, so that terms rise over restarts and no member waits for the disk.
+ * Grants each lease to one process at a time. Grants are not stored: after a start the voter refuses all requests for as long as a grant from
+ * before the start may last. It does store a bound on the fencing tokens that it accepts, far ahead of their use, so that tokens rise across
+ * restarts and no request waits for the disk.
  *
- * <p>Counts by a clock that may stand still while the machine is suspended: its words then last longer, which is safe. Any thread.
+ * <p>Its clock may stop while the machine is suspended. Grants then last longer, which is safe. Not thread-safe.
  */
 public final class Voter {
-    /** Parts that it remembers, locks included. */
-    public static final int MAX_PARTS = 10_000;
+    /** Maximum number of shards and locks for which a voter remembers a grant. */
+    public static final int MAX_GRANTS = 10_000;
 
-    /** So far its bound is ahead of the terms, in the milliseconds that terms are made of. */
-    static final long AHEAD = TimeUnit.HOURS.toMillis(1);
+    /** How far the bound is ahead of the tokens, which are derived from wall-clock milliseconds. */
+    static final long BOUND_LEAD = TimeUnit.HOURS.toMillis(1);
 
-    /** No clock is ever so far ahead: who says so writes nonsense, and nobody could have a higher term. */
-    static final long MAX_TERM = Long.MAX_VALUE / 2;
+    /** Higher tokens are ignored, because accepting one could leave no room for its successors. */
+    static final long MAX_TOKEN = Long.MAX_VALUE / 2;
 
-    /** What nobody has for so long is forgotten, but for the largest term of all of them. */
     private static final long FORGET_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** How long it goes on learning once it hears the others: what one of them says first may be old. */
-    private static final long LEARN_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** How long recovery continues after a majority's records have arrived, since the first copies may be old. */
+    private static final long RECOVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long NS_PER_MS = 1_000_000;
-    /** Nobody can ask for more. */
-    private static final long MAX_REST_MS = TimeUnit.DAYS.toMillis(365);
-
-    private static final long LATER_MS = 20;
-    /** Parts of the time that is left after which it is told anew. */
-    private static final int RETELL = 20;
+    private static final long RETRY_MS = 20;
 
     private final DutyTimes times;
     private final List<Integer> voters;
     private final long startedNs;
-    /** Since when it knows what most voters say; a node may start, or find others, long after it was made. */
-    private long metNs;
+    private final Map<DutyPart, Grant> grants = new TreeMap<>();
+    private final ReservationTable reservations;
+    private final WaitQueues waiters = new WaitQueues();
 
-    private boolean hasMet;
-    /** The longest time by which anybody may go by a word of this life or an earlier one. */
-    private long longestNs;
-
-    private final Map<DutyPart, Word> words = new TreeMap<>();
-    /** Terms of parts that are not remembered were not above it. */
-    private long floor;
-    /** The largest term that it may confirm. */
+    private boolean hasMetMajority;
+    private long metMajorityNs;
+    /** The longest lease time that a holder may rely on, from this run of the voter or an earlier one. */
+    private long longestLeaseNs;
+    /** Upper bound of the tokens of names that have no entry in {@link #grants}. */
+    private long forgottenToken;
+    /** The highest token that may be granted. */
     private long bound;
-    /** The same once that is written. */
+    /** Becomes the bound once it is stored. */
     private long nextBound;
 
-    private boolean hasNews = true;
-    private long retellNs;
-    /** Until when people are told that there was no room for a part. */
-    private long fullNs;
+    private boolean hasRevision0Peer;
+    private boolean hasPublishedHolds;
+    private boolean isRecordStale = true;
+    private long reportFullUntilNs;
 
     /**
-     * @param times how long words last
+     * Creates a voter that starts now.
+     *
      * @param voters short hashes of the names of all voters, see {@link Ballot#voters}
-     * @param nowNs the present: its life begins
+     * @param reservations those that were saved before the start, if any
      */
-    public Voter(final DutyTimes times, final List<Integer> voters, final long nowNs) {
+    public Voter(
+            final DutyTimes times, final List<Integer> voters, final ReservationTable reservations, final long nowNs) {
         this.times = times;
         this.voters = List.copyOf(voters);
+        this.reservations = reservations;
         this.startedNs = nowNs;
-        this.longestNs = times.wordNs();
-        this.retellNs = nowNs;
-        this.fullNs = nowNs;
+        this.longestLeaseNs = times.grantNs();
+        this.reportFullUntilNs = nowNs;
     }
 
-    /** One that remembers a word already, for the search of all states. */
+    /** Creates a voter that has already made a grant, for the exhaustive model. */
     Voter(
             final DutyTimes times,
             final List<Integer> voters,
             final long startedNs,
             final DutyPart part,
-            final Word word) {
-        this(times, voters, startedNs);
-        words.put(part, word);
+            final Grant grant) {
+        this(times, voters, new ReservationTable(0), startedNs);
+        grants.put(part, grant);
         bound = Long.MAX_VALUE;
-        hasMet = true;
-        metNs = startedNs - LEARN_NS;
+        hasMetMajority = true;
+        metMajorityNs = startedNs - RECOVERY_NS;
     }
 
-    Word word(final DutyPart part) {
-        return words.get(part);
+    @Nullable
+    Grant grant(final DutyPart part) {
+        return grants.get(part);
     }
 
-    private long youngNs(final long nowNs) {
-        final long aloneNs = hasMet ? metNs + LEARN_NS - nowNs : LEARN_NS;
-        return Math.max(0, Math.max(startedNs + longestNs - nowNs, aloneNs));
+    // Start
+
+    /** Returns the remaining wait after the start, during which all requests are refused; 0 once it is over. */
+    public long startupWaitNs(final long nowNs) {
+        final long recoveryNs = hasMetMajority ? metMajorityNs + RECOVERY_NS - nowNs : RECOVERY_NS;
+        return Math.max(0, Math.max(startedNs + longestLeaseNs - nowNs, recoveryNs));
     }
 
-    /**
-     * A member goes by words for so long, or another voter lets members do so, or this one did in an earlier life. Its first word waits until
-     * that is over for all words that it may have given, since the duty time may have been a longer one then.
-     *
-     * @param dutyTimeMs as members say it in their records, see {@link DutyRecord#timeMs}
-     */
-    public synchronized void waitFor(final long dutyTimeMs, final long nowNs) {
-        final long formerNs = Math.min(dutyTimeMs, DutyTimes.LONGEST.toMillis()) * NS_PER_MS;
-        if (formerNs > longestNs && youngNs(nowNs) > 0) {
-            longestNs = formerNs;
-            hasNews = true;
-        }
+    /** Returns whether the records of a majority of the voters have been seen. */
+    public boolean hasMetMajority() {
+        return hasMetMajority;
     }
 
-    /** @return the longer duty time of before that it waits for, 0 when there is none or that is over */
-    public synchronized long formerTimeMs(final long nowNs) {
-        return youngNs(nowNs) > 0 && longestNs > times.wordNs() ? longestNs / NS_PER_MS : 0;
+    /** Returns whether the wait after the start is over and a bound has been stored. */
+    public boolean isVoting(final long nowNs) {
+        return startupWaitNs(nowNs) == 0 && bound > 0;
     }
 
     /**
-     * Sees whether terms are asked for that it can only confirm when its next bound is written: after others have restarted, or where the
-     * clock of a member is far ahead.
+     * Extends the wait after the start to a lease time that another member uses, or that this voter used before.
      *
-     * @return whether there is one to write, as of {@link #look}
+     * @param leaseTimeMs see {@link DutyRecord#timeMs}
      */
-    public synchronized boolean raise(final Ballot ballot, final long nowNs) {
-        long top = 0;
-        for (final long term : ballot.terms().values()) {
-            top = Math.max(top, term);
+    public void waitFor(final long leaseTimeMs, final long nowNs) {
+        final long formerNs = Math.min(leaseTimeMs, DutyTimes.LONGEST.toMillis()) * NS_PER_MS;
+        if (formerNs > longestLeaseNs && startupWaitNs(nowNs) > 0) {
+            longestLeaseNs = formerNs;
+            isRecordStale = true;
         }
-        final boolean isNeeded =
-                ballot.kind() != Kind.BACK && youngNs(nowNs) == 0 && top > Math.max(bound, nextBound) && top < MAX_TERM;
-        nextBound = isNeeded ? top + AHEAD : nextBound;
+    }
+
+    /** Returns the longer, earlier lease time that the voter is waiting for, or 0. */
+    public long formerTimeMs(final long nowNs) {
+        return startupWaitNs(nowNs) > 0 && longestLeaseNs > times.grantNs() ? longestLeaseNs / NS_PER_MS : 0;
+    }
+
+    /** Reads the records of the other voters: during the start to recover this voter's state, and later to follow their bounds. */
+    public void learn(final Collection<DutyRecord> others, final long nowNs) {
+        hasRevision0Peer = others.stream().anyMatch(record -> record.revision() == 0);
+        if (startupWaitNs(nowNs) == 0) {
+            // A restarted voter accepts only tokens above all bounds. With this, those tokens need not wait for a write
+            // here.
+            for (final DutyRecord record : others) {
+                if (record.bound() > nextBound && record.bound() < MAX_TOKEN) {
+                    nextBound = record.bound();
+                    isRecordStale = true;
+                }
+            }
+            return;
+        }
+        others.forEach(record -> recover(record, nowNs));
+        if (!hasMetMajority && others.size() >= voters.size() / 2) {
+            hasMetMajority = true;
+            metMajorityNs = nowNs;
+        }
+    }
+
+    /** Takes the bound and the minimum hold times from one record, such as this voter's own stored one, during the start. */
+    public void recover(final DutyRecord record, final long nowNs) {
+        if (record.bound() > forgottenToken && record.bound() < MAX_TOKEN) {
+            forgottenToken = record.bound();
+            isRecordStale = true;
+        }
+        record.rests().forEach((name, hold) -> {
+            if (hold.term() < MAX_TOKEN) {
+                reservations.update(
+                        name, hold.term(), hold.asker(), new LockFields(hold.leftMs(), 0, 0, 0), false, nowNs);
+            }
+        });
+    }
+
+    // Requests
+
+    /**
+     * Raises the next bound if a request exceeds it, as happens after other voters have restarted or when a member's clock is far ahead.
+     *
+     * @return whether the record must be written, as for {@link #maintain}
+     */
+    public boolean raiseBound(final Ballot ballot, final long nowNs) {
+        final long highest = ballot.tokens().values().stream()
+                .mapToLong(token -> token)
+                .max()
+                .orElse(0);
+        final boolean isNeeded = ballot.kind() != Kind.RELEASE
+                && startupWaitNs(nowNs) == 0
+                && highest > Math.max(bound, nextBound)
+                && highest < MAX_TOKEN;
+        if (isNeeded) {
+            nextBound = highest + BOUND_LEAD;
+        }
         return isNeeded;
     }
 
-    /** @return what this voter says to a question, and remembers from now on */
-    public synchronized Reply answer(final Ballot ballot, final long nowNs) {
-        if (ballot.kind() == Kind.BACK) {
-            ballot.terms().forEach((part, term) -> {
-                if (hasRoomFor(Set.of(part))) {
-                    words.put(part, wordOf(part, nowNs).back(ballot.asker(), term, bound));
-                }
-            });
-            return Reply.of(Verdict.YES, 0);
+    /** Decides on a request. Reservations that it changes must be saved before the reply is sent. */
+    public Reply answer(final Ballot ballot, final long nowNs) {
+        final Reply reply = decide(ballot, nowNs);
+        return ballot.lock().needsRevision1() ? reply.withRevision(DutyRecord.REVISION) : reply;
+    }
+
+    private Reply decide(final Ballot ballot, final long nowNs) {
+        if (ballot.kind() == Kind.RELEASE) {
+            boolean isRecorded = true;
+            for (final Map.Entry<DutyPart, Long> entry : ballot.tokens().entrySet()) {
+                isRecorded &= tryRelease(ballot, entry.getKey(), entry.getValue(), nowNs);
+            }
+            return isRecorded ? Reply.of(Verdict.YES, 0) : Reply.of(Verdict.LATER, RETRY_MS);
         }
-        if (youngNs(nowNs) > 0) {
-            return Reply.of(Verdict.YOUNG, youngNs(nowNs) / NS_PER_MS + 1);
+        if (startupWaitNs(nowNs) > 0) {
+            return Reply.of(Verdict.STARTING, startupWaitNs(nowNs) / NS_PER_MS + 1);
         }
-        if (ballot.kind() == Kind.KEEP_ALL) {
-            return keepAll(ballot, nowNs);
+        if (ballot.kind() == Kind.RENEW_ALL) {
+            return renewAll(ballot, nowNs);
         }
         if (difference(ballot.voters()) > 1) {
             return Reply.of(Verdict.OTHER_VOTERS, 0);
         }
-        return ballot.dutyTimeMs() > times.wordNs() / NS_PER_MS ? Reply.of(Verdict.OTHER_TIME, 0) : each(ballot, nowNs);
+        if (ballot.dutyTimeMs() > times.grantNs() / NS_PER_MS) {
+            return Reply.of(Verdict.OTHER_TIME, 0);
+        }
+        if (!tryMakeRoom(ballot, nowNs)) {
+            reportFullUntilNs = nowNs + FORGET_NS;
+            return Reply.of(Verdict.FULL, RETRY_MS);
+        }
+        if (ballot.tokens().values().stream().anyMatch(token -> token > bound)) {
+            return Reply.of(Verdict.LATER, RETRY_MS);
+        }
+        return grantEach(ballot, nowNs);
     }
 
-    /** How many names one of the two lists of voters has and the other has not. */
-    private int difference(final List<Integer> others) {
-        int count = 0;
-        for (final Integer name : others) {
-            count += voters.contains(name) ? 0 : 1;
+    /** Returns false if the release ends a reservation whose token the voter cannot accept yet, as right after a start. */
+    private boolean tryRelease(final Ballot ballot, final DutyPart part, final long token, final long nowNs) {
+        waiters.remove(part, ballot.requester());
+        if (hasRoomFor(Set.of(part))) {
+            final Grant released = grantOf(part, nowNs).release(ballot.requester(), token);
+            // A token above the bound was never granted, and remembering it could leave none for others.
+            grants.put(part, token > bound ? released : released.requiringTokenAbove(token));
         }
-        for (final Integer name : voters) {
-            count += others.contains(name) ? 0 : 1;
+        if (ballot.lock().serial() > 0) {
+            if (token > Math.max(bound, forgottenToken)) {
+                return false;
+            }
+            reservations.update(part, token, ballot.requester(), ballot.lock(), true, nowNs);
         }
-        return count;
+        return true;
+    }
+
+    /** Returns the number of names that are in only one of the two lists of voters. */
+    private long difference(final List<Integer> others) {
+        return others.stream().filter(name -> !voters.contains(name)).count()
+                + voters.stream().filter(name -> !others.contains(name)).count();
+    }
+
+    private boolean tryMakeRoom(final Ballot ballot, final long nowNs) {
+        final Set<DutyPart> parts = ballot.tokens().keySet();
+        if (!hasRoomFor(parts)) {
+            forget(nowNs, 0);
+        }
+        return hasRoomFor(parts)
+                && (!ballot.lock().changesReservation()
+                        || parts.stream().allMatch(part -> reservations.tryMakeRoomFor(part, nowNs)));
     }
 
     private boolean hasRoomFor(final Set<DutyPart> parts) {
-        final long more =
-                parts.stream().filter(part -> !words.containsKey(part)).count();
-        return more == 0 || words.size() + more <= MAX_PARTS;
+        return grants.size()
+                        + parts.stream()
+                                .filter(part -> !grants.containsKey(part))
+                                .count()
+                <= MAX_GRANTS;
     }
 
-    private Word wordOf(final DutyPart part, final long nowNs) {
-        final Word known = words.get(part);
-        return known == null ? Word.none(floor, nowNs) : known;
+    private Grant grantOf(final DutyPart part, final long nowNs) {
+        final Grant known = grants.get(part);
+        return known == null ? Grant.none(forgottenToken, nowNs) : known;
     }
 
-    private Reply keepAll(final Ballot ballot, final long nowNs) {
-        final List<DutyPart> his = new ArrayList<>();
+    private Reply renewAll(final Ballot ballot, final long nowNs) {
+        if (ballot.count() <= 0) {
+            return Reply.of(Verdict.YES, 0);
+        }
+        final List<Map.Entry<DutyPart, Grant>> owned = new ArrayList<>();
         long digest = 0;
-        for (final Map.Entry<DutyPart, Word> entry : words.entrySet()) {
-            final Word word = entry.getValue();
-            if (word.asker() == ballot.asker() && word.runs(nowNs)) {
-                his.add(entry.getKey());
-                digest += Ballot.digest(entry.getKey(), word.term());
+        for (final Map.Entry<DutyPart, Grant> entry : grants.entrySet()) {
+            final Grant grant = entry.getValue();
+            if (grant.owner() == ballot.requester() && grant.isLive(nowNs)) {
+                owned.add(entry);
+                digest += Ballot.digest(entry.getKey(), grant.token());
             }
         }
-        if (ballot.count() > 0 && (his.size() != ballot.count() || Ballot.cut(digest) != ballot.digest())) {
-            return Reply.of(Verdict.WHICH, 0);
+        if (owned.size() != ballot.count() || Ballot.truncate(digest) != ballot.digest()) {
+            return Reply.of(Verdict.MISMATCH, 0);
         }
-        for (final DutyPart part : ballot.count() > 0 ? his : List.<DutyPart>of()) {
-            final Word word = words.get(part);
-            words.put(part, word.keep(ballot.asker(), word.term(), nowNs, times.wordNs()));
+        for (final Map.Entry<DutyPart, Grant> entry : owned) {
+            final Grant grant = entry.getValue();
+            entry.setValue(grant.renew(grant.owner(), grant.token(), nowNs, times.grantNs()));
         }
         return Reply.of(Verdict.YES, 0);
     }
 
-    private Reply each(final Ballot ballot, final long nowNs) {
-        final Set<DutyPart> parts = ballot.terms().keySet();
-        if (!hasRoomFor(parts)) {
-            forget(nowNs, true);
-        }
-        if (!hasRoomFor(parts)) {
-            fullNs = nowNs + FORGET_NS;
-            return Reply.of(Verdict.LATER, LATER_MS);
-        }
+    private Reply grantEach(final Ballot ballot, final long nowNs) {
         final Map<DutyPart, Refusal> refused = new TreeMap<>();
-        long top = 0;
-        for (final Map.Entry<DutyPart, Long> entry : ballot.terms().entrySet()) {
+        long highestToken = 0;
+        for (final Map.Entry<DutyPart, Long> entry : ballot.tokens().entrySet()) {
             final DutyPart part = entry.getKey();
-            final long term = entry.getValue();
-            if (term > bound) {
-                // The next look at the time raises it.
-                return Reply.of(Verdict.LATER, LATER_MS);
-            }
-            final Word word = wordOf(part, nowNs);
-            final Word given = ballot.kind() == Kind.TAKE
-                    ? word.take(ballot.asker(), term, nowNs, times.wordNs())
-                    : word.keep(ballot.asker(), term, nowNs, times.wordNs());
-            if (given == null) {
-                final long leftNs = word.leftNs(nowNs);
-                refused.put(
-                        part,
-                        new Refusal(
-                                (leftNs + NS_PER_MS - 1) / NS_PER_MS,
-                                leftNs > 0 ? word.asker() : 0,
-                                word.rests(nowNs)));
-                top = leftNs > 0 ? top : Math.max(top, word.top());
-            } else {
-                words.put(part, rested(given, ballot.restMs(), nowNs));
+            final Refusal refusal = ballot.kind() == Kind.ACQUIRE
+                    ? acquire(ballot, part, entry.getValue(), nowNs)
+                    : renew(ballot, part, entry.getValue(), nowNs);
+            if (refusal != null) {
+                refused.put(part, refusal);
+                highestToken = Math.max(highestToken, grantOf(part, nowNs).highestToken());
             }
         }
-        return new Reply(Verdict.YES, 0, top, refused);
+        return new Reply(Verdict.YES, 0, highestToken, refused, 0);
     }
 
-    private Word rested(final Word word, final long restMs, final long nowNs) {
-        if (restMs <= 0) {
-            return word;
+    /** Returns null if the lease is granted. */
+    private @Nullable Refusal acquire(final Ballot ballot, final DutyPart part, final long token, final long nowNs) {
+        Grant grant = grantOf(part, nowNs);
+        Refusal refusal = null;
+        final long ticket = Math.min(ballot.lock().ticket(), token);
+        if (!grant.isLiveFor(ballot.requester(), token, nowNs)) {
+            final Reservation reservation = reservations.get(part);
+            final long predecessor = waiters.predecessor(part, ballot.requester(), ticket, nowNs);
+            grant = reservation == null ? grant : grant.requiringTokenAbove(reservation.token());
+            if (reservation != null && reservation.isActive(reservations.clockMs(nowNs))) {
+                refusal = refusalBy(reservation, nowNs);
+            } else if (predecessor != 0 && (!grant.isLive(nowNs) || grant.owner() == ballot.requester())) {
+                // The owner's next request can overtake its release, and must not overtake the queue.
+                refusal = new Refusal(RETRY_MS, predecessor, false);
+            }
         }
-        hasNews = true;
-        return word.withRest(nowNs + restNs(restMs));
+        final Grant next = refusal == null ? grant.acquire(ballot.requester(), token, nowNs, times.grantNs()) : null;
+        if (next != null) {
+            grants.put(part, next);
+            waiters.remove(part, ballot.requester());
+            return null;
+        }
+        grants.put(part, grant.requiringTokenAbove(ticket));
+        if (ticket > 0) {
+            waiters.enqueue(part, ballot.requester(), ticket, nowNs);
+        }
+        return refusal == null ? refusalBy(grant, nowNs) : refusal;
     }
 
-    private static long restNs(final long restMs) {
-        return Math.min(MAX_REST_MS, restMs) * NS_PER_MS;
+    /** Returns null if the lease is renewed. */
+    private @Nullable Refusal renew(final Ballot ballot, final DutyPart part, final long token, final long nowNs) {
+        final Reservation reservation = reservations.get(part);
+        if (reservation != null && reservation.token() > token) {
+            // A majority has granted the lock to a successor.
+            return refusalBy(reservation, nowNs);
+        }
+        final Grant grant = grantOf(part, nowNs);
+        final Grant next = grant.renew(ballot.requester(), token, nowNs, times.grantNs());
+        if (next == null) {
+            return refusalBy(grant, nowNs);
+        }
+        grants.put(part, next);
+        if (ballot.lock().changesReservation()) {
+            reservations.update(part, token, ballot.requester(), ballot.lock(), false, nowNs);
+        }
+        return null;
     }
+
+    private static Refusal refusalBy(final Grant grant, final long nowNs) {
+        final long remainingNs = grant.remainingNs(nowNs);
+        return new Refusal((remainingNs + NS_PER_MS - 1) / NS_PER_MS, remainingNs > 0 ? grant.owner() : 0, false);
+    }
+
+    private Refusal refusalBy(final Reservation reservation, final long nowNs) {
+        final long remainingMs = reservation.blockedUntilMs() - reservations.clockMs(nowNs);
+        return new Refusal(Math.max(1, remainingMs), reservation.owner(), true);
+    }
+
+    // Housekeeping
 
     /**
-     * Before it gives its first word, it learns from the records of other voters what it may have said in an earlier life; after that, how far
-     * their terms are.
+     * Drops expired state and keeps the bound ahead of the tokens.
      *
-     * @param others what each says; it waits until that is a majority with itself
+     * @return whether the record has changed; if so, the caller writes the result of {@link #addTo} and then calls {@link #onWritten}
      */
-    public synchronized void learn(final Collection<DutyRecord> others, final long nowNs) {
-        if (youngNs(nowNs) == 0) {
-            // One that has restarted confirms terms above all bounds only: so that nobody has to wait for a write then.
-            for (final DutyRecord record : others) {
-                final boolean isHigher = record.bound() > nextBound && record.bound() < MAX_TERM;
-                nextBound = isHigher ? record.bound() : nextBound;
-                hasNews |= isHigher;
-            }
-            return;
+    public boolean maintain(final long nowNs, final long epochMs) {
+        forget(nowNs, FORGET_NS);
+        reservations.purge(nowNs);
+        waiters.purge(nowNs);
+        long highest = Math.max(forgottenToken, epochMs);
+        for (final Grant grant : grants.values()) {
+            highest = Math.max(highest, grant.highestToken());
         }
-        others.forEach(record -> learn(record, nowNs));
-        if (!hasMet && others.size() >= voters.size() / 2) {
-            hasMet = true;
-            metNs = nowNs;
+        // Not during the start: voters that start together would keep outbidding each other's bounds.
+        if (startupWaitNs(nowNs) == 0 && nextBound - highest < BOUND_LEAD / 2) {
+            nextBound = highest + BOUND_LEAD;
+            isRecordStale = true;
         }
-    }
-
-    /** The same from one record, such as its own on disk: which terms are over, and which parts rest. */
-    public synchronized void learn(final DutyRecord record, final long nowNs) {
-        if (youngNs(nowNs) == 0) {
-            return;
-        }
-        final boolean isHigher = record.bound() > floor && record.bound() < MAX_TERM;
-        floor = isHigher ? record.bound() : floor;
-        hasNews |= isHigher;
-        record.rests().forEach((part, rest) -> {
-            final Word known = words.get(part);
-            final long restNs = nowNs + restNs(rest.leftMs());
-            // All that is told of one rest was told a while ago, and is less by now: the least is the nearest.
-            final boolean isNews = known == null
-                    || rest.term() > known.term()
-                    || (rest.term() == known.term() && restNs - known.restNs() < 0);
-            if (isNews && rest.term() < MAX_TERM) {
-                words.put(part, Word.resting(rest.asker(), rest.term(), floor, nowNs, restNs));
-                hasNews = true;
-            }
-        });
-    }
-
-    /**
-     * Time has passed. Forgets what nobody has, and sees whether its bound is far enough ahead.
-     *
-     * @param epochMs what terms are made of
-     * @return whether what it says in its record is another now: write {@link #addTo}, then {@link #onWritten}
-     */
-    public synchronized boolean look(final long nowNs, final long epochMs) {
-        forget(nowNs, false);
-        final long top = Math.max(floor, Math.max(epochMs, topTerm()));
-        // Others who have just started would learn the next bound, and set theirs above it, and so on.
-        if (youngNs(nowNs) == 0 && nextBound - top < AHEAD / 2) {
-            nextBound = top + AHEAD;
-            hasNews = true;
-        }
-        final boolean isDue =
-                hasNews || (nowNs - retellNs >= 0 && words.values().stream().anyMatch(word -> word.rests(nowNs)));
-        hasNews = false;
+        final boolean isDue = isRecordStale
+                || hasPublishedHolds
+                || (hasRevision0Peer && reservations.hasActive(reservations.clockMs(nowNs)));
+        isRecordStale = false;
         return isDue;
     }
 
-    /** @param isAll whether also what somebody had a moment ago: where many names are used, each once, there is no room for it */
-    private void forget(final long nowNs, final boolean isAll) {
-        words.entrySet().removeIf(entry -> {
-            final Word word = entry.getValue();
-            final boolean isOver =
-                    !word.runs(nowNs) && !word.rests(nowNs) && (isAll || nowNs - word.untilNs() > FORGET_NS);
-            floor = isOver ? Math.max(floor, word.top()) : floor;
-            return isOver;
+    private void forget(final long nowNs, final long idleNs) {
+        grants.values().removeIf(grant -> {
+            final boolean isIdle = !grant.isLive(nowNs) && (idleNs == 0 || nowNs - grant.untilNs() > idleNs);
+            forgottenToken = isIdle ? Math.max(forgottenToken, grant.highestToken()) : forgottenToken;
+            return isIdle;
         });
     }
 
-    private long topTerm() {
-        long top = 0;
-        for (final Word word : words.values()) {
-            top = Math.max(top, word.top());
-        }
-        return top;
-    }
-
-    /** @return the same record with what this voter has to say */
-    public synchronized DutyRecord addTo(final DutyRecord record, final long nowNs) {
-        final Map<DutyPart, DutyRecord.Rest> rests = new TreeMap<>();
-        long shortestNs = FORGET_NS;
-        for (final Map.Entry<DutyPart, Word> entry : words.entrySet()) {
-            final Word word = entry.getValue();
-            if (word.rests(nowNs)) {
-                final long leftNs = word.restNs() - nowNs;
-                shortestNs = Math.min(shortestNs, leftNs);
-                rests.put(entry.getKey(), new DutyRecord.Rest(word.term(), word.asker(), leftNs / NS_PER_MS + 1));
-            }
-        }
-        retellNs = nowNs + Math.max(TimeUnit.SECONDS.toNanos(1), shortestNs / RETELL);
+    /** Returns the member's record with the voter's fields filled in. */
+    public DutyRecord addTo(final DutyRecord record, final long nowNs) {
+        final Map<DutyPart, DutyRecord.Rest> holds = hasRevision0Peer ? reservations.namedHolds(nowNs) : Map.of();
+        hasPublishedHolds = !holds.isEmpty();
         return new DutyRecord(
                 record.offers(),
                 record.away(),
                 record.held(),
-                rests,
-                Math.max(floor, nextBound),
-                Math.max(formerTimeMs(nowNs), times.wordMs()));
+                holds,
+                Math.max(forgottenToken, nextBound),
+                Math.max(formerTimeMs(nowNs), times.grantMs()),
+                DutyRecord.REVISION);
     }
 
-    /**
-     * What it said is where it outlives this process, if anything does.
-     *
-     * @param written what {@link #addTo} made
-     */
-    public synchronized void onWritten(final DutyRecord written) {
+    /** Reports that a result of {@link #addTo} is as durable as this node's data can be. */
+    public void onWritten(final DutyRecord written) {
         bound = Math.max(bound, Math.min(written.bound(), nextBound));
     }
 
-    /** @return whether it had no room for a part within the last minute */
-    public synchronized boolean isFull(final long nowNs) {
-        return fullNs - nowNs > 0;
-    }
-
-    /** @return how long until it gives its first word, 0 when it does */
-    public synchronized long waitsNs(final long nowNs) {
-        return youngNs(nowNs);
+    /** Returns whether a request was refused for lack of room within the last minute. */
+    public boolean isFull(final long nowNs) {
+        return reportFullUntilNs - nowNs > 0;
     }
 }

@@ -1,21 +1,21 @@
 /**
- * How a majority of voters confirms who has a duty: {@link io.gossip.duties.vote.Voter}, who gives its word, and {@link
- * io.gossip.duties.vote.Claim}, by which a member counts the words it has got. No clock, thread or network: time comes in as an argument. The
- * model is PaxosLease (Trencséni, Gazsó, Reinhardt, arXiv 1209.4187), with members' records in place of its ballots. Called by the shell
- * of the module and, in tests, by a search of all states of a small model.
+ * The lease protocol, as state machines without clock, thread or network: time is passed as an argument. A {@link
+ * io.gossip.duties.vote.Voter} grants leases, and a {@link io.gossip.duties.vote.Holder} requests, renews and releases them. The design follows
+ * PaxosLease (Trencséni, Gazsó and Reinhardt, arXiv 1209.4187). The rules and the safety argument are in {@code docs/duties.md}.
  *
- * <p>Members and voters may have been started with different duty times. Three lengths follow from those, each by the clock of whom it binds:
+ * <p>Members and voters may have been started with different duty times. Three durations follow from them, each measured by the clock of
+ * the process that it binds:
  *
  * <pre>
- * T   a voter's word lasts                              its own duty time
- * H   a member has the part, from before it asked       0.95 of its own; a voter whose T is shorter says no
- * S   a voter that has started gives no word            the longest T of its lives, this one included
+ * T   a voter's grant lasts                              its own duty time
+ * H   a lease is valid, from before it was requested     0.95 of the holder's duty time; a voter with a shorter T refuses
+ * S   a voter refuses all requests after its start       the longest T of this run and the previous ones
  * </pre>
  *
- * <p>So no word outlives a restart: who got one at x has the part until x + H at the latest, which is before x + T of that life, and the voter
- * says yes to nobody else before that. A voter knows its earlier T by its own record, where there is a durable directory: it confirms nothing
- * before that is written. Else it goes by the longest time in the records of all others. Each voter that said yes to the same question says a
- * time there that is no shorter, and so does each member from its first part on. A voter can only miss it where all who know it restart at once
- * without a disk, or where it is the only voter, and the member got its first part a moment before it was cut off.
+ * <p>A lease that was granted at time x ends by x + H, which is before x + T, and a voter that restarts in between grants nothing until then.
+ * A voter with a durable directory reads its earlier T from its own record, and grants nothing before that record is stored. Otherwise it uses
+ * the longest duty time in the other members' records: every voter publishes its own, and so does every member from its first lease on. The
+ * earlier T is lost only if all members that know it restart together without disks, or if there is a single voter and the holder was cut off
+ * just after its first lease.
  */
 package io.gossip.duties.vote;

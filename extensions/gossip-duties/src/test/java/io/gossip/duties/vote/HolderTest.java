@@ -32,7 +32,7 @@ class HolderTest implements Holder.Effects {
     private final Holder holder =
             new Holder(SELF, DutyTimes.of(DUTY_TIME), List.of(1, 2, 3), new SplittableRandom(1), this);
     private final List<Question> open = new ArrayList<>();
-    private final Map<DutyPart, Stake> begun = new TreeMap<>();
+    private final Map<DutyPart, ShardLease> begun = new TreeMap<>();
     private final List<DutyPart> ended = new ArrayList<>();
     private long nowNs;
 
@@ -48,18 +48,13 @@ class HolderTest implements Holder.Effects {
     }
 
     @Override
-    public void begin(final Stake stake) {
-        begun.put(stake.part(), stake);
+    public void begin(final ShardLease shard) {
+        begun.put(shard.part(), shard);
     }
 
     @Override
-    public void end(final Stake stake) {
-        ended.add(stake.part());
-    }
-
-    @Override
-    public void onLock(final Stake stake, final boolean isTaken) {
-        throw new AssertionError("no lock was asked for");
+    public void end(final ShardLease shard) {
+        ended.add(shard.part());
     }
 
     private void propose(final Map<String, Integer> duties, final NodeId member) {
@@ -69,7 +64,7 @@ class HolderTest implements Holder.Effects {
                 proposed.put(new DutyPart(duty, i), member);
             }
         });
-        holder.look(Map.of(SELF, DutyRecord.NONE), proposed, Set.of(), nowNs, EPOCH_MS);
+        holder.shards().review(Map.of(SELF, DutyRecord.NONE), proposed, Set.of(), nowNs, EPOCH_MS);
     }
 
     private void reply(final Verdict verdict, final Predicate<Question> which) {
@@ -80,10 +75,10 @@ class HolderTest implements Holder.Effects {
     }
 
     private void take(final Map<String, Integer> duties) {
-        duties.forEach(holder::offer);
+        duties.forEach(holder.shards()::offer);
         propose(duties, SELF);
-        reply(Verdict.YES, question -> question.ballot.kind() == Kind.TAKE);
-        begun.values().forEach(stake -> holder.onBegun(stake, false, nowNs));
+        reply(Verdict.YES, question -> question.ballot.kind() == Kind.ACQUIRE);
+        begun.values().forEach(shard -> holder.shards().onBegun(shard, false, nowNs));
     }
 
     private void pass(final Duration time) {
@@ -97,13 +92,13 @@ class HolderTest implements Holder.Effects {
         take(Map.of("work", 600));
         assertEquals(600, begun.size());
         pass(Duration.ofSeconds(1));
-        reply(Verdict.WHICH, question -> question.voter < 2);
+        reply(Verdict.MISMATCH, question -> question.voter < 2);
         final DutyPart first = new DutyPart("work", 0);
         final DutyPart last = new DutyPart("work", 599);
-        reply(Verdict.YES, question -> question.ballot.terms().containsKey(first));
+        reply(Verdict.YES, question -> question.ballot.tokens().containsKey(first));
         nowNs += Duration.ofSeconds(2).toNanos();
-        assertTrue(begun.get(first).has(nowNs));
-        assertFalse(begun.get(last).has(nowNs), "nobody has confirmed it for longer");
+        assertTrue(begun.get(first).isValid(nowNs));
+        assertFalse(begun.get(last).isValid(nowNs), "nobody has confirmed it for longer");
     }
 
     @Test
@@ -112,16 +107,16 @@ class HolderTest implements Holder.Effects {
         for (int i = 0; i < 1_000; i++) {
             duties.put("ü".repeat(190) + i, 1);
         }
-        duties.forEach(holder::offer);
+        duties.forEach(holder.shards()::offer);
         propose(duties, SELF);
         for (final Question question : open) {
             assertTrue(question.ballot.toText().getBytes(StandardCharsets.UTF_8).length < 64 << 10);
             final Map<DutyPart, Reply.Refusal> refused = new TreeMap<>();
             question.ballot
-                    .terms()
+                    .tokens()
                     .keySet()
                     .forEach(part -> refused.put(part, new Reply.Refusal(refused.size(), 9, true)));
-            final String answer = new Reply(Verdict.YES, 0, 0, refused).toText();
+            final String answer = new Reply(Verdict.YES, 0, 0, refused, 0).toText();
             assertTrue(answer.getBytes(StandardCharsets.UTF_8).length < 64 << 10);
         }
         reply(Verdict.YES, question -> true);
@@ -132,7 +127,7 @@ class HolderTest implements Holder.Effects {
     @ParameterizedTest
     @EnumSource(names = {"OTHER_VOTERS", "OTHER_TIME"})
     void shouldAskSeldomWhileSomethingIsSetOtherwiseAtTheVoters(final Verdict verdict) {
-        holder.offer("report", 1);
+        holder.shards().offer("report", 1);
         int asked = 0;
         for (int i = 0; i < 3_000; i++) {
             propose(Map.of("report", 1), SELF);
@@ -147,12 +142,12 @@ class HolderTest implements Holder.Effects {
     /** The second answer is lost. */
     @Test
     void shouldGiveBackWhatAVoterMayHaveConfirmedWhenItWasAskedAgain() {
-        holder.offer("report", 1);
+        holder.shards().offer("report", 1);
         propose(Map.of("report", 1), SELF);
         pass(Duration.ofMillis(100));
         assertEquals(6, open.size());
         final Question first = open.remove(0);
-        holder.onReply(first.round, first.voter, first.ballot, Reply.of(Verdict.YOUNG, 0), nowNs, EPOCH_MS);
+        holder.onReply(first.round, first.voter, first.ballot, Reply.of(Verdict.STARTING, 0), nowNs, EPOCH_MS);
         final List<Question> lost = List.copyOf(open);
         open.clear();
         lost.forEach(question -> holder.onSilence(question.round, nowNs));
@@ -162,22 +157,23 @@ class HolderTest implements Holder.Effects {
 
     @Test
     void shouldLeaveAPartToOthersWhenItsEndDoesNotComeBack() {
+        holder.shards().handOverTimeout(DUTY_TIME.toNanos());
         take(Map.of("mail", 1, "report", 1));
         open.clear();
         final DutyPart mail = new DutyPart("mail", 0);
         final DutyPart report = new DutyPart("report", 0);
-        holder.withdraw("report", nowNs);
+        holder.shards().withdraw("report", nowNs);
         assertEquals(List.of(report), ended);
         for (int i = 0; i < 7; i++) {
             pass(DUTY_TIME.dividedBy(6));
-            reply(Verdict.YES, question -> question.ballot.kind() != Kind.BACK);
+            reply(Verdict.YES, question -> question.ballot.kind() != Kind.RELEASE);
         }
         assertEquals(
                 List.of(Set.of(report), Set.of(report), Set.of(report)),
-                open.stream().map(question -> question.ballot.terms().keySet()).toList(),
+                open.stream().map(question -> question.ballot.tokens().keySet()).toList(),
                 "given back");
-        assertFalse(begun.get(report).has(nowNs));
-        assertTrue(begun.get(mail).has(nowNs));
+        assertFalse(begun.get(report).isValid(nowNs));
+        assertTrue(begun.get(mail).isValid(nowNs));
         final DutyRecord said = holder.record(nowNs);
         assertEquals(Set.of(mail), said.held().keySet());
         assertEquals(Set.of(report), said.away());
@@ -189,13 +185,13 @@ class HolderTest implements Holder.Effects {
         take(Map.of("report", 1));
         final DutyPart report = new DutyPart("report", 0);
         pass(Duration.ofSeconds(1));
-        reply(Verdict.WHICH, question -> question.ballot.kind() == Kind.KEEP_ALL);
-        final Reply taken = new Reply(Verdict.YES, 0, 0, Map.of(report, new Reply.Refusal(2_000, 9, false)));
+        reply(Verdict.MISMATCH, question -> question.ballot.kind() == Kind.RENEW_ALL);
+        final Reply taken = new Reply(Verdict.YES, 0, 0, Map.of(report, new Reply.Refusal(2_000, 9, false)), 0);
         for (final Question question : List.copyOf(open).subList(0, 2)) {
-            assertTrue(begun.get(report).has(nowNs), "one voter alone may have forgotten");
+            assertTrue(begun.get(report).isValid(nowNs), "one voter alone may have forgotten");
             holder.onReply(question.round, question.voter, question.ballot, taken, nowNs, EPOCH_MS);
         }
-        assertFalse(begun.get(report).has(nowNs));
+        assertFalse(begun.get(report).isValid(nowNs));
         pass(Duration.ZERO);
         assertEquals(List.of(report), ended);
     }
@@ -214,19 +210,19 @@ class HolderTest implements Holder.Effects {
 
     @Test
     void shouldPassOverTermsThatNobodyCanGetAbove() {
-        holder.offer("report", 1);
+        holder.shards().offer("report", 1);
         final DutyPart report = new DutyPart("report", 0);
         final Map<DutyPart, DutyRecord.Held> held =
                 Map.of(new DutyPart("mail", 0), new DutyRecord.Held(Long.MAX_VALUE - 1, 0));
         final DutyRecord nonsense = new DutyRecord(Map.of(), Set.of(), held, Map.of(), 0, 0);
-        holder.look(Map.of(OTHER, nonsense), Map.of(report, SELF), Set.of(), nowNs, EPOCH_MS);
-        assertEquals(EPOCH_MS, open.get(0).ballot.terms().get(report));
+        holder.shards().review(Map.of(OTHER, nonsense), Map.of(report, SELF), Set.of(), nowNs, EPOCH_MS);
+        assertEquals(EPOCH_MS, open.get(0).ballot.tokens().get(report));
     }
 
     @Test
     void shouldEndPartsThatTheDutyHasNoMore() {
         take(Map.of("work", 2));
-        holder.offer("work", 1);
+        holder.shards().offer("work", 1);
         propose(Map.of("work", 1), SELF);
         nowNs += Duration.ofSeconds(1).toNanos();
         propose(Map.of("work", 1), SELF);

@@ -29,8 +29,8 @@ final class SmallModel {
     private static final int FORMER = 1;
     private static final int PRESENT = 2;
     private static final int NEXT = 3;
-    private static final int TAKE = 1;
-    private static final int KEEP = 2;
+    private static final int ACQUIRE = 1;
+    private static final int RENEW = 2;
     private static final DutyPart PART = new DutyPart("d", 0);
     private static final List<Integer> NAMES = List.of(1, 2, 3);
     private static final int[] NO_WORD = {0, 0, 0};
@@ -78,7 +78,7 @@ final class SmallModel {
     private static final class Asker {
         /** For how long it has the part. */
         private int left;
-        /** 0, {@link #TAKE} or {@link #KEEP}. */
+        /** 0, {@link #ACQUIRE} or {@link #RENEW}. */
         private int question;
 
         private int age;
@@ -237,7 +237,7 @@ final class SmallModel {
             final Asker asker = next.askers[i];
             asker.left = Math.max(0, asker.left - 1);
             asker.age += asker.question == 0 ? 0 : 1;
-            final long oldestNs = times(asker.isShort).trustNs();
+            final long oldestNs = times(asker.isShort).validityNs();
             if (asker.age * TICK_NS >= (without == Rule.CLOCK_IS_READ_FIRST ? oldestNs + TICK_NS : oldestNs)) {
                 // No answer can count any more.
                 next.close(i);
@@ -270,7 +270,7 @@ final class SmallModel {
             next.close(i);
         }
         asker.age = 0;
-        asker.question = asker.left > 0 ? KEEP : TAKE;
+        asker.question = asker.left > 0 ? RENEW : ACQUIRE;
         next.visit();
     }
 
@@ -286,7 +286,7 @@ final class SmallModel {
         if (asker.question == 0) {
             return;
         }
-        final long trustNs = times(asker.isShort).trustNs();
+        final long trustNs = times(asker.isShort).validityNs();
         final Claim claim = new Claim(VOTERS, trustNs);
         if (asker.left > 0) {
             // As it has come to have the part for so long.
@@ -304,7 +304,7 @@ final class SmallModel {
         }
         if (isMajority) {
             next.close(i);
-            asker.left = (int) (claim.leftNs(NOW_NS) / TICK_NS);
+            asker.left = (int) (claim.remainingNs(NOW_NS) / TICK_NS);
             next.visit();
         }
     }
@@ -313,18 +313,18 @@ final class SmallModel {
     private void deliver(final long now, final int i, final int j) {
         final Asker asker = shown.of(now).askers[i];
         if (asker.hasTerm()) {
-            deliver(now, i, j, Kind.TAKE, PRESENT, asker.question == TAKE);
-            if (asker.left > 0 || asker.question == KEEP) {
-                deliver(now, i, j, Kind.KEEP, PRESENT, asker.question == KEEP);
+            deliver(now, i, j, Kind.ACQUIRE, PRESENT, asker.question == ACQUIRE);
+            if (asker.left > 0 || asker.question == RENEW) {
+                deliver(now, i, j, Kind.RENEW, PRESENT, asker.question == RENEW);
             }
             if (without == Rule.STOP_COMES_FIRST && asker.left > 0) {
-                deliver(now, i, j, Kind.BACK, PRESENT, false);
+                deliver(now, i, j, Kind.RELEASE, PRESENT, false);
             }
         }
         final boolean doesCount = without == Rule.ANSWERS_NAME_THEIR_QUESTION && asker.question != 0;
-        deliver(now, i, j, Kind.TAKE, FORMER, doesCount);
-        deliver(now, i, j, Kind.KEEP, FORMER, doesCount);
-        deliver(now, i, j, Kind.BACK, without == Rule.BACK_NAMES_ITS_TERM ? NEXT : FORMER, false);
+        deliver(now, i, j, Kind.ACQUIRE, FORMER, doesCount);
+        deliver(now, i, j, Kind.RENEW, FORMER, doesCount);
+        deliver(now, i, j, Kind.RELEASE, without == Rule.BACK_NAMES_ITS_TERM ? NEXT : FORMER, false);
     }
 
     private void deliver(
@@ -352,23 +352,23 @@ final class SmallModel {
     /** @return the word that the voter remembers then: asker, term, time left; nothing when it has said no */
     private int[] answer(final Memory memory, final Kind kind, final int asker, final int term, final int time) {
         final int top = without == Rule.TERMS_NEVER_FALL || memory.asker != asker ? 0 : memory.term;
-        final Word before =
-                new Word(memory.asker, memory.term, NOW_NS + memory.left * TICK_NS, memory.asker == 0, top, false, 0);
+        final Grant before =
+                new Grant(memory.asker, memory.term, NOW_NS + memory.left * TICK_NS, memory.asker == 0, top);
         final long startedNs = NOW_NS - memory.young * TICK_NS;
         final Voter voter = new Voter(times(memory.isShort), NAMES, startedNs, PART, before);
         if (memory.wasLong) {
             voter.waitFor(WORD, startedNs);
         }
         final Map<DutyPart, Long> asked = Map.of(PART, (long) term);
-        final Reply reply = voter.answer(new Ballot(kind, asker, time, NAMES, 0, asked, 0, 0), NOW_NS);
+        final Reply reply = voter.answer(new Ballot(kind, asker, time, NAMES, LockFields.NONE, asked, 0, 0), NOW_NS);
         if (reply.verdict() != Verdict.YES || !reply.refused().isEmpty()) {
             return new int[0];
         }
-        final Word after = voter.word(PART);
+        final Grant after = voter.grant(PART);
         return new int[] {
-            (int) after.asker(),
-            (int) after.term(),
-            after.isBack() ? 0 : (int) (Math.max(0, after.untilNs() - NOW_NS) / TICK_NS)
+            (int) after.owner(),
+            (int) after.token(),
+            after.isReleased() ? 0 : (int) (Math.max(0, after.untilNs() - NOW_NS) / TICK_NS)
         };
     }
 }

@@ -23,7 +23,7 @@ class VoterTest {
     private static final long ASKER = 7;
     private static final long OTHER = 8;
 
-    private final Voter voter = new Voter(TIMES, VOTERS, 0);
+    private final Voter voter = new Voter(TIMES, VOTERS, new ReservationTable(0), 0);
     private long nowNs;
 
     private void pass(final Duration time) {
@@ -37,16 +37,16 @@ class VoterTest {
     }
 
     private DutyRecord look() {
-        voter.look(nowNs, TERM);
+        voter.maintain(nowNs, TERM);
         return voter.addTo(DutyRecord.NONE, nowNs);
     }
 
     private Reply ask(final Kind kind, final long asker, final long term, final List<Integer> voters) {
-        return voter.answer(new Ballot(kind, asker, 3_000, voters, 0, Map.of(PART, term), 0, 0), nowNs);
+        return voter.answer(new Ballot(kind, asker, 3_000, voters, LockFields.NONE, Map.of(PART, term), 0, 0), nowNs);
     }
 
     private boolean confirms(final long asker, final long term) {
-        final Reply reply = ask(Kind.TAKE, asker, term, VOTERS);
+        final Reply reply = ask(Kind.ACQUIRE, asker, term, VOTERS);
         return reply.verdict() == Verdict.YES && reply.refused().isEmpty();
     }
 
@@ -55,20 +55,31 @@ class VoterTest {
         grow();
         final DutyRecord said = look();
         assertEquals(TERM + Duration.ofHours(1).toMillis(), said.bound());
-        assertEquals(Verdict.LATER, ask(Kind.TAKE, ASKER, TERM, VOTERS).verdict(), "not written yet");
+        assertEquals(Verdict.LATER, ask(Kind.ACQUIRE, ASKER, TERM, VOTERS).verdict(), "not written yet");
         voter.onWritten(said);
         assertEquals(
-                Verdict.LATER, ask(Kind.TAKE, ASKER, said.bound() + 1, VOTERS).verdict());
+                Verdict.LATER,
+                ask(Kind.ACQUIRE, ASKER, said.bound() + 1, VOTERS).verdict());
         assertTrue(confirms(ASKER, TERM));
     }
 
     @Test
     void shouldConfirmTermsAboveThoseOfAnEarlierLifeOnly() {
-        voter.learn(new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), TERM + 5, 0), nowNs);
+        voter.recover(new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), TERM + 5, 0), nowNs);
         grow();
         voter.onWritten(look());
         assertFalse(confirms(ASKER, TERM + 5));
         assertTrue(confirms(ASKER, TERM + 6));
+    }
+
+    /** The holder must repeat the release, or the voter would later copy the reservation from a peer. */
+    @Test
+    void shouldNotAcknowledgeTheEndOfAReservationBeforeItCanRecordIt() {
+        final Ballot release = new Ballot(
+                Kind.RELEASE, ASKER, 3_000, VOTERS, new LockFields(0, 60_000, 2, 0), Map.of(PART, TERM), 0, 0);
+        assertEquals(Verdict.LATER, voter.answer(release, nowNs).verdict());
+        voter.recover(new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), TERM + 5, 0), nowNs);
+        assertEquals(Verdict.YES, voter.answer(release, nowNs).verdict());
     }
 
     /** A member may go by a word of its earlier life until then. */
@@ -78,19 +89,19 @@ class VoterTest {
         assertEquals(10_000, look().timeMs(), "said to voters that start next");
         grow();
         pass(Duration.ofMillis(5_999));
-        assertEquals(Verdict.YOUNG, ask(Kind.TAKE, ASKER, TERM, VOTERS).verdict());
+        assertEquals(Verdict.STARTING, ask(Kind.ACQUIRE, ASKER, TERM, VOTERS).verdict());
         pass(Duration.ofMillis(1));
-        assertEquals(0, voter.waitsNs(nowNs));
+        assertEquals(0, voter.startupWaitNs(nowNs));
         assertEquals(3_000, look().timeMs(), "that is over");
         voter.waitFor(10_000, nowNs);
-        assertEquals(0, voter.waitsNs(nowNs), "of words that others have given since");
+        assertEquals(0, voter.startupWaitNs(nowNs), "of words that others have given since");
     }
 
     @Test
     void shouldWaitForNoLongerThanADutyTimeCanBe() {
         voter.waitFor(Long.MAX_VALUE, nowNs);
         voter.waitFor(-1, nowNs);
-        assertEquals(Duration.ofMinutes(10).toNanos(), voter.waitsNs(nowNs));
+        assertEquals(Duration.ofMinutes(10).toNanos(), voter.startupWaitNs(nowNs));
     }
 
     @Test
@@ -99,9 +110,9 @@ class VoterTest {
         voter.onWritten(look());
         assertEquals(
                 Verdict.OTHER_VOTERS,
-                ask(Kind.TAKE, ASKER, TERM, List.of(1, 2, 4)).verdict());
+                ask(Kind.ACQUIRE, ASKER, TERM, List.of(1, 2, 4)).verdict());
         assertEquals(
-                Verdict.YES, ask(Kind.TAKE, ASKER, TERM, List.of(1, 2, 3, 4)).verdict());
+                Verdict.YES, ask(Kind.ACQUIRE, ASKER, TERM, List.of(1, 2, 3, 4)).verdict());
     }
 
     /** Anybody may send it. Were it remembered, no term would be left for others, also after a restart. */
@@ -110,7 +121,7 @@ class VoterTest {
         grow();
         final DutyRecord said = look();
         voter.onWritten(said);
-        ask(Kind.BACK, ASKER, Long.MAX_VALUE, VOTERS);
+        ask(Kind.RELEASE, ASKER, Long.MAX_VALUE, VOTERS);
         assertTrue(confirms(OTHER, TERM));
         assertEquals(said.bound(), look().bound());
     }
@@ -125,7 +136,7 @@ class VoterTest {
                 Map.of(PART, new DutyRecord.Rest(Long.MAX_VALUE, 1, 1)),
                 Long.MAX_VALUE,
                 0);
-        voter.learn(nonsense, nowNs);
+        voter.recover(nonsense, nowNs);
         grow();
         voter.learn(List.of(nonsense), nowNs);
         voter.onWritten(look());
@@ -135,20 +146,20 @@ class VoterTest {
     /** @return the answer to one question for as many parts as it remembers */
     private Reply askForAll(final Kind kind, final String duty, final long term) {
         final Map<DutyPart, Long> terms = new TreeMap<>();
-        for (int i = 0; i < Voter.MAX_PARTS; i++) {
+        for (int i = 0; i < Voter.MAX_GRANTS; i++) {
             terms.put(new DutyPart(duty, i), term);
         }
-        return voter.answer(new Ballot(kind, ASKER, 3_000, VOTERS, 0, terms, 0, 0), nowNs);
+        return voter.answer(new Ballot(kind, ASKER, 3_000, VOTERS, LockFields.NONE, terms, 0, 0), nowNs);
     }
 
     @Test
     void shouldRememberABoundedNumberOfPartsAndForgetThoseThatNobodyHas() {
         grow();
         voter.onWritten(look());
-        askForAll(Kind.TAKE, "orders", TERM + 9);
-        assertEquals(Verdict.LATER, ask(Kind.TAKE, ASKER, TERM + 9, VOTERS).verdict(), "there is no room");
-        ask(Kind.BACK, ASKER, TERM + 9, VOTERS);
-        assertEquals(null, voter.word(PART));
+        askForAll(Kind.ACQUIRE, "orders", TERM + 9);
+        assertEquals(Verdict.FULL, ask(Kind.ACQUIRE, ASKER, TERM + 9, VOTERS).verdict(), "there is no room");
+        ask(Kind.RELEASE, ASKER, TERM + 9, VOTERS);
+        assertEquals(null, voter.grant(PART));
         pass(Duration.ofSeconds(64));
         look();
         assertFalse(confirms(OTHER, TERM + 9), "terms never fall");
@@ -161,10 +172,10 @@ class VoterTest {
         grow();
         voter.onWritten(look());
         for (int i = 1; i <= 3; i++) {
-            final Reply reply = askForAll(Kind.TAKE, "order" + i, TERM + i);
+            final Reply reply = askForAll(Kind.ACQUIRE, "order" + i, TERM + i);
             assertEquals(Verdict.YES, reply.verdict());
             assertEquals(Map.of(), reply.refused());
-            askForAll(Kind.BACK, "order" + i, TERM + i);
+            askForAll(Kind.RELEASE, "order" + i, TERM + i);
         }
         assertFalse(confirms(OTHER, TERM + 2), "terms never fall");
         assertTrue(confirms(OTHER, TERM + 4));

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A thousand parts on 30 members, whether they are of one duty or of as many. */
-class ProposalTest {
+class ShardAssignmentTest {
     private static final int PARTS = 1_000;
 
     private static Map<NodeId, DutyRecord> members(
@@ -57,18 +57,18 @@ class ProposalTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 10, PARTS})
     void shouldGiveNobodyMoreThanItsShareAndMoveNothingWithoutNeed(final int duties) {
-        final Map<DutyPart, NodeId> first = Proposal.of(members(30, duties, Map.of()));
+        final Map<DutyPart, NodeId> first = ShardAssignment.of(members(30, duties, Map.of()));
         assertFair(first, 30);
-        assertEquals(first, Proposal.of(members(30, duties, first)));
+        assertEquals(first, ShardAssignment.of(members(30, duties, first)));
 
-        final Map<DutyPart, NodeId> afterALoss = Proposal.of(members(29, duties, first));
+        final Map<DutyPart, NodeId> afterALoss = ShardAssignment.of(members(29, duties, first));
         assertFair(afterALoss, 29);
         final long lost = Collections.frequency(first.values(), NodeId.of("n29"));
         final long others = moved(first, afterALoss) - lost;
         // With ten duties there are members that have a part too many of one.
         assertTrue(others <= (duties == 10 ? 5 : 0), () -> "moved besides=" + others);
 
-        final Map<DutyPart, NodeId> afterAGain = Proposal.of(members(30, duties, afterALoss));
+        final Map<DutyPart, NodeId> afterAGain = ShardAssignment.of(members(30, duties, afterALoss));
         assertFair(afterAGain, 30);
         final int above = Set.copyOf(afterALoss.values()).stream()
                 .mapToInt(member -> Math.max(0, Collections.frequency(afterALoss.values(), member) - 34))

@@ -1,10 +1,11 @@
 package io.gossip.duties;
 
 import io.gossip.ClusterView;
+import io.gossip.GossipException;
 import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import io.gossip.NodeValueVisitor;
-import io.gossip.duties.vote.Proposal;
+import io.gossip.duties.vote.ShardAssignment;
 import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.DutyRecord;
 import java.util.Collection;
@@ -15,35 +16,35 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
-/** What all members say of duties, read again only where a record is another: this is looked at many times a second. One thread. */
-final class Records implements NodeValueVisitor {
+/** Caches the members' duty records and the shard assignment, and decodes a record only when it has changed. Not thread-safe. */
+final class MemberRecords implements NodeValueVisitor {
     private final GossipStore store;
     private final Map<NodeId, Seen> seen = new HashMap<>();
     private final Set<NodeId> present = new HashSet<>();
     private ClusterView view;
-    private boolean isOther;
+    private boolean hasChanged;
 
     private Map<NodeId, DutyRecord> up = Map.of();
-    private Map<DutyPart, NodeId> proposed = Map.of();
-    private Set<DutyPart> mentioned = Set.of();
+    private Map<DutyPart, NodeId> assignment = Map.of();
+    private Set<DutyPart> listed = Set.of();
 
     private record Seen(long counter, long nonce, long version, DutyRecord record) {}
 
-    Records(final GossipStore store) {
+    MemberRecords(final GossipStore store) {
         this.store = store;
     }
 
-    /** Looks again. */
-    void look() {
-        isOther = false;
+    /** Reads the records that have changed. */
+    void refresh() {
+        hasChanged = false;
         present.clear();
         store.forEachValue(DutyRecord.KEY, this);
-        isOther |= seen.keySet().retainAll(present);
+        hasChanged |= seen.keySet().retainAll(present);
         final ClusterView now = store.view();
-        isOther |= view == null || now.changeNumber() != view.changeNumber();
+        hasChanged |= view == null || now.changeNumber() != view.changeNumber();
         view = now;
-        if (isOther) {
-            sum();
+        if (hasChanged) {
+            recompute();
         }
     }
 
@@ -62,7 +63,7 @@ final class Records implements NodeValueVisitor {
             return;
         }
         final DutyRecord record = read(node, buffer, offset, length);
-        isOther |= last == null || !last.record.equals(record);
+        hasChanged |= last == null || !last.record.equals(record);
         seen.put(node, new Seen(counter, nonce, version, record));
     }
 
@@ -70,42 +71,42 @@ final class Records implements NodeValueVisitor {
         try {
             return DutyRecord.KEY.decode(node, buffer, offset, length);
         } catch (final RuntimeException e) {
-            // Of a release that writes it otherwise: who cannot be understood takes no part here.
+            // A member whose record cannot be decoded is not a candidate.
             return DutyRecord.NONE;
         }
     }
 
-    private void sum() {
+    private void recompute() {
         up = new TreeMap<>();
-        mentioned = new HashSet<>();
+        listed = new HashSet<>();
         seen.forEach((node, one) -> {
             final ClusterView.Member member = view.members().get(node);
             if (member != null && member.status().countsAsUp()) {
                 up.put(node, one.record);
             }
             if (!node.equals(store.nodeId())) {
-                mentioned.addAll(one.record.held().keySet());
+                listed.addAll(one.record.held().keySet());
             }
         });
-        proposed = Proposal.of(up);
+        assignment = ShardAssignment.of(up);
     }
 
-    /** @return records of who is up, this node included unless it does not run */
+    /** Returns the records of the members that are up, including this one while it runs. */
     Map<NodeId, DutyRecord> up() {
         return up;
     }
 
-    /** @return who should have which part */
-    Map<DutyPart, NodeId> proposed() {
-        return proposed;
+    /** Returns the assignee of each shard. */
+    Map<DutyPart, NodeId> assignment() {
+        return assignment;
     }
 
-    /** @return parts that another member says to have, up or not */
-    Set<DutyPart> mentioned() {
-        return mentioned;
+    /** Returns the shards that another member lists as held, whether it is up or not. */
+    Set<DutyPart> listed() {
+        return listed;
     }
 
-    /** @return the longest duty time by which another member goes, up or not */
+    /** Returns the longest duty time of any other member, whether it is up or not. */
     long longestTimeMs() {
         long longestMs = 0;
         for (final Map.Entry<NodeId, Seen> one : seen.entrySet()) {
@@ -116,11 +117,24 @@ final class Records implements NodeValueVisitor {
         return longestMs;
     }
 
-    /** @return records of these members, up or not, without this one's */
-    Collection<DutyRecord> of(final Collection<NodeId> members) {
-        return seen.entrySet().stream()
-                .filter(one -> members.contains(one.getKey()) && !one.getKey().equals(store.nodeId()))
-                .map(one -> one.getValue().record)
-                .toList();
+    /** Returns whether a voter has published a record of the current revision. Reads the store, since not every member refreshes the cache. */
+    boolean isUpgraded(final NodeId voter) {
+        try {
+            return store.value(voter, DutyRecord.KEY).orElse(DutyRecord.NONE).revision() >= DutyRecord.REVISION;
+        } catch (final GossipException e) {
+            // The voter is unknown here, or its record cannot be decoded.
+            return false;
+        }
+    }
+
+    /** Returns the records of those of the given members that have one, whether they are up or not, without this member's own. */
+    Map<NodeId, DutyRecord> of(final Collection<NodeId> members) {
+        final Map<NodeId, DutyRecord> records = new TreeMap<>();
+        for (final NodeId member : members) {
+            if (seen.containsKey(member) && !member.equals(store.nodeId())) {
+                records.put(member, seen.get(member).record);
+            }
+        }
+        return records;
     }
 }

@@ -4,6 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.DutyRecord;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -11,18 +12,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Who should have which part, as gossip proposes it. Follows from the records of those who are up, so that all members come to the same. Nobody
- * has more than its share, rounded up: of each duty, and of all duties that the same members offer. Who has a part within its share keeps it, so
- * nothing moves without need. What is free goes to the member with the highest hash of both that has room: rendezvous hashing (Thaler,
- * Ravishankar, 1998) with bounded loads (Mirrokni, Thorup, Zadimoghaddam, 2018).
+ * Assigns shards to members. The assignment is a function of the records of the members that are up, so members that have the same records
+ * agree on it. The assignment grants nothing: the voters' leases decide who may work on a shard.
+ *
+ * <p>Shards that have the same candidates are divided together by the {@link ShardBalancer}. If one of the candidates is of revision 0, all use
+ * that revision's rule instead, or two members could each leave a shard to the other. That rule only caps each load at the average, rounded
+ * up: rendezvous hashing with bounded loads (Mirrokni, Thorup and Zadimoghaddam, 2018).
  */
-public final class Proposal {
+public final class ShardAssignment {
     private final List<NodeId> members;
     private final List<DutyRecord> records = new ArrayList<>();
     private final long[] hashes;
-    private final Map<DutyPart, NodeId> proposed = new TreeMap<>();
+    private final Map<DutyPart, NodeId> assignees = new TreeMap<>();
 
-    private Proposal(final Map<NodeId, DutyRecord> up) {
+    private ShardAssignment(final Map<NodeId, DutyRecord> up) {
         members = List.copyOf(up.keySet());
         hashes = new long[members.size()];
         for (int i = 0; i < hashes.length; i++) {
@@ -32,16 +35,18 @@ public final class Proposal {
     }
 
     /**
-     * @param members records of those who are up
-     * @return one of them for each part that somebody takes
+     * Computes the assignment.
+     *
+     * @param members the records of the members that are up
+     * @return the assignee of each shard that has a candidate
      */
     public static Map<DutyPart, NodeId> of(final Map<NodeId, DutyRecord> members) {
-        final Proposal proposal = new Proposal(new TreeMap<>(members));
-        proposal.groups().forEach(proposal::divide);
-        return proposal.proposed;
+        final ShardAssignment assignment = new ShardAssignment(new TreeMap<>(members));
+        assignment.groups().forEach(assignment::divide);
+        return assignment.assignees;
     }
 
-    /** @return all parts by who takes them, each a bit by its place among the members */
+    /** Groups the shards by their candidates, each of which is a bit at its index among the members. */
     private Map<BitSet, List<DutyPart>> groups() {
         final Map<String, Integer> counts = new TreeMap<>();
         for (final DutyRecord record : records) {
@@ -51,70 +56,83 @@ public final class Proposal {
         counts.forEach((duty, count) -> {
             for (int number = 0; number < count; number++) {
                 final DutyPart part = new DutyPart(duty, number);
-                groups.computeIfAbsent(takersOf(part), any -> new ArrayList<>()).add(part);
+                groups.computeIfAbsent(candidatesOf(part), any -> new ArrayList<>())
+                        .add(part);
             }
         });
         return groups;
     }
 
-    private BitSet takersOf(final DutyPart part) {
-        final BitSet takers = new BitSet(members.size());
+    private BitSet candidatesOf(final DutyPart part) {
+        final BitSet candidates = new BitSet(members.size());
         for (int i = 0; i < records.size(); i++) {
             final DutyRecord record = records.get(i);
-            takers.set(
+            candidates.set(
                     i,
                     record.offers().getOrDefault(part.duty(), 0) > part.number()
                             && !record.away().contains(part));
         }
-        return takers;
+        return candidates;
     }
 
-    /** Parts that the same members take: what becomes of them concerns no other part. */
-    private void divide(final BitSet takers, final List<DutyPart> parts) {
-        if (takers.isEmpty()) {
+    /** Divides the shards that have the same candidates, independently of all others. */
+    private void divide(final BitSet candidates, final List<DutyPart> parts) {
+        if (candidates.isEmpty()) {
             return;
         }
+        if (candidates.stream().anyMatch(index -> records.get(index).revision() == 0)) {
+            divideAsRevision0(candidates, parts);
+            return;
+        }
+        final int[] indexes = candidates.stream().toArray();
+        new ShardBalancer(
+                        candidates.stream().mapToLong(index -> hashes[index]).toArray(),
+                        part -> Math.max(-1, Arrays.binarySearch(indexes, holderOf(part, candidates))))
+                .assign(parts, (part, candidate) -> assignees.put(part, members.get(indexes[candidate])));
+    }
+
+    private void divideAsRevision0(final BitSet candidates, final List<DutyPart> parts) {
         final Map<String, Integer> sizes = new HashMap<>();
         parts.forEach(part -> sizes.merge(part.duty(), 1, Integer::sum));
-        final Loads loads = new Loads(takers.cardinality(), members.size(), parts.size(), sizes);
+        final Loads loads = new Loads(candidates.cardinality(), members.size(), parts.size(), sizes);
         final List<DutyPart> free = new ArrayList<>();
         for (final DutyPart part : parts) {
-            final int holder = holderOf(part, takers);
+            final int holder = holderOf(part, candidates);
             if (holder >= 0 && loads.hasRoom(holder, part)) {
                 loads.add(holder, part);
-                proposed.put(part, members.get(holder));
+                assignees.put(part, members.get(holder));
             } else {
                 free.add(part);
             }
         }
         for (final DutyPart part : free) {
-            final int next = next(part, takers, loads, holderOf(part, takers));
+            final int next = next(part, candidates, loads, holderOf(part, candidates));
             loads.add(next, part);
-            proposed.put(part, members.get(next));
+            assignees.put(part, members.get(next));
         }
     }
 
-    /** @return who has it, of several by the latest term; -1 for nobody */
-    private int holderOf(final DutyPart part, final BitSet takers) {
+    /** Returns the candidate that lists the shard with the highest token, or -1. */
+    private int holderOf(final DutyPart part, final BitSet candidates) {
         int holder = -1;
-        long top = 0;
-        for (int i = takers.nextSetBit(0); i >= 0; i = takers.nextSetBit(i + 1)) {
+        long highestToken = 0;
+        for (int i = candidates.nextSetBit(0); i >= 0; i = candidates.nextSetBit(i + 1)) {
             final DutyRecord.Held held = records.get(i).held().get(part);
-            if (held != null && held.term() > top) {
+            if (held != null && held.term() > highestToken) {
                 holder = i;
-                top = held.term();
+                highestToken = held.term();
             }
         }
         return holder;
     }
 
-    /** Where the shares of several duties together leave nobody room, it stays where it is, or goes to who has the least. */
-    private int next(final DutyPart part, final BitSet takers, final Loads loads, final int holder) {
+    /** If no candidate has room within both caps, the shard stays with its holder or goes to the least loaded candidate. */
+    private int next(final DutyPart part, final BitSet candidates, final Loads loads, final int holder) {
         final long hash = Ballot.digest(part, 0);
         int next = -1;
         int idlest = -1;
         long highest = 0;
-        for (int i = takers.nextSetBit(0); i >= 0; i = takers.nextSetBit(i + 1)) {
+        for (int i = candidates.nextSetBit(0); i >= 0; i = candidates.nextSetBit(i + 1)) {
             final long both = Ballot.mixed(hash ^ hashes[i]);
             if (loads.hasRoom(i, part) && (next < 0 || both > highest)) {
                 next = i;
@@ -128,23 +146,23 @@ public final class Proposal {
         return holder >= 0 && loads.all[holder] < loads.share ? holder : idlest;
     }
 
-    /** What each member has been given, and how much it may be. */
+    /** The load of each member, and its cap. */
     private static final class Loads {
-        private final int takers;
+        private final int candidates;
         private final int share;
         private final int[] all;
         private final Map<String, Integer> sizes;
         private final Map<String, int[]> byDuty = new HashMap<>();
 
-        Loads(final int takers, final int members, final int parts, final Map<String, Integer> sizes) {
-            this.takers = takers;
+        Loads(final int candidates, final int members, final int parts, final Map<String, Integer> sizes) {
+            this.candidates = candidates;
             this.share = share(parts);
             this.all = new int[members];
             this.sizes = sizes;
         }
 
         private int share(final int parts) {
-            return (parts + takers - 1) / takers;
+            return (parts + candidates - 1) / candidates;
         }
 
         private int[] of(final String duty) {

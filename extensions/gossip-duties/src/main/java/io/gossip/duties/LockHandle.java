@@ -1,0 +1,188 @@
+package io.gossip.duties;
+
+import io.gossip.duties.LockAttempt.Outcome;
+import io.gossip.duties.vote.LockLease;
+import io.gossip.duties.vote.LockTracker;
+import io.gossip.spi.Arguments;
+import io.gossip.spi.duty.DutyPart;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Connects one request for a lock, and the lock once it is acquired, with the {@link LockTracker}. Thread-safe. */
+final class LockHandle implements FencedLock {
+    private final DutyContext context;
+    private final AgentLoop loop;
+    private final LockTracker locks;
+    private final String name;
+    private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    /** Guarded by itself, as is {@link #isLost}. */
+    private final List<Runnable> lossCallbacks = new ArrayList<>();
+
+    private boolean isLost;
+    /** Set by the loop before the application can see this object. */
+    private volatile LockLease lease;
+    /** Whether the loop has passed the result to the application. Used by the loop only. */
+    private boolean isDelivered;
+
+    private LockHandle(final DutyContext context, final String name) {
+        this.context = context;
+        this.loop = context.agent().loop;
+        this.locks = context.agent().holder.locks();
+        this.name = name;
+    }
+
+    static <T> CompletableFuture<T> acquire(
+            final DutyContext context,
+            final DutyPart part,
+            final String name,
+            final LockLease.Request request,
+            final Function<LockAttempt, T> conversion) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        final LockHandle handle = new LockHandle(context, name);
+        final Events events = handle.new Events(attempt -> result.complete(conversion.apply(attempt)));
+        handle.loop.execute(() -> {
+            context.agent().rejoinIfRestarted();
+            handle.lease = handle.locks.acquire(
+                    part, request, events, handle.loop.nowNs(), context.node().epochMs());
+        });
+        final Object unused =
+                result.whenComplete((value, failure) -> handle.loop.tryExecute(handle::cancelIfUndelivered));
+        return result;
+    }
+
+    private void cancelIfUndelivered() {
+        if (!isDelivered) {
+            locks.cancel(lease, loop.nowNs());
+        }
+    }
+
+    @Override
+    public String duty() {
+        return name;
+    }
+
+    @Override
+    public int part() {
+        return 0;
+    }
+
+    @Override
+    public long number() {
+        return lease.token();
+    }
+
+    @Override
+    public long fencingToken() {
+        return number();
+    }
+
+    @Override
+    public boolean holds() {
+        return lease.isValid(loop.nowNs());
+    }
+
+    @Override
+    public boolean extend(final Duration atMost, final Duration atLeast) {
+        final boolean isExtended = context.waiter().awaitTrue(extendAsync(atMost, atLeast), context.operationTimeout());
+        if (!isExtended && isLost()) {
+            // The caller may try to acquire the name again at once.
+            unlock();
+        }
+        return isExtended;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> extendAsync(final Duration atMost, final Duration atLeast) {
+        DistributedLock.checkHoldTimes(atMost, atLeast);
+        final CompletableFuture<Boolean> result = new CompletableFuture<>();
+        if (!loop.tryExecute(
+                () -> locks.extend(lease, atMost.toNanos(), atLeast.toNanos(), result::complete, loop.nowNs()))) {
+            result.complete(false);
+        }
+        return result;
+    }
+
+    @Override
+    public void onLost(final Runnable callback) {
+        Arguments.notNull(callback, "callback");
+        synchronized (lossCallbacks) {
+            if (!isLost) {
+                lossCallbacks.add(callback);
+                return;
+            }
+        }
+        context.call(name, callback);
+    }
+
+    private boolean isLost() {
+        synchronized (lossCallbacks) {
+            return isLost;
+        }
+    }
+
+    @Override
+    public boolean unlock() {
+        close();
+        return context.waiter().awaitTrue(released, context.operationTimeout());
+    }
+
+    @Override
+    public void close() {
+        lease.revoke();
+        if (!released.isDone() && !loop.tryExecute(() -> locks.release(lease, loop.nowNs()))) {
+            released.complete(false);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "duty=" + name + " part=0 term=" + number() + " holds=" + holds();
+    }
+
+    private final class Events implements LockLease.Listener {
+        /** Returns false if the application has completed the future itself. */
+        private final Predicate<LockAttempt> delivery;
+
+        Events(final Predicate<LockAttempt> delivery) {
+            this.delivery = delivery;
+        }
+
+        @Override
+        public void onResult(final LockLease.Result result) {
+            isDelivered = delivery.test(
+                    switch (result) {
+                        case ACQUIRED -> new LockAttempt(Outcome.ACQUIRED, LockHandle.this);
+                        case CONTENDED -> new LockAttempt(Outcome.HELD_BY_ANOTHER, null);
+                        case NO_MAJORITY -> new LockAttempt(Outcome.VOTERS_UNREACHABLE, null);
+                        case FULL -> new LockAttempt(Outcome.LIMIT_REACHED, null);
+                        case ABANDONED -> new LockAttempt(Outcome.SHUTTING_DOWN, null);
+                    });
+        }
+
+        @Override
+        public void onLapsed() {
+            context.agent().log.onLockLapsed(lease);
+        }
+
+        @Override
+        public void onLost(final LockLease.Loss loss) {
+            final List<Runnable> callbacks;
+            synchronized (lossCallbacks) {
+                isLost = true;
+                callbacks = List.copyOf(lossCallbacks);
+                lossCallbacks.clear();
+            }
+            callbacks.forEach(callback -> context.callAside(name, callback));
+            context.agent().log.onLockLost(lease, loss);
+        }
+
+        @Override
+        public void onReleased(final boolean isConfirmed) {
+            released.complete(isConfirmed);
+        }
+    }
+}

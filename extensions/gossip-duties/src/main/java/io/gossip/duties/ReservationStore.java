@@ -1,0 +1,137 @@
+package io.gossip.duties;
+
+import io.gossip.GossipException;
+import io.gossip.GossipStore;
+import io.gossip.NodeId;
+import io.gossip.StoreKey;
+import io.gossip.duties.vote.ReservationTable;
+import io.gossip.spi.ModuleNode;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Keeps a voter's {@link ReservationTable} in its own keys of the store. From there the pages reach its durable directory, if it has one, and
+ * the other voters. A header holds readings of the table's clock and the wall clock, and the number of pages. Not thread-safe.
+ */
+final class ReservationStore {
+    private static final StoreKey<String> HEADER = StoreKey.utf8("gossip.duties.reservations");
+    private static final long HEADER_INTERVAL_MS = 900;
+
+    private final ModuleNode node;
+    private final GossipStore store;
+    private final ReservationTable table;
+    /** The other voters' pages as they were last copied. */
+    private final Map<NodeId, String[]> copied = new HashMap<>();
+
+    private long savedClockMs;
+
+    private record Header(long clockMs, long epochMs, int pages) {
+        private static final int FIELDS = 3;
+        private static final long MAX_TIME_MS = Long.MAX_VALUE / 4;
+
+        static Optional<Header> parse(final String text) {
+            final String[] words = text.split(" ", FIELDS + 1);
+            try {
+                return words.length < FIELDS
+                        ? Optional.empty()
+                        : Optional.of(new Header(
+                                        Long.parseLong(words[0]), Long.parseLong(words[1]), Integer.parseInt(words[2])))
+                                .filter(Header::isPlausible);
+            } catch (final NumberFormatException e) {
+                return Optional.empty();
+            }
+        }
+
+        private boolean isPlausible() {
+            return clockMs >= 0 && clockMs < MAX_TIME_MS && epochMs >= 0 && pages <= ReservationTable.MAX_PAGES;
+        }
+
+        /** Returns the table's clock advanced by the wall-clock time since this header was written. */
+        long clockAt(final long nowEpochMs) {
+            return clockMs + Math.max(0, nowEpochMs - epochMs);
+        }
+    }
+
+    /** Loads what the previous process has saved. The time for which the voter was down counts, as measured by its wall clock. */
+    ReservationStore(final ModuleNode node) {
+        this.node = node;
+        this.store = node.store();
+        final Optional<Header> header = read(store.nodeId(), HEADER).flatMap(Header::parse);
+        this.table = new ReservationTable(
+                header.map(one -> one.clockAt(node.epochMs())).orElse(0L));
+        this.savedClockMs = header.map(Header::clockMs).orElse(0L);
+        for (int page = 0; page < header.map(Header::pages).orElse(0); page++) {
+            table.restore(page, read(store.nodeId(), pageKey(page)).orElse(""));
+        }
+    }
+
+    private static StoreKey<String> pageKey(final int page) {
+        return StoreKey.utf8("gossip.duties.reservations:" + page);
+    }
+
+    private Optional<String> read(final NodeId voter, final StoreKey<String> key) {
+        try {
+            return store.value(voter, key);
+        } catch (final GossipException e) {
+            // The voter has been removed meanwhile, or the value is not text.
+            return Optional.empty();
+        }
+    }
+
+    ReservationTable table() {
+        return table;
+    }
+
+    /** Writes the pages that have changed, and keeps the header current while a reservation runs. A page that is refused stays unsaved. */
+    void save(final long nowNs) {
+        final int[] pages = table.unsavedPages();
+        final long clockMs = table.clockMs(nowNs);
+        if (pages.length == 0 && !(table.hasActive(savedClockMs) && clockMs - savedClockMs >= HEADER_INTERVAL_MS)) {
+            return;
+        }
+        if (tryWrite(HEADER, clockMs + " " + node.epochMs() + ' ' + table.pageCount())) {
+            savedClockMs = clockMs;
+            for (final int page : pages) {
+                if (tryWrite(pageKey(page), table.pageText(page))) {
+                    table.onSaved(page);
+                }
+            }
+        }
+    }
+
+    private boolean tryWrite(final StoreKey<String> key, final String text) {
+        try {
+            if (text.isEmpty()) {
+                store.removeSelf(key);
+            } else {
+                store.updateSelf(key, text);
+            }
+            return true;
+        } catch (final GossipException e) {
+            // The requester is told that the voter is full, and reports it.
+            return false;
+        }
+    }
+
+    /** Copies the reservations of another voter, see {@link ReservationTable#copyFrom}. */
+    void copyFrom(final NodeId peer, final boolean isUp, final boolean isRecovering, final long nowNs) {
+        // The header is read first: an older reading of the clock only makes reservations last longer.
+        final Optional<Header> header = read(peer, HEADER).flatMap(Header::parse);
+        if (header.isEmpty()) {
+            return;
+        }
+        // The header of a voter that is down does not advance. Its age counts as far as it exceeds any plausible clock
+        // skew.
+        final long clockMs =
+                isUp ? header.get().clockMs() : header.get().clockAt(node.epochMs() - ReservationTable.RETENTION_MS);
+        final String[] known = copied.computeIfAbsent(peer, any -> new String[ReservationTable.MAX_PAGES]);
+        for (int page = 0; page < header.get().pages(); page++) {
+            final String text = read(peer, pageKey(page)).orElse("");
+            if (isRecovering || !text.equals(known[page])) {
+                known[page] = text;
+                table.copyFrom(text, clockMs, isRecovering, nowNs);
+            }
+        }
+    }
+}

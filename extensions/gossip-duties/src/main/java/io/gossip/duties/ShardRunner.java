@@ -1,0 +1,224 @@
+package io.gossip.duties;
+
+import io.gossip.InvalidValueException;
+import io.gossip.LifecycleException;
+import io.gossip.NodeId;
+import io.gossip.duties.vote.DutyTimes;
+import io.gossip.duties.vote.ShardLease;
+import io.gossip.duties.vote.ShardTracker;
+import io.gossip.spi.Arguments;
+import io.gossip.spi.ModuleNode;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the duties that the application has offered, and calls their {@code begin} and {@code end} on other threads. Unless a method says
+ * otherwise, it must be called from a task of the {@link AgentLoop}.
+ */
+final class ShardRunner {
+    /** Names appear in a record twice, as offered and as held, and must fit one value. */
+    private static final int MAX_NAMES_LENGTH = 30_000;
+
+    private final ModuleNode node;
+    private final AgentLoop loop;
+    private final ShardTracker tracker;
+    private final DutyTimes times;
+    private final DutyProblems problems;
+    private final DutyLog log;
+    private final CallbackThrottle throttle = new CallbackThrottle();
+    /** The offers as the application has made them. Guarded by itself. */
+    private final Map<String, Offer> accepted = new HashMap<>();
+    /** The same offers once the loop has seen them. */
+    private final Map<String, Offer> offers = new TreeMap<>();
+    /** The duty that has begun a shard also ends it, whatever is offered in the meantime. */
+    private final Map<ShardLease, Running> running = new HashMap<>();
+
+    /**
+     * An offered duty.
+     *
+     * @param shownName its name without the application's prefix
+     * @param election the election that it implements, or null
+     */
+    record Offer(
+            String shownName,
+            int shards,
+            Duty duty,
+            @Nullable LeaderElection election) {}
+
+    private record Running(Offer offer, HeldTerm term) {}
+
+    ShardRunner(
+            final ModuleNode node,
+            final AgentLoop loop,
+            final ShardTracker tracker,
+            final DutyTimes times,
+            final DutyProblems problems,
+            final DutyLog log) {
+        this.node = node;
+        this.loop = loop;
+        this.tracker = tracker;
+        this.times = times;
+        this.problems = problems;
+        this.log = log;
+    }
+
+    /** Thread-safe. */
+    void offer(final String name, final Offer offer) {
+        synchronized (accepted) {
+            final Offer previous = accepted.get(name);
+            if (previous != null && (previous.election != null || offer.election != null)) {
+                throw new LifecycleException(
+                        "this member already takes part under that name: close the election or withdraw the duty first, name='"
+                                + name + "'");
+            }
+            requireRoom(name, offer.shards);
+            loop.execute(() -> {
+                offers.put(name, offer);
+                tracker.offer(name, offer.shards);
+            });
+            accepted.put(name, offer);
+        }
+    }
+
+    private void requireRoom(final String name, final int shards) {
+        int totalShards = shards;
+        int length = name.getBytes(StandardCharsets.UTF_8).length;
+        for (final Map.Entry<String, Offer> other : accepted.entrySet()) {
+            if (!other.getKey().equals(name)) {
+                totalShards += other.getValue().shards;
+                length += other.getKey().getBytes(StandardCharsets.UTF_8).length;
+            }
+        }
+        Arguments.inRange(totalShards, 1, DutyPart.MAX_PARTS, "parts of all duties together");
+        if (length > MAX_NAMES_LENGTH) {
+            throw new InvalidValueException("names of all duties of a member have at most " + MAX_NAMES_LENGTH
+                    + " bytes together: shorten them, or offer a duty of several parts, duty='" + name + "' duties="
+                    + accepted.size() + " length=" + length);
+        }
+    }
+
+    /** Thread-safe. */
+    void withdraw(final String name) {
+        synchronized (accepted) {
+            loop.execute(() -> {
+                offers.remove(name);
+                tracker.withdraw(name, loop.nowNs());
+            });
+            accepted.remove(name);
+        }
+    }
+
+    /** Withdraws an election, unless the name has been withdrawn or reused since. Thread-safe. */
+    void withdraw(final String name, final LeaderElection election) {
+        synchronized (accepted) {
+            if (accepted.containsKey(name) && accepted.get(name).election == election) {
+                withdraw(name);
+            }
+        }
+    }
+
+    /** Thread-safe. */
+    void resign(final HeldTerm term) {
+        loop.tryExecute(() -> tracker.resign(term.lease(), loop.nowNs()));
+    }
+
+    boolean hasOffers() {
+        return !offers.isEmpty();
+    }
+
+    /** Lets the elections see the records of the members that are up. */
+    void onRecords(final Map<NodeId, DutyRecord> up) {
+        for (final Offer offer : offers.values()) {
+            if (offer.election != null) {
+                offer.election.onRecords(up);
+            }
+        }
+    }
+
+    void begin(final ShardLease shard) {
+        final Offer offer = offers.get(shard.part().duty());
+        final Runnable start = () -> {
+            if (!shard.mayBegin(times, loop.nowNs())) {
+                loop.tryExecute(() -> {
+                    throttle.onFinished();
+                    tracker.onSkipped(shard, loop.nowNs());
+                });
+                return;
+            }
+            final HeldTerm term = new HeldTerm(offer.shownName, shard, loop);
+            running.put(shard, new Running(offer, term));
+            if (offer.shards == 1) {
+                log.onLeadershipAcquired(shard);
+            }
+            call(shard, () -> offer.duty.begin(term), hasFailed -> {
+                if (hasFailed) {
+                    running.remove(shard);
+                }
+                tracker.onBegun(shard, hasFailed, loop.nowNs());
+            });
+        };
+        throttle.submit(
+                new CallbackThrottle.Callback(start, () -> !shard.mayBegin(times, loop.nowNs())), false, loop.nowNs());
+    }
+
+    /** An {@code end} waits for a thread only as long as the lease is being renewed. */
+    void end(final ShardLease shard) {
+        final Running work = running.remove(shard);
+        final Runnable start = () -> {
+            call(shard, () -> work.offer.duty.end(work.term), hasFailed -> tracker.onEnded(shard, loop.nowNs()));
+            if (work.offer.shards == 1) {
+                log.onLeadershipEnded(shard, shard.isExpiring(times, loop.nowNs()));
+            }
+        };
+        throttle.submit(
+                new CallbackThrottle.Callback(start, () -> shard.isExpiring(times, loop.nowNs())), true, loop.nowNs());
+    }
+
+    private void call(final ShardLease shard, final Runnable callback, final Consumer<Boolean> onReturn) {
+        problems.onCall(shard.part(), loop.nowNs());
+        node.runAside(() -> {
+            final Throwable failure = failureOf(callback);
+            if (failure != null) {
+                log.onCallbackFailure(shard.part().duty(), failure);
+            }
+            loop.tryExecute(() -> {
+                throttle.onFinished();
+                problems.onReturn(shard.part(), failure, loop.nowNs());
+                onReturn.accept(failure != null);
+            });
+        });
+    }
+
+    private static @Nullable Throwable failureOf(final Runnable callback) {
+        try {
+            callback.run();
+            return null;
+        } catch (final Throwable e) {
+            return e;
+        }
+    }
+
+    void run(final long nowNs) {
+        throttle.run(nowNs);
+    }
+
+    long dueNs() {
+        return throttle.dueNs();
+    }
+
+    /** Called after all leases have been invalidated, which makes every waiting callback urgent. */
+    void close() {
+        throttle.run(loop.nowNs());
+        for (final Offer offer : offers.values()) {
+            if (offer.election != null) {
+                offer.election.onClosed();
+            }
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.gossip.duties;
+
+import io.gossip.LimitExceededException;
+import io.gossip.NodeId;
+import io.gossip.duties.vote.Ballot;
+import io.gossip.duties.vote.DutyTimes;
+import io.gossip.duties.vote.Holder;
+import io.gossip.duties.vote.Reply;
+import io.gossip.spi.ModuleNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Carries the holder's requests to the voters, and their replies back to the {@link AgentLoop}. */
+final class VoterClient {
+    private final ModuleNode node;
+    private final AgentLoop loop;
+    private final List<NodeId> voters;
+    private final Duration timeout;
+    private final Holder holder;
+    private final DutyProblems problems;
+
+    VoterClient(
+            final ModuleNode node,
+            final AgentLoop loop,
+            final List<NodeId> voters,
+            final DutyTimes times,
+            final Holder holder,
+            final DutyProblems problems) {
+        this.node = node;
+        this.loop = loop;
+        this.voters = voters;
+        this.timeout = Duration.ofNanos(times.timeoutNs());
+        this.holder = holder;
+        this.problems = problems;
+    }
+
+    /** See {@link Holder.Effects#ask}. */
+    void ask(final Ballot ballot, final long round, final int only) {
+        final String text = ballot.toText();
+        for (int i = 0; i < voters.size(); i++) {
+            if (only < 0 || only == i) {
+                final int index = i;
+                final Object unused = send(voters.get(i), text)
+                        .whenComplete((answer, failure) ->
+                                loop.tryExecute(() -> onAnswer(ballot, round, index, answer, failure)));
+            }
+        }
+    }
+
+    private CompletableFuture<String> send(final NodeId voter, final String text) {
+        try {
+            return node.messenger().ask(voter, Ballot.QUESTION, text, timeout);
+        } catch (final LimitExceededException e) {
+            // The node's message limit has been set too low.
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void onAnswer(
+            final Ballot ballot,
+            final long round,
+            final int index,
+            final @Nullable String answer,
+            final @Nullable Throwable failure) {
+        final Optional<Reply> reply = Optional.ofNullable(answer).flatMap(Reply::read);
+        final long nowNs = loop.nowNs();
+        if (reply.isPresent()) {
+            problems.onReply(voters.get(index), ballot, reply.get(), nowNs);
+            holder.onReply(round, index, ballot, reply.get(), nowNs, node.epochMs());
+        } else {
+            problems.onSilence(voters.get(index), failure);
+            holder.onSilence(round, nowNs);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.gossip.duties.vote;
+
+import io.gossip.duties.vote.Ballot.Kind;
+import io.gossip.spi.duty.DutyPart;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Creates the ballots of one member, each of which fits a message.
+ *
+ * @param requester the random id of this process
+ * @param times the durations that it uses
+ * @param voters short hashes of the voters' names
+ */
+record BallotFactory(long requester, DutyTimes times, List<Integer> voters) {
+    /** Maximum number of leases in one ballot. */
+    private static final int MAX_LEASES = 500;
+    /** Maximum length of a ballot, and of a reply that refuses each lease for a different reason. */
+    private static final int MAX_LENGTH = 40_000;
+    /** Upper bound of the bytes for one lease, without its name. */
+    private static final int BYTES_BESIDE_NAME = 40;
+    /** Upper bound of the UTF-8 bytes for one {@code char}. */
+    private static final int MAX_CHARACTER_BYTES = 3;
+
+    /** Splits the leases into batches that fit one ballot each. */
+    static List<List<Lease>> batches(final List<? extends Lease> all) {
+        final List<List<Lease>> batches = new ArrayList<>();
+        int from = 0;
+        int bytes = 0;
+        for (int i = 0; i < all.size(); i++) {
+            final int next = BYTES_BESIDE_NAME
+                    + MAX_CHARACTER_BYTES * all.get(i).part().duty().length();
+            if (i - from == MAX_LEASES || bytes + next > MAX_LENGTH) {
+                batches.add(List.copyOf(all.subList(from, i)));
+                from = i;
+                bytes = 0;
+            }
+            bytes += next;
+        }
+        if (from < all.size()) {
+            batches.add(List.copyOf(all.subList(from, all.size())));
+        }
+        return batches;
+    }
+
+    /** Returns a ballot for the given leases. */
+    Ballot of(final Kind kind, final Collection<Lease> some, final LockFields lock) {
+        final Map<DutyPart, Long> tokens = new TreeMap<>();
+        some.forEach(lease -> tokens.put(lease.part(), lease.token));
+        final boolean isAll = kind == Kind.RENEW_ALL;
+        return new Ballot(
+                kind,
+                requester,
+                TimeUnit.NANOSECONDS.toMillis(times.grantNs()),
+                voters,
+                lock,
+                isAll ? Map.of() : tokens,
+                isAll ? tokens.size() : 0,
+                isAll ? Ballot.digest(tokens) : 0);
+    }
+}

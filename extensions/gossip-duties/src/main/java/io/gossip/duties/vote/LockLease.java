@@ -1,0 +1,133 @@
+package io.gossip.duties.vote;
+
+import io.gossip.spi.duty.DutyPart;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The lease on a lock, from the application's request to the release. */
+public final class LockLease extends Lease {
+    /** How a request ended. */
+    public enum Result {
+        /** The lock is held. */
+        ACQUIRED,
+        /** Another owner holds the lock, has reserved it or is ahead in the queue. */
+        CONTENDED,
+        /** No majority of the voters voted. */
+        NO_MAJORITY,
+        /** The voters have no room for the lock. */
+        FULL,
+        /** The member is leaving, or the request was cancelled. */
+        ABANDONED
+    }
+
+    /** Why a lock ended without its owner releasing it. */
+    public enum Loss {
+        /** Its maximum hold time has passed. */
+        EXPIRED,
+        /** The lease could not be renewed in time. */
+        NOT_RENEWED,
+        /** This member has stopped taking part. */
+        CLOSED
+    }
+
+    /**
+     * What the application asks for.
+     *
+     * @param atMostNs the maximum hold time
+     * @param atLeastNs the minimum hold time
+     * @param waitNs how long to wait while the lock is held by another owner; 0 for a single attempt
+     * @param isReserved whether the name stays reserved for the maximum hold time when the lease is not renewed
+     */
+    public record Request(long atMostNs, long atLeastNs, long waitNs, boolean isReserved) {}
+
+    /** Receives the events of one lock, on the holder's thread. Implementations must not call back into the holder. */
+    public interface Listener {
+        /** Called once when the request has ended. */
+        void onResult(Result result);
+
+        /** Called when a reserved lock's lease lapses. The name is still reserved, and renewal continues. */
+        void onLapsed();
+
+        /** Called at most once, after {@link Result#ACQUIRED}. */
+        void onLost(Loss loss);
+
+        /** Called once after {@link Result#ACQUIRED}, when a majority has confirmed the release or the wait for that is over. */
+        void onReleased(boolean isConfirmed);
+    }
+
+    final Request request;
+    final Listener listener;
+    /** When to give up the request. */
+    long giveUpNs;
+    /** The outcome of the last attempt. */
+    Result lastResult = Result.NO_MAJORITY;
+
+    /** Whether an attempt has been refused because its token was too low. */
+    boolean hasRaisedToken;
+
+    long ticket;
+    /** Version of the reservation that was last sent; 0 if none was. */
+    long serial;
+
+    long holdUntilNs;
+    long reservedUntilNs;
+    /** A bit for each voter that has recorded the reservation. */
+    long reservedBy;
+    /** Receives the result of the extension under way. */
+    @Nullable
+    Consumer<Boolean> extension;
+
+    /** When to list the lock in the member's record. Short locks are never listed. */
+    long publishNs = Holder.NEVER;
+
+    boolean isListed;
+    boolean hasLapsed;
+    /** Whether a majority has named another owner. */
+    boolean isSuperseded;
+
+    private volatile long expiryNs = Holder.NEVER;
+
+    LockLease(final DutyPart part, final Claim claim, final Request request, final Listener listener) {
+        super(part, claim);
+        this.request = request;
+        this.listener = listener;
+    }
+
+    @Override
+    public boolean isValid(final long nowNs) {
+        return nowNs < expiryNs && super.isValid(nowNs);
+    }
+
+    long expiryNs() {
+        return expiryNs;
+    }
+
+    void expireAt(final long timeNs) {
+        expiryNs = timeNs;
+    }
+
+    /** Returns the current version of the reservation, with the times that remain of it. */
+    LockFields reservation(final long nowNs) {
+        return new LockFields(remainingMs(holdUntilNs, nowNs), remainingMs(reservedUntilNs, nowNs), serial, 0);
+    }
+
+    private static long remainingMs(final long untilNs, final long nowNs) {
+        return untilNs <= nowNs ? 0 : TimeUnit.NANOSECONDS.toMillis(untilNs - nowNs - 1) + 1;
+    }
+
+    /** Returns whether a new version of the reservation is being sent. Those requests renew the lease as well. */
+    boolean isReserving() {
+        return state == State.RESERVING || extension != null;
+    }
+
+    @Override
+    boolean needsRenewal(final long nowNs) {
+        return state == State.HELD && extension == null;
+    }
+
+    @Override
+    boolean isPublished() {
+        return state == State.HELD && isListed;
+    }
+}

@@ -1,0 +1,27 @@
+package io.gossip.released;
+
+import io.gossip.spi.ModuleNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** An application of gossip-duties, seen through types that the present build shares with a release. */
+public interface LeaseApplication {
+    /** Starts to take part, with {@code n0} to {@code n2} as the voters. */
+    void start(ModuleNode node);
+
+    /** Offers a share of the shards of the duty {@code work}. */
+    void offer(int shards);
+
+    /** Makes one attempt to acquire a lock, and completes with whether it succeeded. */
+    CompletableFuture<Boolean> lock(String name, Duration atMost, Duration atLeast);
+
+    /** Releases all locks. */
+    void unlock();
+
+    /** Returns the leases that are valid now, as {@code NAME/SHARD}. */
+    List<String> held();
+
+    /** Shuts down gracefully. */
+    void close();
+}

@@ -1,0 +1,269 @@
+package io.gossip.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.NodeHealth;
+import io.gossip.duties.DistributedLock;
+import io.gossip.duties.FencedLock;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.time.SeededRandom;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Voters and holders of the first release with gossip-duties, in one virtual cluster with those of the present build. */
+@Tag("long")
+class ReleasedDutiesTest {
+    private static final List<String> VOTERS = List.of("n0", "n1", "n2");
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final int SHARDS = 8;
+
+    private final Map<String, LeaseApplication> members = new TreeMap<>();
+    private ReleasedCore released;
+    private VirtualCluster cluster;
+
+    static LongStream seeds() {
+        return LongStream.range(0, Integer.getInteger("seeds", 3));
+    }
+
+    @BeforeEach
+    void load() throws IOException {
+        released = ReleasedCore.of(
+                ReleasedBuild.findOrSkip(Release.THIRD),
+                List.of("io.gossip.duties.", "io.gossip.spi.duty.", PortableLeaseApplication.class.getName()));
+    }
+
+    @AfterEach
+    void unload() throws IOException {
+        if (released != null) {
+            released.close();
+        }
+    }
+
+    /** Starts one member for each letter: {@code r} runs the release, and {@code p} the present build. */
+    private void start(final String builds, final long seed) {
+        cluster = VirtualCluster.builder()
+                .nodes(builds.length())
+                .seed(seed)
+                .keepsEvents(false)
+                .start();
+        for (int i = 0; i < builds.length(); i++) {
+            open("n" + i, builds.charAt(i) == 'r');
+        }
+        run(5_000);
+    }
+
+    private LeaseApplication open(final String id, final boolean isReleased) {
+        final LeaseApplication member = isReleased ? releasedApplication() : new PortableLeaseApplication();
+        member.start(cluster.node(id));
+        members.put(id, member);
+        return member;
+    }
+
+    private LeaseApplication releasedApplication() {
+        try {
+            return released.loadClass(PortableLeaseApplication.class.getName())
+                    .asSubclass(LeaseApplication.class)
+                    .getDeclaredConstructor()
+                    .newInstance();
+        } catch (final ReflectiveOperationException e) {
+            throw new LinkageError("cannot be loaded with the release's classes", e);
+        }
+    }
+
+    private LeaseApplication restart(final String id, final boolean isReleased) {
+        cluster.crash(id);
+        cluster.restart(id);
+        return open(id, isReleased);
+    }
+
+    private void restartVotersInTurn(final boolean isReleased) {
+        for (final String voter : VOTERS) {
+            restart(voter, isReleased);
+            run(8_000);
+        }
+    }
+
+    /** Lets time pass, and checks every 10 ms that no lease has two holders. */
+    private void run(final int millis) {
+        for (int passed = 0; passed < millis; passed += 10) {
+            cluster.run(Duration.ofMillis(10));
+            final List<String> held = held();
+            assertEquals(Set.copyOf(held).size(), held.size(), () -> "two holders, held=" + held);
+        }
+    }
+
+    private List<String> held() {
+        return members.values().stream()
+                .flatMap(member -> member.held().stream())
+                .toList();
+    }
+
+    private <T> T await(final CompletableFuture<T> future) {
+        cluster.await("a result", future::isDone, Duration.ofSeconds(30));
+        return future.join();
+    }
+
+    private boolean tryLock(final String id, final Duration atLeast) {
+        return await(members.get(id).lock("job", HOUR, atLeast));
+    }
+
+    private FencedLock reserve(final String id) {
+        final PortableLeaseApplication member = (PortableLeaseApplication) members.get(id);
+        final FencedLock lock = await(
+                        member.duties().lock("job", HOUR).reserved().acquireAsync(Duration.ZERO))
+                .lock()
+                .orElseThrow();
+        member.begin(lock);
+        return lock;
+    }
+
+    private List<String> problems(final String id) {
+        return cluster.node(id).reportedProblems().stream()
+                .map(NodeHealth.Problem::code)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rrrp", "rppp"})
+    void shouldReportOutdatedVotersUntilTheyAreUpgraded(final String builds) {
+        start(builds, 1);
+        assertTrue(tryLock("n3", Duration.ZERO));
+        members.get("n3").unlock();
+        run(2_000);
+        assertEquals(List.of(), problems("n3"), "a plain lock needs no newer voter");
+
+        reserve("n3").close();
+        run(2_000);
+        assertEquals(List.of("voters-outdated"), problems("n3"));
+        run(90_000);
+        assertEquals(List.of("voters-outdated"), problems("n3"));
+        restartVotersInTurn(false);
+        assertEquals(List.of(), problems("n3"), "without a further request");
+    }
+
+    @Test
+    void shouldReportTheLossOfAReservedLockThatOutdatedVotersDidNotKeep() {
+        start("rrrpr", 1);
+        final AtomicBoolean isLost = new AtomicBoolean();
+        final FencedLock lock = reserve("n3");
+        lock.onLost(() -> isLost.set(true));
+        cluster.pause("n3");
+        run(4_000);
+        assertTrue(tryLock("n4", Duration.ZERO));
+        members.get("n4").unlock();
+        cluster.resume("n3");
+        run(4_000);
+        assertTrue(isLost.get());
+        assertFalse(lock.holds());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ppppr", "rpppr"})
+    void shouldKeepAReleasedHolderFromAReservedName(final String builds) {
+        start(builds, 1);
+        final FencedLock lock = reserve("n3");
+        run(100);
+        cluster.pause("n3");
+        run(10_000);
+        assertFalse(tryLock("n4", Duration.ZERO));
+        cluster.resume("n3");
+        lock.close();
+        run(1_000);
+        assertTrue(tryLock("n4", Duration.ZERO));
+    }
+
+    /** The voters are upgraded in the first case, and rolled back in the second. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rrrrp", "ppppr"})
+    void shouldKeepAMinimumHoldTimeWhileTheVotersChangeTheirBuild(final String builds) {
+        start(builds, 1);
+        assertTrue(tryLock("n3", Duration.ofSeconds(60)));
+        members.get("n3").unlock();
+        run(2_000);
+        restartVotersInTurn(builds.startsWith("p"));
+        run(32_000);
+        assertFalse(tryLock("n4", Duration.ZERO));
+        run(15_000);
+        assertTrue(tryLock("n4", Duration.ZERO));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNeverHaveTwoHoldersWhileMembersFailAndChangeTheirBuild(final long seed) {
+        final SeededRandom random = new SeededRandom(seed);
+        start(seed % 2 == 0 ? "rprprp" : "prprpr", seed);
+        members.values().forEach(member -> member.offer(SHARDS));
+        int lockedSteps = 0;
+        for (int step = 0; step < 100; step++) {
+            disturb(cluster.node("n" + random.nextInt(members.size())), random);
+            members.forEach((id, member) -> {
+                if (cluster.node(id).isLive() && random.nextInt(3) == 0) {
+                    request(member, random);
+                }
+            });
+            run(random.nextInt(1_500));
+            lockedSteps += held().stream().anyMatch(lease -> lease.startsWith("job")) ? 1 : 0;
+        }
+        assertTrue(lockedSteps >= 10, "lockedSteps=" + lockedSteps);
+
+        cluster.heal();
+        cluster.nodes().stream()
+                .filter(VirtualNode::isPaused)
+                .forEach(node -> cluster.resume(node.id().value()));
+        run(20_000);
+        assertEquals(
+                SHARDS,
+                held().stream().filter(lease -> lease.startsWith("work")).count(),
+                held()::toString);
+    }
+
+    private void disturb(final VirtualNode node, final SeededRandom random) {
+        final String id = node.id().value();
+        if (node.isPaused()) {
+            cluster.resume(id);
+            return;
+        }
+        switch (random.nextInt(12)) {
+            case 0 -> restart(id, random.nextBoolean()).offer(SHARDS);
+            case 1 -> {
+                members.get(id).close();
+                run(random.nextInt(500));
+                restart(id, random.nextBoolean()).offer(SHARDS);
+            }
+            case 2 -> cluster.pause(id);
+            case 3 -> cluster.partition(id);
+            case 4, 5, 6 -> cluster.heal();
+            default -> members.get(id).unlock();
+        }
+    }
+
+    private static void request(final LeaseApplication member, final SeededRandom random) {
+        final String name = "job" + random.nextInt(2);
+        final Duration atMost = Duration.ofSeconds(random.nextInt(2, 10));
+        if (member instanceof PortableLeaseApplication present && random.nextBoolean()) {
+            final DistributedLock lock = present.duties().lock(name, atMost);
+            final Object unused = (random.nextBoolean() ? lock.reserved() : lock)
+                    .acquireAsync(Duration.ofSeconds(random.nextInt(3)))
+                    .thenAccept(attempt -> attempt.lock().ifPresent(present::begin));
+        } else {
+            final Object unused = member.lock(name, atMost, Duration.ofSeconds(random.nextInt(2)));
+        }
+    }
+}
