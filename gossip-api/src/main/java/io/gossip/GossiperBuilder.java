@@ -396,7 +396,10 @@ public final class GossiperBuilder {
         return this;
     }
 
-    /** Bytes a second that this node may send in small packets. Default: 64,000. */
+    /**
+     * The base rate of this node's datagrams, in bytes per second. Setting it also limits bulk transfers, to four times this rate. Default:
+     * 64,000.
+     */
     public GossiperBuilder byteBudget(final long value) {
         node.byteBudget(value);
         isByteBudgetFixed = true;
@@ -404,8 +407,8 @@ public final class GossiperBuilder {
     }
 
     /**
-     * Bytes of packets a second while writes wait and answers come in time, up to 2^30. Unless set, 1,000,000, or {@code byteBudget} where that
-     * is set.
+     * The highest datagram rate under load, in bytes per second, up to 2^30. If unset, it is 1,000,000, or {@code byteBudget} if that is set.
+     * Setting it also limits bulk transfers, to four times {@code byteBudget}.
      */
     public GossiperBuilder maxByteBudget(final long value) {
         Arguments.inRange(value, NodeConfig.MIN_BYTE_BUDGET, NodeConfig.MAX_BYTE_BUDGET, "maxByteBudget");

@@ -77,11 +77,10 @@ class NumberRegisterTest {
 
     /** @return what is numbered, the numbers in use, and those reserved */
     private List<MatchResult> rows() {
-        final int begin = doc.indexOf("\n## Numbers given out\n");
+        final int begin = doc.indexOf("\n## Assigned numbers\n");
         return Pattern.compile("^\\| ([a-z, ]+) \\| ?([^|]*?) ?\\| ?([^|]*?) ?\\| [^|]+ \\|$", Pattern.MULTILINE)
                 .matcher(doc.substring(begin, doc.indexOf("\n##", begin + 1)))
                 .results()
-                .filter(row -> !row.group(1).equals("number"))
                 .toList();
     }
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.GossipEvent;
+import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.Retention;
 import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.sim.VirtualCluster;
@@ -16,6 +18,7 @@ import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
+import io.gossip.sim.network.Traffic;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.Arrays;
@@ -103,6 +106,7 @@ class LargeStateSimulation {
         }
 
         Arrays.sort(tookMs);
+        System.out.println("DBGV " + length + " " + loss + Arrays.toString(tookMs));
         assertTrue(tookMs[tookMs.length - 3] <= limitMs, Arrays.toString(tookMs));
     }
 
@@ -129,6 +133,7 @@ class LargeStateSimulation {
                 "the small record", () -> joiner.value(NodeId.of("n10"), key).isPresent(), LIMIT);
         assertEquals(1, joiner.values(key).size(), "no large record has arrived yet");
         final long loadedMs = millisUntilEqual(cluster);
+        System.out.println("DBG10 " + writtenMs + " " + copies + " " + loadedMs);
         assertTrue(loadedMs <= 1_500, "loadedMs=" + loadedMs);
         assertEquals(0, failures);
     }
@@ -143,6 +148,7 @@ class LargeStateSimulation {
             tookMs[i] = millisUntilEqual(cluster);
         }
 
+        System.out.println("DBGX " + Arrays.toString(tookMs));
         assertTrue(tookMs[1] <= 11 * tookMs[0], Arrays.toString(tookMs));
         assertTrue(tookMs[1] <= 11_000, "two copies need 8 s on the owner's link: " + Arrays.toString(tookMs));
     }
@@ -170,28 +176,69 @@ class LargeStateSimulation {
 
         final long loadedMs = cluster.elapsed().minus(start).toMillis();
         Arrays.sort(tookMs);
+        System.out.println("DBGY " + loadedMs + Arrays.toString(tookMs));
         assertTrue(tookMs[tookMs.length / 2] <= 250, Arrays.toString(tookMs));
         assertTrue(loadedMs <= 30_000, "loadedMs=" + loadedMs);
         assertEquals(0, failures);
     }
 
+    /**
+     * The copies need 12 s of each link. One datagram takes as long there as the delay target of bulk transfers, so they pause after every
+     * message. A value of 20,000 bytes cannot be split, and is often sent twice before its receiver has settled on one source.
+     */
     @ParameterizedTest(name = "values of {0} bytes")
-    @ValueSource(ints = {1_000, 20_000})
-    void shouldDeclareNobodyDeadWhenAllWriteLargeRecordsOverNarrowLinks(final int length) {
+    @CsvSource({"1000, 55000, 9500000", "20000, 90000, 13000000"})
+    void shouldDeclareNobodyDeadWhenAllWriteLargeRecordsOverNarrowLinks(
+            final int length, final long limitMs, final long limitBytes) {
         final VirtualCluster cluster = start(builder(8, 2).checkInterval(Duration.ofMillis(50)));
         limitLinks(cluster, 60_000);
+        final long before = sentBytes(cluster);
         for (int n = 0; n < 8; n++) {
             writeRecord(cluster, "n" + n, 100_000 / length, length);
         }
 
         final long tookMs = millisUntilEqual(cluster);
 
-        assertTrue(tookMs <= 130_000, "tookMs=" + tookMs);
-        assertTrue(sentBytes(cluster) < 25_000_000, "the copies take 5.6 MB, sent=" + sentBytes(cluster));
+        final long sent = sentBytes(cluster) - before;
+        System.out.println("DBG8 " + tookMs + " " + sent);
+        assertTrue(tookMs <= limitMs, "tookMs=" + tookMs);
+        assertTrue(sent <= limitBytes, "the copies take 5.6 MB, sent=" + sent);
         for (final VirtualNode node : cluster.nodes()) {
             assertFalse(
                     node.node().findings().stream().map(Finding::code).anyMatch(PATH_FAULTS::contains),
                     "a full link is no path fault");
+        }
+        assertEquals(0, failures);
+    }
+
+    /**
+     * A transfer needs memory for the receiver's copy, which {@code maxMemory} bounds, and for messages that wait in the transport. Those must
+     * depend on the link and not on the size of the record.
+     */
+    @ParameterizedTest(name = "{1} bytes over links of {0} bytes/s")
+    @CsvSource({
+        "125000000, 2000000, 2200000",
+        "125000000, 20000000, 2200000",
+        "60000, 200000, 150000",
+        "60000, 2000000, 150000"
+    })
+    void shouldKeepMemoryBoundedDuringATransfer(final long link, final int recordLength, final long maxQueued) {
+        final StoreLimits limits = StoreLimits.defaults().withMaxMemory(4L * recordLength + (4 << 20));
+        final VirtualCluster cluster = start(builder(3, 1).storeLimits(limits));
+        limitLinks(cluster, link);
+        final long[] peak = {0};
+        cluster.network().tap((lane, source, buffer, offset, length) -> {
+            final Traffic reliable = cluster.totalTraffic(Lane.RELIABLE);
+            peak[0] = Math.max(peak[0], reliable.bytesSent() - reliable.bytesReceived());
+        });
+
+        writeRecord(cluster, "n0", recordLength / 20_000, 20_000);
+        millisUntilEqual(cluster);
+
+        System.out.println("DBGM " + peak[0]);
+        assertTrue(peak[0] > 20_000 && peak[0] <= maxQueued, "bytes sent and not yet received: " + peak[0]);
+        for (final VirtualNode node : cluster.nodes()) {
+            assertEquals(0, node.node().counters().value(NodeCounter.CHUNKS_REFUSED));
         }
         assertEquals(0, failures);
     }
