@@ -1,7 +1,8 @@
 package io.gossip.released;
 
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gossip.it.LongTests;
 import io.gossip.it.process.UserClassPath;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,31 +11,20 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The jars of a release, which no registry has.
+ * The jars of a release, built from its commit.
  *
- * @param folder holds them, the command in one file among them
+ * @param folder holds the jars of the modules and the executable jar of the command
  */
 record ReleasedBuild(Path folder) {
-    /** {@return the build in a folder beside the project; without one, the test is skipped and says so} */
+    /** Returns the build of a release. Skips the calling test without {@code -Dlong}, or if the git history lacks the commit. */
     static ReleasedBuild findOrSkip(final Release release) throws IOException {
-        final Path place = Path.of("released", release.commit());
-        final Path project =
+        assumeTrue(LongTests.areOn(), "releases are built from the git history only with -Dlong");
+        final Path checkout =
                 Path.of(System.getProperty("basedir", "")).toAbsolutePath().getParent();
-        try (Stream<Path> besides = Files.list(project.getParent())) {
-            return besides.map(beside -> beside.resolve(place))
-                    .filter(Files::isDirectory)
-                    .sorted()
-                    .findFirst()
-                    .map(ReleasedBuild::new)
-                    .orElseGet(() -> {
-                        final String reason = "skipped: no folder beside the project has " + place;
-                        System.out.println(reason);
-                        return abort(reason);
-                    });
-        }
+        return new ReleasedBuild(new CommitBuilder(checkout, release.commit()).buildOrSkip());
     }
 
-    /** {@return its jars, the command among them} */
+    /** {@return its jars, including that of the command} */
     List<Path> jars() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.toString().endsWith(".jar"))
@@ -43,13 +33,13 @@ record ReleasedBuild(Path folder) {
         }
     }
 
-    /** {@return of a program that uses this build and no other, with the classes of this module} */
+    /** {@return a class path with this build's UDP transport and the test classes of this module} */
     String classPath() throws IOException {
         return UserClassPath.udpOf(jars());
     }
 
-    /** {@return its command, which runs on plain java} */
+    /** {@return the executable jar of its command} */
     Path command() {
-        return folder.resolve("gossip-command.jar");
+        return folder.resolve(CommitBuilder.COMMAND_JAR);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What each {@link io.gossip.released.Release} stored, said and was used for goes on working. Its files are resources here; its jars are used where
- * they lie in a folder beside the project.
+ * Tests that the programs, stored files and nodes of each {@link io.gossip.released.Release} still work with this build. The programs and
+ * files are resources of this package. With {@code -Dlong}, {@link io.gossip.released.CommitBuilder} builds the jars from the git history.
  *
  * <p>At the next release:
  *
