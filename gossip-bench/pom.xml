@@ -22,6 +22,7 @@
     <jacoco.skip>true</jacoco.skip>
     <!-- The smoke run gets the heap and direct memory that a benchmark's fork has. -->
     <test.flags>${one.compiler} -XX:+UseSerialGC -Xmx1g</test.flags>
+    <scalecube.version>2.7.10</scalecube.version>
   </properties>
 
   <dependencies>
@@ -70,6 +71,25 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <!-- For "bench peers". This scope keeps them out of benchmarks.jar. -->
+    <dependency>
+      <groupId>io.scalecube</groupId>
+      <artifactId>scalecube-cluster</artifactId>
+      <version>${scalecube.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.scalecube</groupId>
+      <artifactId>scalecube-transport-netty</artifactId>
+      <version>${scalecube.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jgroups</groupId>
+      <artifactId>jgroups</artifactId>
+      <version>5.5.7.Final</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -122,6 +142,26 @@
           <!-- For Aeron; the benchmarks' own JVMs get it from the benchmark. -->
           <argLine>@{argLine} ${test.flags} ${test.extra.flags} --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</argLine>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>peers</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${project.build.directory}/peers</outputDirectory>
+              <!-- A new version replaces the old one. -->
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -298,36 +298,6 @@
 
   <profiles>
     <profile>
-      <!-- A measurement: -Pmeasure -Dmeasure=IdleCost, StartUp, LargeCluster or Peers; see docs/results.md. -->
-      <id>measure</id>
-      <properties>
-        <measure.arguments/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>measure</id>
-                <phase>package</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java.home}/bin/java</executable>
-                  <classpathScope>test</classpathScope>
-                  <!-- The flag is Aeron's. Dozens of nodes that write to one console take the processors from what is measured. -->
-                  <commandlineArgs>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED -Djava.util.logging.config.file=${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties -classpath %classpath io.gossip.measure.${measure} ${measure.arguments}</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Any bytes for all that reads such: -Pfuzz -Dfuzz="packets 600s"; see CONTRIBUTING.md. -->
       <id>fuzz</id>
       <dependencies>
@@ -355,58 +325,6 @@
                   <executable>${java.home}/bin/java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-XX:+UseSerialGC -classpath %classpath io.gossip.fuzz.FuzzRun ${fuzz}</commandlineArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- Sources of the measurement Peers and the libraries that it compares, some with native code, which no other build gets. -->
-      <id>peers</id>
-      <activation>
-        <property>
-          <name>measure</name>
-          <value>Peers</value>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>io.scalecube</groupId>
-          <artifactId>scalecube-cluster</artifactId>
-          <version>${scalecube.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>io.scalecube</groupId>
-          <artifactId>scalecube-transport-netty</artifactId>
-          <version>${scalecube.version}</version>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>org.jgroups</groupId>
-          <artifactId>jgroups</artifactId>
-          <version>5.5.7.Final</version>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-      <properties>
-        <scalecube.version>2.7.10</scalecube.version>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-testCompile</id>
-                <configuration>
-                  <compileSourceRoots>
-                    <root>${project.basedir}/src/test/java</root>
-                    <root>${project.basedir}/src/peers/java</root>
-                  </compileSourceRoots>
                 </configuration>
               </execution>
             </executions>

@@ -2,7 +2,6 @@ package io.gossip.it;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.measure.LoopbackCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;

@@ -84,7 +84,8 @@ final class CommitBuilder {
         try {
             export(sources);
             final Path pom = sources.resolve("pom.xml");
-            Files.writeString(pom, COMPILER_CHECKS.matcher(Files.readString(pom)).replaceAll(""));
+            Files.writeString(
+                    pom, COMPILER_CHECKS.matcher(Files.readString(pom)).replaceAll(""));
             requireSuccess(FinishedProcess.run(maven().directory(sources.toFile())));
             final Path partial = jars.resolveSibling(commit + ".partial");
             Files.createDirectories(partial);

@@ -51,9 +51,6 @@ record Footprint(long reserved, long direct, long resident) {
     }
 
     void assertNotAbove(final Footprint early) {
-        if (System.getProperty("overwrites") != null) {
-            System.out.printf("after the first million %s%nin the end              %s%n", early, this);
-        }
         assertEquals(early.reserved, reserved);
         assertTrue(direct <= early.direct, () -> "direct=" + direct + " early=" + early.direct);
         assertTrue(

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Test;
 /**
  * A store that is overwritten for ever stays as large as it was after the first million writes (after half of them where
  * there are fewer): what it took from the system, what all direct buffers of the process take, and, where the system
- * tells, what of the process is resident. How often: {@code -Doverwrites=}.
+ * tells, what of the process is resident.
  */
 final class SteadyMemoryTest {
     private static final NodeId SELF = NodeId.of("self");
     private static final int OWNERS = 200;
     private static final int MAX_LENGTH = 300;
-    private static final int WRITES = Integer.getInteger("overwrites", 2_000_000);
+    private static final int WRITES = 2_000_000;
     /** Own writes encode values of fresh arrays, which takes longer. */
     private static final int OWN_WRITES = WRITES / 10;
 

@@ -1,5 +1,6 @@
 package io.gossip.bench.command;
 
+import io.gossip.bench.peers.PeersCommand;
 import io.gossip.bench.ping.PingPongCommand;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Spec;
                     + " benchmarks."
         },
         sortOptions = false,
-        subcommands = PingPongCommand.class,
+        subcommands = {PingPongCommand.class, PeersCommand.class},
         footer = {
             "",
             "Exit codes: 0 done, 1 a benchmark failed or a garbage-free one allocated, 2 wrong usage.",
@@ -97,8 +98,8 @@ public final class BenchCommand implements Callable<Integer> {
         if (parsed.hasSubcommand() && !bench.arguments.isEmpty()) {
             throw new ParameterException(
                     command,
-                    "bench: the transport command does not use JMH, arguments=" + bench.arguments
-                            + "; to select the JMH benchmarks of the transports, write Transport");
+                    "bench: the " + parsed.subcommand().commandSpec().name() + " command does not use JMH, arguments="
+                            + bench.arguments + "; to select the JMH benchmarks of the transports, write Transport");
         }
         return new CommandLine.RunLast().execute(parsed);
     }

@@ -25,7 +25,10 @@ class BenchCommandTest {
                 "(",
                 "transport --rounds 0",
                 "transport --only TCP",
-                "transport -f 1"
+                "transport -f 1",
+                "peers --nodes 7",
+                "peers --only serf",
+                "peers --measure speed"
             })
     void shouldRefuseWhatItDoesNotKnow(final String arguments) {
         final CommandLine command = BenchCommand.commandLine();

@@ -29,7 +29,7 @@ class BudgetSimulation {
 
     @Test
     void shouldHealALongPartitionInTimeAndWithinTheBudget() {
-        final int nodes = Integer.getInteger("budget.nodes", 50);
+        final int nodes = 50;
         final VirtualCluster cluster = settled(VirtualCluster.builder()
                 .nodes(nodes)
                 .seed(3)

@@ -291,7 +291,7 @@ class DetectionSimulation {
     /** All look at a member that two accuse, and hear that it is there after all. */
     @Test
     void shouldCostFewPacketsWhenAMemberIsAccusedAndAnswers() {
-        final int nodes = Integer.getInteger("gossip.nodes", NODES);
+        final int nodes = NODES;
         final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(nodes), 1);
         final Duration span = Duration.ofSeconds(5);
         final long begin = cluster.totalTraffic(Lane.BEST_EFFORT).packetsSent();

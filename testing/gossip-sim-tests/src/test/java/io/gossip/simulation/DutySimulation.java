@@ -19,9 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,7 +33,6 @@ class DutySimulation {
     private static final String[] VOTERS = {"n0", "n1", "n2"};
     private static final int NODES = 5;
     private static final int PARTS = 20;
-    private static final Map<String, List<Long>> ALL_GAPS = new TreeMap<>();
 
     static long[] seeds() {
         return Seeds.dear(2);
@@ -58,21 +55,8 @@ class DutySimulation {
         final List<Long> sorted = new ArrayList<>(lab.gapsMs);
         Collections.sort(sorted);
         assertEquals(List.of(), lab.free());
-        assertTrue(sorted.get(sorted.size() / 2) <= medianMs, sorted::toString);
-        assertTrue(sorted.get(sorted.size() - 1) <= longestMs, sorted::toString);
-        ALL_GAPS.computeIfAbsent(way, any -> new ArrayList<>()).addAll(sorted);
-    }
-
-    @AfterAll
-    static void printGaps() {
-        ALL_GAPS.forEach((way, gaps) -> {
-            Collections.sort(gaps);
-            if (Boolean.getBoolean("gaps")) {
-                System.out.println(way + ": nobody had " + gaps.size() + " parts, median " + gaps.get(gaps.size() / 2)
-                        + " ms, longest " + gaps.get(gaps.size() - 1) + " ms");
-            }
-        });
-        ALL_GAPS.clear();
+        assertTrue(sorted.get(sorted.size() / 2) <= medianMs, () -> way + ": " + sorted);
+        assertTrue(sorted.get(sorted.size() - 1) <= longestMs, () -> way + ": " + sorted);
     }
 
     @ParameterizedTest
@@ -433,17 +417,14 @@ class DutySimulation {
         final long idle = bytesWith(0);
         final long one = bytesWith(1) - idle;
         final long many = bytesWith(500) - idle;
-        if (Boolean.getBoolean("gaps")) {
-            System.out.println("bytes a second: idle=" + idle + " one part=" + one + " 500 parts=" + many);
-        }
         assertTrue(one <= 750, () -> "bytes=" + one);
         assertTrue(many <= 750, () -> "bytes=" + many);
     }
 
     @Test
     void shouldDivideManyPartsAndMoveNothingWithoutNeed() {
-        final int members = Integer.getInteger("members", 12);
-        final int parts = Integer.getInteger("parts", 400);
+        final int members = 12;
+        final int parts = 400;
         final DutyLab lab = running(members, parts, 1);
         final int share = (parts + members - 1) / members;
         lab.cluster.nodes().forEach(node -> assertTrue(lab.count(node.id().value()) <= share, node::toString));

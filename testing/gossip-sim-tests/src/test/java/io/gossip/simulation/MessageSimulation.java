@@ -327,10 +327,10 @@ class MessageSimulation {
         assertEquals(0, cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED));
     }
 
-    /** For longer than the saved budget lasts, or for {@code -Dseconds}. A publisher that is refused fails the test. */
+    /** For longer than the saved budget lasts. A publisher that is refused fails the test. */
     @Test
     void shouldCarryAThousandEventsASecondToTwentyMembers() {
-        final int events = 1_000 * Integer.getInteger("seconds", 3);
+        final int events = 3_000;
         for (final long seed : Seeds.dear(3)) {
             final VirtualCluster cluster = Clusters.settled(
                     VirtualCluster.builder().nodes(20).seed(seed).keepsEvents(false));

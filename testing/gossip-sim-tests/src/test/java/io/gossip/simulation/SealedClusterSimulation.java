@@ -46,7 +46,7 @@ class SealedClusterSimulation {
     private static final Duration FORGET = Duration.ofMinutes(2);
 
     /** Nodes of the cluster in which one does. */
-    private static final int STANDING_STILL = Integer.getInteger("gossip.nodes", 64);
+    private static final int STANDING_STILL = 64;
 
     private static final int TEMPLATE_OFFSET =
             PacketDescriptor.HEADER_LENGTH + PacketDescriptor.FRAME_LENGTH_LENGTH + Short.BYTES;
@@ -183,7 +183,7 @@ class SealedClusterSimulation {
     /** In any order, within a minute, from a key or from none, by one step or by two. */
     @Test
     void shouldRotateKeysWithoutASuspicionS8() {
-        final int rotations = Integer.getInteger("gossip.rotations", 12);
+        final int rotations = 12;
         for (int seed = 0; seed < rotations; seed++) {
             final Random random = new Random(seed);
             final int nodes = 2 + random.nextInt(19);
@@ -266,13 +266,13 @@ class SealedClusterSimulation {
 
     @Test
     void shouldConvergeAboutAsFastAsWithoutKeysS13() {
-        final int nodes = Integer.getInteger("gossip.meeting", 32);
+        final int nodes = 32;
         final long plain = meanMs(nodes, false);
         final long sealed = meanMs(nodes, true);
         final String row =
                 String.format(Locale.ROOT, "%d nodes meet in %d ms, with keys in %d ms", nodes, plain, sealed);
         System.out.println(row);
-        assertTrue(sealed <= plain * (nodes > 100 ? 1.2 : 1.1), row);
+        assertTrue(sealed <= plain * 1.1, row);
     }
 
     private static long meanMs(final int nodes, final boolean isSealed) {

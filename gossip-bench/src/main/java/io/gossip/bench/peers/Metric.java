@@ -1,0 +1,22 @@
+package io.gossip.bench.peers;
+
+/** The quantities that the experiments sample. */
+enum Metric {
+    BROADCAST_COLD("Broadcast to all nodes, cold", "ms"),
+    BROADCAST_WARM("Broadcast to all nodes, warm", "ms"),
+    REQUEST_COLD("Request and response, cold", "ms"),
+    REQUEST_WARM("Request and response, warm", "ms"),
+    IDLE_TRAFFIC("Traffic of an idle node", "bytes/s"),
+    KILL_DETECTION("Detection of a killed process", "s"),
+    FREEZE_DETECTION("Detection of a frozen process", "s");
+
+    private final String title;
+
+    Metric(final String name, final String unit) {
+        title = name + " (" + unit + ")";
+    }
+
+    String title() {
+        return title;
+    }
+}

@@ -1,0 +1,122 @@
+package io.gossip.bench.peers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/**
+ * A child process with nodes of one Java library. It prints {@link Event}s, and executes these commands until its input ends:
+ *
+ * <pre>
+ * start NODE SEED
+ * broadcast NODE TEXT
+ * request NODE TEXT TARGET
+ * </pre>
+ */
+final class NodeHost {
+    /** Events are printed in batches, so that the launcher does not run while a broadcast is under way. */
+    private static final long BATCH_MS = 10;
+
+    private record Report(Event event, String node, String subject, long timeNs) {}
+
+    private final BlockingQueue<Report> reports = new LinkedBlockingQueue<>();
+    private final Map<String, PeerNode> nodes = new HashMap<>();
+    private final Library library;
+
+    private NodeHost(final Library library) {
+        this.library = library;
+    }
+
+    /** Takes the name of a {@link Library} constant. */
+    public static void main(final String[] arguments) {
+        final PrintStream out = System.out;
+        // JGroups prints a banner for each node.
+        System.setOut(System.err);
+        try {
+            final NodeHost host = new NodeHost(Library.valueOf(arguments[0]));
+            new Thread(() -> host.print(out), "reporter").start();
+            final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                host.execute(line.split(" ", -1));
+            }
+        } catch (final Exception | LinkageError e) {
+            System.getLogger(NodeHost.class.getName()).log(System.Logger.Level.ERROR, "a command failed", e);
+        } finally {
+            // The libraries' threads would keep the process alive, and their shutdown hooks would delay its end.
+            Runtime.getRuntime().halt(0);
+        }
+    }
+
+    private void execute(final String[] words) throws Exception {
+        final String name = words[1];
+        switch (words[0]) {
+            case "start" -> start(name, words[2]);
+            case "broadcast" -> {
+                report(Event.SENT, name, words[2]);
+                nodes.get(name).broadcast(words[2]);
+            }
+            case "request" -> {
+                report(Event.SENT, name, words[2]);
+                nodes.get(name).request(words[3], words[2]);
+            }
+            default -> throw new IllegalArgumentException("unknown command, command=" + words[0]);
+        }
+    }
+
+    private void start(final String name, final String seed) throws Exception {
+        final PeerNode.Listener listener = (event, subject) -> report(event, name, subject);
+        final PeerNode node =
+                switch (library) {
+                    case GOSSIP -> new GossipNode(name, seed, listener);
+                    case SCALECUBE -> new ScalecubeNode(name, seed, listener);
+                    case JGROUPS -> new JGroupsNode(name, seed, listener);
+                    case MEMBERLIST -> throw new IllegalArgumentException("memberlist runs in a Go program");
+                };
+        nodes.put(name, node);
+        report(Event.VERSION, name, version());
+        report(Event.JOINED, name, name);
+        report(Event.STARTED, name, node.seed());
+    }
+
+    private String version() throws IOException {
+        if (library == Library.GOSSIP) {
+            return "this-build";
+        }
+        final String artifact = library == Library.JGROUPS ? "org.jgroups/jgroups" : "io.scalecube/scalecube-cluster";
+        try (InputStream in = NodeHost.class.getResourceAsStream("/META-INF/maven/" + artifact + "/pom.properties")) {
+            final Properties properties = new Properties();
+            properties.load(in);
+            return properties.getProperty("version");
+        }
+    }
+
+    private void report(final Event event, final String node, final String subject) {
+        reports.add(new Report(event, node, subject, Event.nowNs()));
+    }
+
+    private void print(final PrintStream out) {
+        try {
+            while (true) {
+                final StringBuilder lines = new StringBuilder();
+                Report report = reports.take();
+                Thread.sleep(BATCH_MS);
+                for (; report != null; report = reports.poll()) {
+                    lines.append(report.event + " " + report.node + " " + report.subject + " " + report.timeNs + "\n");
+                }
+                out.print(lines);
+                out.flush();
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package io.gossip.bench.peers;
+
+import io.gossip.bench.report.Machine;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Measures one library after the other, and writes a report. */
+@Command(
+        name = "peers",
+        description = "Compares this library with memberlist, scalecube and JGroups on loopback: latency, cold and"
+                + " warm, idle traffic, and the detection of killed and frozen processes.",
+        sortOptions = false,
+        footer = {"", "Exit codes: 0 done, 1 a library failed or one named by --only cannot run, 2 wrong usage."})
+public final class PeersCommand implements Callable<Integer> {
+    private static final int MIN_NODES = PeerCluster.SEPARATE_NODES + 2;
+    private static final int MAX_NODES = 1_000;
+    private static final String NO_NAMESPACE =
+            "it needs a network namespace; use Linux with unshare, nsenter and ip, as root or with user namespaces";
+
+    /** memberlist and scalecube exchange their whole state every 30 s, and the idle time must include that. */
+    private static final ClusterRun.Durations FULL = durations(2, 10, 8, 30);
+
+    private static final ClusterRun.Durations QUICK = durations(1, 1, 1, 2);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Print this help.")
+    boolean isHelp;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "LIBRARY",
+            description = "The libraries to measure (default: ${COMPLETION-CANDIDATES}).")
+    private Set<Library> libraries = EnumSet.allOf(Library.class);
+
+    @Option(
+            names = "--measure",
+            split = ",",
+            paramLabel = "EXPERIMENT",
+            description = "What to measure (default: ${COMPLETION-CANDIDATES}).")
+    private Set<Experiment> experiments = EnumSet.allOf(Experiment.class);
+
+    @Option(names = "--nodes", paramLabel = "N", description = "The size of each cluster (default: ${DEFAULT-VALUE}).")
+    private int nodes = 64;
+
+    @Option(names = "--quick", description = "Warm up and sample for a second each. Too short for warm figures.")
+    private boolean isQuick;
+
+    @Option(
+            names = "--go",
+            paramLabel = "COMMAND",
+            description = "The Go command that builds the program for memberlist (default: ${DEFAULT-VALUE}).")
+    private String go = "go";
+
+    @Option(
+            names = "--jars",
+            paramLabel = "DIRECTORY",
+            description = "The jars of scalecube and JGroups (default: the folder 'peers' beside benchmarks.jar).")
+    private Path jars = Path.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)[0])
+            .resolveSibling("peers");
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIRECTORY",
+            defaultValue = "${sys:gossip.bench.out:-target/bench}",
+            description = "Where peers.md and the nodes' logs go (default: ${DEFAULT-VALUE}).")
+    private Path out;
+
+    private final PeersReport report = new PeersReport();
+
+    /** What was left out or failed, for the report. */
+    private final List<String> notes = new ArrayList<>();
+
+    /** Creates a command whose options the parser sets. */
+    public PeersCommand() {}
+
+    private static ClusterRun.Durations durations(
+            final int settle, final int warmUp, final int sampling, final int idle) {
+        return new ClusterRun.Durations(
+                Duration.ofSeconds(settle),
+                Duration.ofSeconds(warmUp),
+                Duration.ofSeconds(sampling),
+                Duration.ofSeconds(idle));
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        validate();
+        try (Network network = Network.open()) {
+            return run(network);
+        }
+    }
+
+    private int run(final Network network) throws IOException, InterruptedException {
+        final Map<Library, List<String>> commands = prepare(network);
+        if (commands.isEmpty()) {
+            return ExitCode.SOFTWARE;
+        }
+        final Set<Experiment> possible = EnumSet.copyOf(experiments);
+        if (!network.isIsolated() && possible.remove(Experiment.IDLE)) {
+            note("idle traffic is skipped: " + NO_NAMESPACE);
+        }
+        final String date = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+        final String profile = nodes + " nodes, " + (isQuick ? "quick" : "full");
+        final List<String> lines =
+                new ArrayList<>(Machine.now(HostPrograms.JVM_FLAGS).toMarkdown(date, profile));
+        boolean isComplete = commands.size() == libraries.size()
+                || !spec.commandLine().getParseResult().hasMatchedOption("--only");
+        for (final Library library : commands.keySet()) {
+            isComplete &= tryMeasure(library, commands.get(library), network, possible);
+        }
+        lines.addAll(report.toMarkdown());
+        notes.forEach(note -> lines.addAll(List.of("", note)));
+        final Path file = Files.write(out.resolve("peers.md"), lines);
+        spec.commandLine().getOut().println("\n" + String.join("\n", lines) + "\n\nWritten to " + file);
+        return isComplete ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private void validate() {
+        if (nodes < MIN_NODES || nodes > MAX_NODES) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "bench: unsupported cluster size, nodes=" + nodes + "; use " + MIN_NODES + " to " + MAX_NODES);
+        }
+        try {
+            Files.createDirectories(out);
+        } catch (final IOException e) {
+            throw new ParameterException(
+                    spec.commandLine(), "bench: cannot create the report's directory, out='" + out + "'", e);
+        }
+    }
+
+    /** Finds out before the first measurement which libraries cannot run. */
+    private Map<Library, List<String>> prepare(final Network network) throws InterruptedException {
+        final HostPrograms programs = new HostPrograms(jars, go, out);
+        final Map<Library, List<String>> commands = new EnumMap<>(Library.class);
+        for (final Library library : libraries) {
+            if (library.needsIsolation() && !network.isIsolated()) {
+                note(library.title() + " is skipped: " + NO_NAMESPACE);
+                continue;
+            }
+            try {
+                spec.commandLine().getOut().println(library.title() + ": preparing");
+                commands.put(library, programs.command(library));
+            } catch (final IOException e) {
+                note(library.title() + " is skipped: " + e.getMessage());
+            }
+        }
+        return commands;
+    }
+
+    private boolean tryMeasure(
+            final Library library, final List<String> command, final Network network, final Set<Experiment> possible)
+            throws InterruptedException {
+        final PrintWriter console = spec.commandLine().getOut();
+        final Consumer<String> progress = text -> console.println(library.title() + ": " + text);
+        final Path logFile = out.resolve("peers-" + library + ".log");
+        try (PeerCluster cluster = new PeerCluster(nodes)) {
+            Files.deleteIfExists(logFile);
+            progress.accept("starting " + nodes + " nodes");
+            cluster.start(network.enter(command), logFile);
+            report.add(library, new ClusterRun(cluster, network, isQuick ? QUICK : FULL, progress).run(possible));
+            return true;
+        } catch (final IOException | UncheckedIOException | IllegalStateException e) {
+            note(library.title() + " failed: " + e.getMessage() + "; see " + logFile);
+            return false;
+        }
+    }
+
+    private void note(final String text) {
+        notes.add(text);
+        spec.commandLine().getErr().println("bench: " + text);
+    }
+}

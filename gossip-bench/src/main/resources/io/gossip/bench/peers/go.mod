@@ -1,0 +1,5 @@
+module host
+
+go 1.18
+
+require github.com/hashicorp/memberlist v0.2.2

@@ -1,0 +1,2 @@
+/** Tests of {@code gossip bench peers}. */
+package io.gossip.bench.peers;
