@@ -44,6 +44,11 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-services</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-http</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -42,6 +42,7 @@ module io.gossip.api {
             io.gossip.http;
 
     uses io.gossip.spi.GossiperProvider;
+    uses io.gossip.spi.ModuleReporter;
     uses io.gossip.spi.SeedSourceProvider;
 
     // Says how records are written as JSON. The JVM passes over annotations that are not there.

@@ -7,4 +7,7 @@ module io.gossip.duties {
 
     exports io.gossip.duties;
     exports io.gossip.duties.shedlock;
+
+    provides io.gossip.spi.ModuleReporter with
+            io.gossip.duties.record.DutyReporter;
 }

@@ -1,7 +1,10 @@
 package io.gossip.docs;
 
+import io.gossip.GossipStore;
 import io.gossip.core.metric.Metric;
+import io.gossip.core.metric.ModuleMetrics;
 import io.gossip.core.metric.NodeMetrics;
+import io.gossip.spi.ModuleReporter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,7 +19,14 @@ final class MetricTable {
     static Table make() {
         final Table table = new Table("metric", "name in Prometheus", "tag", "meaning");
         final List<Metric> all = new ArrayList<>(NodeMetrics.ALL);
-        all.add(NodeMetrics.DUTY_SINCE);
+        for (final ModuleReporter.Gauge gauge :
+                ModuleMetrics.read(GossipStore.builder().nodeId("a").build())) {
+            final List<Metric.Series> series = gauge.series().keySet().stream()
+                    .map(tag -> new Metric.Series(tag, sample -> 0, sample -> 1))
+                    .toList();
+            all.add(new Metric(
+                    gauge.name(), Metric.Kind.GAUGE, gauge.unit(), gauge.description(), gauge.tag(), series));
+        }
         for (final Metric metric : all) {
             final String name = metric.prometheusName();
             table.row(

@@ -3,20 +3,15 @@ package io.gossip.http;
 import io.gossip.ClusterView;
 import io.gossip.Gossiper;
 import io.gossip.NodeHealth;
-import io.gossip.NodeId;
 import io.gossip.QuorumStatus;
 import io.gossip.spi.PlainText;
-import io.gossip.spi.duty.DutyTable;
 import io.gossip.spi.text.Json;
 import io.gossip.spi.view.SeenMembers;
-import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.EpochClock;
 
 /** The cluster as a node sees it, for the page: all text in it can be shown as it is. Any thread. */
 final class ClusterJson {
-    private static final int MAX_DUTIES = 1_000;
-
     private final Gossiper node;
     private final RecentEvents events;
     private final EpochClock clock;
@@ -46,30 +41,20 @@ final class ClusterJson {
                         health.problems().stream().map(ClusterJson::problem).toList())
                 .put("quorum", quorum(view.quorum()));
         final SaidValues said = hasValues ? SaidValues.read(node) : new SaidValues();
-        final SaidServices offered = hasValues ? SaidServices.read(node) : new SaidServices();
+        final ModuleTables tables = hasValues ? ModuleTables.read(node) : ModuleTables.EMPTY;
         json.put("hasValues", hasValues).put("keysLeftOut", said.keysLeftOut());
         json.put(
                 "members",
                 view.members().values().stream()
                         .filter(member -> SeenMembers.isMember(view, node.moduleSupport(), member.id()))
-                        .map(member -> member(member, said.of(member.id())).put("services", offered.of(member.id())))
+                        .map(member -> member(member, said.of(member.id()))
+                                .put("services", tables.rows("services", member.id())))
                         .toList());
-        json.put("duties", hasValues ? duties() : List.of()).put("places", offered.places());
+        json.put("duties", tables.rows("duties")).put("places", tables.rows("places"));
         return json.put(
                         "events",
                         events.latest().stream().map(ClusterJson::event).toList())
                 .toString();
-    }
-
-    private List<Json> duties() {
-        return DutyTable.shares(DutyTable.up(node)).stream()
-                .limit(MAX_DUTIES)
-                .map(share -> Json.object()
-                        .put("name", shown(share.duty()))
-                        .put("parts", share.partsText())
-                        .put("holder", shown(share.holder().map(NodeId::value).orElse("")))
-                        .put("since", share.sinceMs()))
-                .toList();
     }
 
     private static Json problem(final NodeHealth.Problem problem) {

@@ -2,9 +2,11 @@ package io.gossip.http;
 
 import io.gossip.Gossiper;
 import io.gossip.core.metric.Metric;
+import io.gossip.core.metric.ModuleMetrics;
 import io.gossip.core.metric.NodeMetrics;
 import io.gossip.core.metric.Sample;
 import io.gossip.core.metric.Sampler;
+import io.gossip.spi.ModuleReporter;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -35,11 +37,13 @@ final class MetricsText {
         for (final Metric metric : NodeMetrics.ALL) {
             write(metric, sample, out);
         }
-        if (!sample.duties().isEmpty()) {
-            final Metric since = NodeMetrics.DUTY_SINCE;
-            writeHead(since, out);
-            sample.duties().forEach((duty, seconds) -> out.append(since.prometheusName())
-                    .append('{' + labels + ',' + label(since.tag(), duty) + "} " + number(seconds) + '\n'));
+        for (final ModuleReporter.Gauge gauge : sample.moduleGauges()) {
+            if (!gauge.series().isEmpty()) {
+                final Metric metric = ModuleMetrics.definition(gauge);
+                writeHead(metric, out);
+                gauge.series().forEach((tag, value) -> out.append(metric.prometheusName())
+                        .append('{' + labels + ',' + label(metric.tag(), tag) + "} " + number(value) + '\n'));
+            }
         }
         return out.toString();
     }

@@ -4,7 +4,6 @@ import io.gossip.Gossiper;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.spi.PlainText;
-import io.gossip.spi.duty.DutyRecord;
 import io.gossip.spi.service.ZoneRecord;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class SaidValues {
         final SaidValues said = new SaidValues();
         int shown = 0;
         for (final String name : new TreeSet<>(node.storeKeys())) {
-            if (name.equals(DutyRecord.KEY.name()) || SaidServices.isFor(name)) {
+            if (ModuleTables.ownsKey(name)) {
                 // Has a place of its own.
                 continue;
             }

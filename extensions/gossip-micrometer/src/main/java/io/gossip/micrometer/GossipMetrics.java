@@ -4,6 +4,7 @@ import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.core.metric.Metric;
 import io.gossip.core.metric.Metric.Series;
+import io.gossip.core.metric.ModuleMetrics;
 import io.gossip.core.metric.NodeMetrics;
 import io.gossip.core.metric.Sample;
 import io.gossip.core.metric.Sampler;
@@ -19,7 +20,6 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
@@ -34,7 +34,7 @@ import org.agrona.concurrent.NanoClock;
 public final class GossipMetrics implements MeterBinder, AutoCloseable {
     private final List<Source> sources;
     private final List<Bound> bound = new ArrayList<>();
-    private final List<DutyMeters> duties = new ArrayList<>();
+    private final List<ModuleMeters> modules = new ArrayList<>();
 
     private record Source(Gossiper node, Sampler sampler, Tags tags) {}
 
@@ -79,15 +79,16 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     }
 
     private void bind(final Source source, final MeterRegistry registry) {
-        final DutyMeters ofDuties = new DutyMeters(registry, source.tags());
-        duties.add(ofDuties);
+        final ModuleMeters ofModules = new ModuleMeters(registry, source.tags(), source.sampler());
+        modules.add(ofModules);
+        ofModules.update(source.node(), ModuleMetrics.read(source.node()));
         for (final Metric metric : NodeMetrics.ALL) {
             for (final Series series : metric.series()) {
                 final Tags all =
                         metric.tag().isEmpty() ? source.tags() : source.tags().and(metric.tag(), series.tagValue());
                 // Else the registry keeps the old meter, and goes on asking a node that is closed.
                 registry.find(metric.name()).tags(all).meters().forEach(registry::remove);
-                bound.add(new Bound(registry, register(source, ofDuties, metric, series, all, registry)));
+                bound.add(new Bound(registry, register(source, ofModules, metric, series, all, registry)));
             }
         }
     }
@@ -95,7 +96,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     /** The registry refers to the node weakly; what reads the meters must not refer to it at all. */
     private static Meter register(
             final Source source,
-            final DutyMeters duties,
+            final ModuleMeters modules,
             final Metric metric,
             final Series series,
             final Tags all,
@@ -104,7 +105,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
         final Sampler sampler = source.sampler();
         final ToDoubleFunction<Gossiper> value = of -> {
             final Sample sample = sampler.read(of);
-            duties.show(sample.duties());
+            modules.update(of, sample.moduleGauges());
             return series.value().applyAsDouble(sample);
         };
         final String name = metric.name();
@@ -140,16 +141,17 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     /** Takes the meters out of the registries that they were bound to. Idempotent; the node goes on. */
     @Override
     public synchronized void close() {
-        for (final Bound one : bound) {
-            // A later node of that name may have put its own in its place.
-            final Meter.Id id = one.meter().getId();
-            if (one.registry().find(id.getName()).tags(id.getTags()).meters().stream()
-                    .anyMatch(meter -> meter == one.meter())) {
-                one.registry().remove(one.meter());
-            }
-        }
+        bound.forEach(one -> removeIfRegistered(one.registry(), one.meter()));
         bound.clear();
-        duties.forEach(meters -> meters.show(Map.of()));
-        duties.clear();
+        modules.forEach(ModuleMeters::close);
+        modules.clear();
+    }
+
+    /** Removes a meter, unless a later node with the same id has replaced it with its own. */
+    static void removeIfRegistered(final MeterRegistry registry, final Meter meter) {
+        final Meter.Id id = meter.getId();
+        if (registry.find(id.getName()).tags(id.getTags()).meters().stream().anyMatch(found -> found == meter)) {
+            registry.remove(meter);
+        }
     }
 }

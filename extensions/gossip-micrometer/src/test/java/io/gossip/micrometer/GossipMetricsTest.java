@@ -55,8 +55,11 @@ class GossipMetricsTest {
         try (Gossiper node = node("a")) {
             new GossipMetrics(node).bindTo(prometheus);
             assertEquals(
-                    NodeMetrics.ALL.stream()
-                            .flatMap(GossipMetricsTest::series)
+                    Stream.concat(
+                                    NodeMetrics.ALL.stream().flatMap(GossipMetricsTest::series),
+                                    Stream.of("free", "here")
+                                            .map(state -> "gossip_duties{cluster=\"shop\",node=\"a\",state=\"" + state
+                                                    + "\"}"))
                             .collect(Collectors.toCollection(TreeSet::new)),
                     Scrape.of(prometheus).values().keySet());
         }

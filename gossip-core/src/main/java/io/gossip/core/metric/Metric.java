@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
  * @param unit {@code bytes} or {@code seconds}; empty for a plain number
  * @param description what it says, in half a sentence
  * @param tag name of the tag that tells its series apart; empty where there is only one
- * @param series at least one, unless they come and go
+ * @param series at least one, except in the definition of an extension's gauge
  */
 public record Metric(String name, Kind kind, String unit, String description, String tag, List<Series> series) {
     /** How a metric moves. */

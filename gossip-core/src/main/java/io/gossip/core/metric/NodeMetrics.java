@@ -48,13 +48,6 @@ public final class NodeMetrics {
                             .map(FindingCode::text)
                             .map(code -> new Series(code, sample -> sample.hasProblem(code) ? 1 : 0))
                             .toList()),
-            new Metric(
-                    "gossip.duties",
-                    Kind.GAUGE,
-                    NO_UNIT,
-                    "Leases on shards and locks that this node holds (here) or that have no holder (free)",
-                    "state",
-                    List.of(new Series("here", Sample::dutiesHere), new Series("free", Sample::dutiesFree))),
             counter(
                     "gossip.changes",
                     NO_UNIT,
@@ -100,15 +93,6 @@ public final class NodeMetrics {
                     "Longest time between learning of a write and receiving it",
                     "",
                     List.of(new Series("", seconds(NodeCounter.LAG_LONGEST)))));
-
-    /** Has a series for each duty of which the node has something, and so none in most programs. */
-    public static final Metric DUTY_SINCE = new Metric(
-            "gossip.duty.since",
-            Kind.GAUGE,
-            SECONDS,
-            "When this node acquired its lease on the duty or lock, in seconds since 1970",
-            "duty",
-            List.of());
 
     private NodeMetrics() {}
 

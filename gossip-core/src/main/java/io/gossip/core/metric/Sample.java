@@ -4,14 +4,11 @@ import io.gossip.ClusterView;
 import io.gossip.Gossiper;
 import io.gossip.NodeCounter;
 import io.gossip.NodeHealth;
-import io.gossip.spi.duty.DutyTable;
+import io.gossip.spi.ModuleReporter;
 import io.gossip.spi.view.SeenMembers;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
 
 /** What a node said of itself at one moment, for the metrics. Immutable; it does not hold the node. */
 public final class Sample {
@@ -22,9 +19,7 @@ public final class Sample {
     private final double up;
     private final double suspected;
     private final double down;
-    private final Map<String, Double> duties = new TreeMap<>();
-    private final double dutiesHere;
-    private final double dutiesFree;
+    private final List<ModuleReporter.Gauge> moduleGauges;
     private final long probesAnswered;
     private final long probesHelped;
 
@@ -39,13 +34,7 @@ public final class Sample {
         suspected = count(members, true, true);
         up = count(members, true, false);
         down = members.isEmpty() ? Double.NaN : members.size() - up - suspected;
-        final List<DutyTable.Row> all = DutyTable.of(DutyTable.up(node));
-        final List<DutyTable.Row> here = all.stream()
-                .filter(row -> row.holder().equals(Optional.of(node.nodeId())))
-                .toList();
-        here.forEach(row -> duties.merge(row.part().duty(), row.sinceMs() / MS_IN_A_SECOND, Math::max));
-        dutiesHere = here.size();
-        dutiesFree = all.stream().filter(row -> row.holder().isEmpty()).count();
+        moduleGauges = ModuleMetrics.read(node);
         // A probe under way passes for one that was answered, until it was not.
         final long begun = count(NodeCounter.PROBES);
         final long indirect = count(NodeCounter.PROBES_INDIRECT);
@@ -92,17 +81,9 @@ public final class Sample {
         return down;
     }
 
-    /** @return since when the node has what it has of each duty, by the name of that, in seconds since 1970 */
-    public Map<String, Double> duties() {
-        return Collections.unmodifiableMap(duties);
-    }
-
-    double dutiesHere() {
-        return dutiesHere;
-    }
-
-    double dutiesFree() {
-        return dutiesFree;
+    /** {@return the gauges of the extensions on the class path} */
+    public List<ModuleReporter.Gauge> moduleGauges() {
+        return moduleGauges;
     }
 
     double probesAnswered() {

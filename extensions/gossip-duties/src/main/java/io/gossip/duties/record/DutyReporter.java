@@ -1,0 +1,71 @@
+package io.gossip.duties.record;
+
+import io.gossip.GossipStore;
+import io.gossip.NodeId;
+import io.gossip.spi.ModuleReporter;
+import io.gossip.spi.duty.DutyRecord;
+import io.gossip.spi.duty.DutyTable;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reports the holders of leases, as the records of live members name them. */
+public final class DutyReporter implements ModuleReporter {
+    private static final int MAX_ROWS = 1_000;
+    private static final double MS_PER_SECOND = 1_000;
+
+    /** Called by {@link java.util.ServiceLoader}. */
+    public DutyReporter() {}
+
+    @Override
+    public boolean ownsKey(final String key) {
+        return key.equals(DutyRecord.KEY.name());
+    }
+
+    @Override
+    public List<Gauge> gauges(final GossipStore store) {
+        final Map<String, Double> since = new HashMap<>();
+        double here = 0;
+        double free = 0;
+        for (final DutyTable.Row lease : DutyTable.of(DutyTable.up(store))) {
+            if (lease.holder().isEmpty()) {
+                free++;
+            } else if (lease.holder().get().equals(store.nodeId())) {
+                here++;
+                since.merge(lease.part().duty(), lease.sinceMs() / MS_PER_SECOND, Math::max);
+            }
+        }
+        return List.of(
+                new Gauge(
+                        "gossip.duties",
+                        "",
+                        "Leases on shards and locks that this node holds (here) or that have no holder (free)",
+                        "state",
+                        Map.of("here", here, "free", free)),
+                new Gauge(
+                        "gossip.duty.since",
+                        "seconds",
+                        "When this node acquired its lease on the duty or lock, in seconds since 1970",
+                        "duty",
+                        since));
+    }
+
+    @Override
+    public List<Row> rows(final GossipStore store) {
+        return DutyTable.shares(DutyTable.up(store)).stream()
+                .limit(MAX_ROWS)
+                .map(DutyReporter::row)
+                .toList();
+    }
+
+    private static Row row(final DutyTable.Share share) {
+        final Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("name", share.duty());
+        fields.put("parts", share.partsText());
+        fields.put("holder", share.holder().map(NodeId::value).orElse(""));
+        fields.put("since", share.sinceMs());
+        return new Row("duties", Optional.empty(), fields);
+    }
+}
