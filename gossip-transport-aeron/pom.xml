@@ -58,6 +58,41 @@
 
   <build>
     <plugins>
+      <!-- The oldest supported Aeron and its Agrona, for AeronVersionsTest. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>oldest-aeron</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/oldest-aeron</outputDirectory>
+              <stripVersion>true</stripVersion>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-client</artifactId>
+                  <version>1.44.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-driver</artifactId>
+                  <version>1.44.1</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.agrona</groupId>
+                  <artifactId>agrona</artifactId>
+                  <version>1.21.2</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

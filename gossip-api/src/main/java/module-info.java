@@ -29,6 +29,9 @@ module io.gossip.api {
     exports io.gossip.spi.queue to
             io.gossip.transport.aeron,
             io.gossip.transport.udp;
+    exports io.gossip.spi.tcp to
+            io.gossip.transport.aeron,
+            io.gossip.transport.udp;
     // Written by gossip-services and the core, read by all that show it.
     exports io.gossip.spi.service to
             io.gossip.core,
@@ -47,6 +50,7 @@ module io.gossip.api {
 
     // Says how records are written as JSON. The JVM passes over annotations that are not there.
     requires static com.fasterxml.jackson.annotation;
+    requires static jdk.net;
     requires transitive org.agrona;
     requires static org.jspecify;
 }

@@ -4,7 +4,7 @@
  */
 module io.gossip.transport.aeron {
     requires transitive io.gossip.api;
-    requires io.aeron.client;
+    requires transitive io.aeron.client;
     requires io.aeron.driver;
 
     exports io.gossip.transport.aeron;

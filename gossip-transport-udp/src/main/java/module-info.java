@@ -1,7 +1,6 @@
 /** The transport over datagrams, with TCP as the reliable lane. Runs without any JVM flag. */
 module io.gossip.transport.udp {
     requires transitive io.gossip.api;
-    requires static jdk.net;
 
     exports io.gossip.transport.udp;
 

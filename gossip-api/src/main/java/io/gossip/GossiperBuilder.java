@@ -4,6 +4,7 @@ import io.gossip.spi.Arguments;
 import io.gossip.spi.GossiperResources;
 import io.gossip.spi.NodeAccess;
 import io.gossip.spi.NodeOperations;
+import io.gossip.spi.TransportProvider;
 import io.gossip.spi.address.BindAddress;
 import io.gossip.spi.address.HostName;
 import io.gossip.spi.address.IpNetwork;
@@ -18,6 +19,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Collects what a {@link Gossiper} is made of; each setting is checked at once. Only {@link #nodeId} is required. The
@@ -46,6 +48,8 @@ public final class GossiperBuilder {
     private Optional<String> transport = Optional.empty();
     private final Map<String, String> transportOptions = new TreeMap<>();
     private AgentMode agentMode = AgentMode.OWN_THREAD;
+    private NamedIdleStrategy namedIdleStrategy = NamedIdleStrategy.BLOCK;
+    private Optional<IdleStrategy> idleStrategy = Optional.empty();
     private Duration joinTime = DEFAULT_JOIN_TIME;
     private int listenerCapacity = DEFAULT_LISTENER_CAPACITY;
     private Optional<Path> durableDirectory = Optional.empty();
@@ -477,6 +481,16 @@ public final class GossiperBuilder {
     }
 
     /**
+     * A transport given as an object instead of by name, for example one that uses the application's Aeron client.
+     *
+     * <p>If {@link #transport} is set as well, it must be this provider's name.
+     */
+    public GossiperBuilder transportProvider(final TransportProvider value) {
+        operations = operations.withTransportProvider(value);
+        return this;
+    }
+
+    /**
      * Sets one option of the transport by name.
      *
      * <p>Unknown ones are refused at the start.
@@ -494,6 +508,32 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder agentMode(final AgentMode value) {
         agentMode = Arguments.notNull(value, "agentMode");
+        return this;
+    }
+
+    /**
+     * How the node's thread waits for work: {@code block} (the default), {@code backoff}, {@code yield}, {@code spin}, or an Agrona {@code
+     * IdleStrategy}.
+     *
+     * <p>With {@code block} the thread sleeps until a packet, a write or a timer wakes it. The others poll: {@code spin} and {@code yield}
+     * keep a core busy, and {@code backoff} spins, yields and then parks for up to 1 ms. They need {@link AgentMode#OWN_THREAD}.
+     *
+     * @throws InvalidValueException when there is no strategy with that name
+     */
+    public GossiperBuilder idleStrategy(final String name) {
+        namedIdleStrategy = NamedIdleStrategy.parse(name);
+        idleStrategy = Optional.empty();
+        return this;
+    }
+
+    /**
+     * The same with a strategy of your own, which is called on the node's thread after each duty cycle.
+     *
+     * <p>Nothing wakes the thread while the strategy pauses, so packets, writes and timers are late by up to one pause. Do not share a
+     * stateful strategy between nodes.
+     */
+    public GossiperBuilder idleStrategy(final IdleStrategy value) {
+        idleStrategy = Optional.of(Arguments.notNull(value, "idleStrategy"));
         return this;
     }
 
@@ -659,6 +699,7 @@ public final class GossiperBuilder {
         }
         final NodeConfig config = node.membershipMode(modeToUse()).build();
         SettingConflicts.refuse(config, operations);
+        SettingConflicts.refuseTransport(transport, agentMode, operations());
         if (areKeysRequired && !hasKeys()) {
             throw new InvalidValueException("keys are required and none is set, requireKeys=true: name a key file by"
                     + " keyFile(…), GOSSIP_KEYS or gossip.keys, and check that the value is not empty");
@@ -679,9 +720,11 @@ public final class GossiperBuilder {
     }
 
     NodeOperations operations() {
-        return operations.maxByteBudget().isPresent() || isByteBudgetFixed
+        final NodeOperations budgeted = operations.maxByteBudget().isPresent() || isByteBudgetFixed
                 ? operations
                 : operations.withDefaultByteBudgets();
+        final Optional<IdleStrategy> idle = idleStrategy.isPresent() ? idleStrategy : namedIdleStrategy.create();
+        return idle.isPresent() ? budgeted.withIdleStrategy(idle.get()) : budgeted;
     }
 
     private MembershipMode modeToUse() {

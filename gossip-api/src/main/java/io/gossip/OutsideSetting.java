@@ -49,7 +49,9 @@ enum OutsideSetting {
     /** {@code transportOption}: {@code name=value} pairs, with commas. */
     TRANSPORT_OPTIONS,
     /** {@code durableDirectory}. */
-    DURABLE_DIRECTORY;
+    DURABLE_DIRECTORY,
+    /** {@code idleStrategy}: {@code block}, {@code backoff}, {@code yield} or {@code spin}. */
+    IDLE_STRATEGY;
 
     static final String PROPERTY_PREFIX = "gossip.";
     static final String VARIABLE_PREFIX = "GOSSIP_";
@@ -90,6 +92,7 @@ enum OutsideSetting {
             case TRANSPORT -> builder.transport(value);
             case TRANSPORT_OPTIONS -> setTransportOptions(value, builder);
             case DURABLE_DIRECTORY -> builder.durableDirectory(path(value));
+            case IDLE_STRATEGY -> builder.idleStrategy(value);
         }
     }
 

@@ -1,6 +1,8 @@
 package io.gossip;
 
 import io.gossip.spi.NodeOperations;
+import io.gossip.spi.TransportProvider;
+import java.util.Optional;
 import java.util.Set;
 
 /** Settings of a node that are right one by one, and wrong together. */
@@ -36,6 +38,25 @@ final class SettingConflicts {
                     "this node is none of the members: name it among them, give it one of their ids, or make it an"
                             + " onlooker(), nodeId="
                             + config.nodeId() + " members=" + members);
+        }
+    }
+
+    /** Refuses settings of the transport and of the node's thread that would have no effect. */
+    static void refuseTransport(final Optional<String> name, final AgentMode mode, final NodeOperations operations) {
+        final Optional<TransportProvider> provider = operations.transportProvider();
+        if (name.isPresent()
+                && provider.isPresent()
+                && !name.get().equals(provider.get().name())) {
+            throw new InvalidValueException(
+                    "two different transports are chosen, transport='" + Checks.shown(name.get())
+                            + "' transportProvider='" + provider.get().name()
+                            + "': remove one of them (from outside: GOSSIP_TRANSPORT)");
+        }
+        if (mode == AgentMode.INVOKER && operations.idleStrategy().isPresent()) {
+            throw new InvalidValueException(
+                    "an idle strategy needs the node's own thread, agentMode=INVOKER idleStrategy="
+                            + operations.idleStrategy().get().getClass().getSimpleName()
+                            + ": remove it (from outside: GOSSIP_IDLE_STRATEGY), and idle in the loop that calls doWork()");
         }
     }
 

@@ -12,6 +12,7 @@ import io.gossip.spi.NodeAccess;
 import io.gossip.spi.NodeOperations;
 import io.gossip.spi.SignHandler;
 import io.gossip.spi.TransportConfiguration;
+import io.gossip.spi.TransportProvider;
 import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.DutyRecord;
 import io.gossip.spi.file.Uninterrupted;
@@ -44,6 +45,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.BusySpinIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -61,8 +64,12 @@ class BadInputTest {
             "fromUtf8OrNull", "wire input: a verdict, never an exception");
 
     /** Packages that only modules of this project see. */
-    private static final Set<String> INTERNAL =
-            Set.of("io.gossip.spi.address.", "io.gossip.spi.counters.", "io.gossip.spi.queue.", "io.gossip.spi.text.");
+    private static final Set<String> INTERNAL = Set.of(
+            "io.gossip.spi.address.",
+            "io.gossip.spi.counters.",
+            "io.gossip.spi.queue.",
+            "io.gossip.spi.tcp.",
+            "io.gossip.spi.text.");
 
     /** Types whose methods are not called. */
     private static final Map<String, String> EXCLUDED_TYPES = Map.ofEntries(
@@ -125,6 +132,13 @@ class BadInputTest {
             entry(NodeAddress[].class, new NodeAddress[] {Samples.ADDRESS}),
             entry(OptionalLong.class, OptionalLong.empty()),
             entry(AgentMode.class, AgentMode.INVOKER),
+            entry(IdleStrategy.class, BusySpinIdleStrategy.INSTANCE),
+            entry(
+                    TransportProvider.class,
+                    Proxy.newProxyInstance(
+                            BadInputTest.class.getClassLoader(),
+                            new Class<?>[] {TransportProvider.class},
+                            (provider, method, arguments) -> null)),
             entry(ThreadFactory.class, (ThreadFactory) Thread::new),
             entry(Executor.class, (Executor) Runnable::run),
             entry(Runnable.class, (Runnable) () -> {}),

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * How a node is run: what the builder has collected beside its configuration. Grows by methods, so that it can. Nobody changes one that
@@ -39,6 +40,8 @@ public final class NodeOperations {
     private boolean hasDefaultByteBudgets;
     private String zone = "";
     private boolean isOnlooker;
+    private Optional<IdleStrategy> idleStrategy = Optional.empty();
+    private Optional<TransportProvider> transportProvider = Optional.empty();
 
     private NodeOperations() {}
 
@@ -59,6 +62,8 @@ public final class NodeOperations {
         copy.hasDefaultByteBudgets = hasDefaultByteBudgets;
         copy.zone = zone;
         copy.isOnlooker = isOnlooker;
+        copy.idleStrategy = idleStrategy;
+        copy.transportProvider = transportProvider;
         return copy;
     }
 
@@ -299,6 +304,38 @@ public final class NodeOperations {
         return next;
     }
 
+    /** {@return how the node's thread waits for work; empty if it blocks in {@link Transport#await}} */
+    public Optional<IdleStrategy> idleStrategy() {
+        return idleStrategy;
+    }
+
+    /**
+     * {@return a copy with this idle strategy}
+     *
+     * @throws InvalidValueException when it is null
+     */
+    public NodeOperations withIdleStrategy(final IdleStrategy value) {
+        final NodeOperations next = copy();
+        next.idleStrategy = Optional.of(Arguments.notNull(value, "idleStrategy"));
+        return next;
+    }
+
+    /** {@return the provider that opens the node's transport; empty if it is looked up by name} */
+    public Optional<TransportProvider> transportProvider() {
+        return transportProvider;
+    }
+
+    /**
+     * {@return a copy with this provider}
+     *
+     * @throws InvalidValueException when it is null
+     */
+    public NodeOperations withTransportProvider(final TransportProvider value) {
+        final NodeOperations next = copy();
+        next.transportProvider = Optional.of(Arguments.notNull(value, "transportProvider"));
+        return next;
+    }
+
     private List<Object> values() {
         return List.of(
                 seedSources,
@@ -315,7 +352,9 @@ public final class NodeOperations {
                 maxByteBudget,
                 hasDefaultByteBudgets,
                 zone,
-                isOnlooker);
+                isOnlooker,
+                idleStrategy,
+                transportProvider);
     }
 
     @Override
@@ -335,6 +374,7 @@ public final class NodeOperations {
                 + " toleratedPause=" + toleratedPause
                 + " "
                 + messageLimits + " http=" + http + " voters=" + voters + " dutyTime=" + dutyTime
-                + " maxByteBudget=" + maxByteBudget + " zone=" + zone + " onlooker=" + isOnlooker;
+                + " maxByteBudget=" + maxByteBudget + " zone=" + zone + " onlooker=" + isOnlooker + " idleStrategy="
+                + idleStrategy + " transportProvider=" + transportProvider;
     }
 }

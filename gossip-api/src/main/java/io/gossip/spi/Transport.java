@@ -163,6 +163,16 @@ public interface Transport extends AutoCloseable {
      */
     void await(long timeoutNs);
 
+    /**
+     * Returns the longest time that may pass between two calls of {@link #poll} when the caller does not {@link #await} in between. A
+     * transport that sends heartbeats of its own needs this. Callable from any thread.
+     *
+     * @return nanoseconds; {@code Long.MAX_VALUE} when there is no limit, as here
+     */
+    default long maxPollIntervalNs() {
+        return Long.MAX_VALUE;
+    }
+
     /** Ends a present or the next {@link #await}, even if there is a poll in between; callable from any thread. */
     void wakeup();
 

@@ -119,6 +119,11 @@ public abstract class TransportLayer implements Transport {
     }
 
     @Override
+    public long maxPollIntervalNs() {
+        return inner().maxPollIntervalNs();
+    }
+
+    @Override
     public void wakeup() {
         inner().wakeup();
     }

@@ -12,7 +12,7 @@ enum GossipModule {
     API(
             List.of("io.gossip", "io.gossip.spi.."),
             Set.of("io.gossip", "io.gossip.spi"),
-            Set.of("org.agrona", "com.fasterxml.jackson.annotation")),
+            Set.of("org.agrona", "com.fasterxml.jackson.annotation", "jdk.net")),
     STORE(
             List.of("io.gossip.store.."),
             Set.of("io.gossip.store"),
@@ -28,8 +28,7 @@ enum GossipModule {
             Set.of("HdrHistogram", "java.logging", "java.management", "java.naming"),
             API,
             STORE),
-    /** The module jdk.net may be missing. */
-    TRANSPORT_UDP(List.of("io.gossip.transport.udp.."), Set.of("io.gossip.transport.udp"), Set.of("jdk.net"), API),
+    TRANSPORT_UDP(List.of("io.gossip.transport.udp.."), Set.of("io.gossip.transport.udp"), Set.of(), API),
     /** The one module that needs a JVM flag, which is Agrona's. */
     TRANSPORT_AERON(
             List.of("io.gossip.transport.aeron.."),
@@ -138,6 +137,7 @@ enum GossipModule {
                         "io.gossip.spi.service to io.gossip.core,io.gossip.http,io.gossip.services",
                         "io.gossip.spi.view to io.gossip.core,io.gossip.http",
                         "io.gossip.spi.queue to io.gossip.transport.aeron,io.gossip.transport.udp",
+                        "io.gossip.spi.tcp to io.gossip.transport.aeron,io.gossip.transport.udp",
                         "io.gossip.spi.text to io.gossip.cli,io.gossip.http");
             case STORE -> Set.of("io.gossip.store.journal to io.gossip.core");
             case CORE ->
@@ -189,13 +189,10 @@ enum GossipModule {
         allowed.addAll(packages);
         reads.forEach(module -> allowed.addAll(module.packages));
         if (this == API) {
-            allowed.add("com.fasterxml.jackson.annotation");
+            allowed.addAll(List.of("com.fasterxml.jackson.annotation", "jdk.net"));
         }
         if (this == STORE) {
             allowed.add("net.openhft.chronicle..");
-        }
-        if (this == TRANSPORT_UDP) {
-            allowed.add("jdk.net");
         }
         if (this == CORE) {
             allowed.addAll(List.of("org.HdrHistogram..", "javax.crypto..", "javax.management..", "javax.naming.."));

@@ -40,7 +40,8 @@ final class OptionTable {
                 AeronTransportConfig.builder(ANY),
                 AeronTransportConfig.class,
                 StreamConfig.class,
-                DriverConfig.class);
+                DriverConfig.class,
+                Hidden.call(AeronTransportConfig.builder(ANY), "clientConfig").getClass());
     }
 
     private static Table make(final String options, final Object builder, final Class<?>... records) {

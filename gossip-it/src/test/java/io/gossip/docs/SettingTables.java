@@ -26,6 +26,7 @@ final class SettingTables {
             Map.entry("durableDirectory", "journal.md"),
             Map.entry("dutyTime", "duties.md"),
             Map.entry("http", "operations.md#over-http"),
+            Map.entry("idleStrategy", "transports.md#the-low-latency-recipe"),
             Map.entry("intervals", "#timing"),
             Map.entry("joinerCheck", "security.md#who-may-join"),
             Map.entry("keyFile", "security.md"),
@@ -36,6 +37,8 @@ final class SettingTables {
             Map.entry("retention", "#retention"),
             Map.entry("seeds", "#seeds"),
             Map.entry("toleratedPause", "#tolerating-pauses"),
+            Map.entry("transport", "transports.md"),
+            Map.entry("transportProvider", "transport-aeron.md#your-own-aeron-client"),
             Map.entry("voters", "duties.md"),
             Map.entry("zone", "operations.md#members-in-several-regions"));
 

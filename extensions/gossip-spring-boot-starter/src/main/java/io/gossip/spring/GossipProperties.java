@@ -40,6 +40,7 @@ record GossipProperties(
         String transport,
         List<String> transportOptions,
         String durableDirectory,
+        String idleStrategy,
         Duration drainTime) {
 
     private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(2);
@@ -77,6 +78,7 @@ record GossipProperties(
         set(requireKeys, builder::requireKeys);
         setText(transport, builder::transport);
         setList(transportOptions, options -> setTransportOptions(options, builder));
+        setText(idleStrategy, name -> builder.idleStrategy(name.strip()));
         // Bound as text, because Spring would resolve a relative path against the class path first.
         setText(durableDirectory, directory -> builder.durableDirectory(Path.of(directory.strip())));
     }

@@ -224,6 +224,7 @@ class GossipAutoConfigurationTest {
         Map.of(
                         "gossip.require-keys=true", "keys are required",
                         "gossip.transport=pigeon", "pigeon",
+                        "gossip.idle-strategy=nap", "no such idle strategy",
                         "gossip.transport-options=feathers=2", "feathers",
                         "gossip.transport-options=feathers", "must be name=value pairs")
                 .forEach((property, message) -> {

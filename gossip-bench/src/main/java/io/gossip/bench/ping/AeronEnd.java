@@ -1,66 +1,105 @@
 package io.gossip.bench.ping;
 
 import io.aeron.Aeron;
+import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.aeron.Subscription;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FragmentHandler;
-import io.gossip.transport.aeron.driver.DriverConnection;
-import io.gossip.transport.aeron.driver.Pauses;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.BusySpinIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 
-/** Aeron alone: a publication and a subscription, by a driver like that of the transport, with the same pauses. */
+/** The baseline: one publication and one subscription, with Aeron's own client, driver and idle strategies and no code of the transport. */
 final class AeronEnd implements PingEnd {
-    /** A time at which the driver's files are not looked at again: bare Aeron would not do it either. */
-    private static final long NEVER_LOOK = 0;
-
     private static final int STREAM_ID = 1;
     private static final int FRAGMENTS = 64;
-
-    /** Once at the end of a term. */
+    /** An offer has to be repeated at the end of a term. */
     private static final int ADMIN_RETRIES = 3;
+    /** The same as the transport's default. */
+    private static final String TERM = "term-length=65536";
 
-    private final DriverConnection connection;
+    private final MediaDriver driverOrNull;
+    private final AgentInvoker invokerOrNull;
+    private final Aeron aeron;
     private final boolean isIpc;
-    private final int termLength;
+    private final IdleStrategy idle;
     private final BufferClaim claim = new BufferClaim();
     private final Subscription subscription;
-    private final Pauses pauses;
     private final FragmentHandler adapter =
             (buffer, offset, length, header) -> this.handler.onPacket(buffer, offset, length);
     private final int port;
     private ExclusivePublication publication;
     private Handler handler;
 
-    /**
-     * @param isIpc whether both ends have one driver and use its memory; a port is a stream then
-     * @param maxParkNs longest pause between two looks at what has come
-     */
-    AeronEnd(final DriverConnection connection, final boolean isIpc, final int termLength, final long maxParkNs) {
-        this.connection = connection;
+    private AeronEnd(
+            final MediaDriver driverOrNull, final String directory, final boolean isIpc, final IdleStrategy idle) {
+        this.driverOrNull = driverOrNull;
+        this.invokerOrNull = driverOrNull == null ? null : driverOrNull.sharedAgentInvoker();
         this.isIpc = isIpc;
-        this.termLength = termLength;
-        this.pauses = new Pauses(maxParkNs);
+        this.idle = idle;
+        aeron = Aeron.connect(new Aeron.Context()
+                .aeronDirectoryName(directory)
+                .useConductorAgentInvoker(invokerOrNull != null)
+                .driverAgentInvoker(invokerOrNull));
         if (isIpc) {
-            // A number that the driver gives out once.
-            port = (int) (connection.aeron().nextCorrelationId() & Integer.MAX_VALUE);
-            subscription = connection.aeron().addSubscription("aeron:ipc", port);
+            // Over IPC the stream id serves as the port.
+            port = (int) (aeron.nextCorrelationId() & Integer.MAX_VALUE);
+            subscription = aeron.addSubscription("aeron:ipc", port);
         } else {
-            subscription = connection
-                    .aeron()
-                    .addSubscription("aeron:udp?reliable=false|endpoint=" + PingVariant.HOST + ":0", STREAM_ID);
+            subscription =
+                    aeron.addSubscription("aeron:udp?reliable=false|endpoint=" + PingVariant.HOST + ":0", STREAM_ID);
             port = boundPort();
         }
     }
 
+    /** Returns an end on UDP whose driver has one thread. That thread and the caller each idle with a strategy from the supplier. */
+    static AeronEnd withDriverThread(final Supplier<IdleStrategy> strategies) {
+        final MediaDriver driver = launch(ThreadingMode.SHARED, strategies.get());
+        return new AeronEnd(driver, driver.aeronDirectoryName(), false, strategies.get());
+    }
+
+    /** Returns an end on UDP whose caller spins and runs the driver, which is the fastest arrangement with one core per end. */
+    static AeronEnd spinning() {
+        final MediaDriver driver = launch(ThreadingMode.INVOKER, BusySpinIdleStrategy.INSTANCE);
+        return new AeronEnd(driver, driver.aeronDirectoryName(), false, BusySpinIdleStrategy.INSTANCE);
+    }
+
+    /** Returns an end on IPC through a running driver. */
+    static AeronEnd overIpc(final Path directory, final IdleStrategy idle) {
+        return new AeronEnd(null, directory.toString(), true, idle);
+    }
+
+    /** Starts a driver that deletes its directory when it is closed. */
+    static MediaDriver launch(final ThreadingMode mode, final IdleStrategy idle) {
+        return MediaDriver.launch(new MediaDriver.Context()
+                .aeronDirectoryName(CommonContext.generateRandomDirName())
+                .threadingMode(mode)
+                .sharedIdleStrategy(idle)
+                .dirDeleteOnShutdown(true));
+    }
+
     private int boundPort() {
         while (subscription.localSocketAddresses().isEmpty()) {
-            connection.work(NEVER_LOOK);
+            invoke();
             Thread.onSpinWait();
         }
         final String bound = subscription.localSocketAddresses().get(0);
         return Integer.parseInt(bound.substring(bound.lastIndexOf(':') + 1));
+    }
+
+    private void invoke() {
+        if (invokerOrNull != null) {
+            invokerOrNull.invoke();
+            aeron.conductorAgentInvoker().invoke();
+        }
     }
 
     @Override
@@ -70,12 +109,10 @@ final class AeronEnd implements PingEnd {
 
     @Override
     public void connect(final int peer) {
-        final Aeron aeron = connection.aeron();
-        final String term = "term-length=" + termLength;
         publication = isIpc
-                ? aeron.addExclusivePublication("aeron:ipc?" + term, peer)
+                ? aeron.addExclusivePublication("aeron:ipc?" + TERM, peer)
                 : aeron.addExclusivePublication(
-                        "aeron:udp?endpoint=" + PingVariant.HOST + ":" + peer + "|" + term, STREAM_ID);
+                        "aeron:udp?endpoint=" + PingVariant.HOST + ":" + peer + "|" + TERM, STREAM_ID);
     }
 
     @Override
@@ -85,6 +122,7 @@ final class AeronEnd implements PingEnd {
             position = publication.tryClaim(length, claim);
         }
         if (position <= 0) {
+            invoke();
             return false;
         }
         buffer.getBytes(offset, claim.buffer(), claim.offset(), length);
@@ -95,17 +133,17 @@ final class AeronEnd implements PingEnd {
     @Override
     public int poll(final Handler to) {
         handler = to;
-        connection.work(NEVER_LOOK);
+        invoke();
         return subscription.poll(adapter, FRAGMENTS);
     }
 
     @Override
     public void idle(final boolean hasWorked) {
-        pauses.idle(hasWorked ? 1 : 0);
+        idle.idle(hasWorked ? 1 : 0);
     }
 
     @Override
     public void close() {
-        connection.close();
+        CloseHelper.closeAll(aeron, driverOrNull);
     }
 }

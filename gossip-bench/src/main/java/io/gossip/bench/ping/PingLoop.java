@@ -1,12 +1,16 @@
 package io.gossip.bench.ping;
 
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.ThreadingMode;
 import io.gossip.spi.NioBuffer;
 import java.nio.file.Path;
-import java.util.function.Supplier;
+import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.BackoffIdleStrategy;
 
 /** Two ends in one process, which one thread drives without waiting: what a packet costs that is sent and received. */
 public final class PingLoop implements AutoCloseable {
+    private final MediaDriver driverOrNull;
     private final PingEnd from;
     private final PingEnd to;
     private final MutableDirectBuffer packet = NioBuffer.allocateDirect(Packets.LENGTH);
@@ -17,25 +21,28 @@ public final class PingLoop implements AutoCloseable {
     /** Over what. */
     public enum Over {
         /** Datagram channels. */
-        CHANNEL(() -> PingVariant.CHANNEL_SPIN.open(Path.of(""))),
+        CHANNEL,
         /** The UDP transport. */
-        UDP(() -> PingVariant.UDP_SPIN.open(Path.of(""))),
+        UDP,
         /** Aeron, by the memory of a driver of this process. */
-        MEMORY(PingVariant::bareMemory),
+        MEMORY,
         /** The Aeron transport, which takes the same way. */
-        AERON(() -> PingVariant.AERON_PARK_50.open(Path.of("")));
-
-        private final Supplier<PingEnd> open;
-
-        Over(final Supplier<PingEnd> open) {
-            this.open = open;
-        }
+        AERON
     }
 
     /** @param over opened twice */
     public PingLoop(final Over over) {
-        from = over.open.get();
-        to = over.open.get();
+        driverOrNull = over == Over.MEMORY ? AeronEnd.launch(ThreadingMode.SHARED, new BackoffIdleStrategy()) : null;
+        final Path directory = Path.of(driverOrNull == null ? "" : driverOrNull.aeronDirectoryName());
+        final PingVariant variant =
+                switch (over) {
+                    case CHANNEL -> PingVariant.CHANNEL_SPIN;
+                    case UDP -> PingVariant.UDP_SPIN;
+                    case MEMORY -> PingVariant.BARE_IPC_SPIN;
+                    case AERON -> PingVariant.AERON_SPIN;
+                };
+        from = variant.open(directory);
+        to = variant.open(directory);
         from.connect(to.port());
         to.connect(from.port());
     }
@@ -62,5 +69,6 @@ public final class PingLoop implements AutoCloseable {
     public void close() {
         from.close();
         to.close();
+        CloseHelper.close(driverOrNull);
     }
 }

@@ -19,8 +19,9 @@ import picocli.CommandLine.Option;
 /** Plays ping-pong over every transport and over what it is built on, in turn, round after round, and reports. */
 @Command(
         name = "transport",
+        subcommands = NodesCommand.class,
         description = "Round trips and packets per second between two processes, over the transports and, beside each,"
-                + " over what it is built on with the same idle strategy.",
+                + " over what it is built on.",
         sortOptions = false,
         footer = {"", "Exit codes: 0 done, 1 a process failed, 2 wrong usage."})
 public final class PingPongCommand implements Callable<Integer> {
@@ -36,7 +37,7 @@ public final class PingPongCommand implements Callable<Integer> {
             description = "Print this help.")
     private boolean isHelp;
 
-    @Option(names = "--quick", description = "One short round, under half a minute, instead of seven in six minutes.")
+    @Option(names = "--quick", description = "One short round, under a minute, instead of seven in nine minutes.")
     private boolean isQuick;
 
     @Option(names = "--rounds", paramLabel = "N", description = "How many rounds instead.")

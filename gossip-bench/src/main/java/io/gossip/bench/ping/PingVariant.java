@@ -1,19 +1,21 @@
 package io.gossip.bench.ping;
 
+import io.aeron.driver.Configuration;
 import io.gossip.NodeAddress;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.transport.aeron.AeronTransportProvider;
-import io.gossip.transport.aeron.driver.DriverConnection;
-import io.gossip.transport.aeron.driver.DriverEvents;
-import io.gossip.transport.aeron.driver.DriverSettings;
 import io.gossip.transport.udp.UdpTransportProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.BusySpinIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
 
 /** What is measured, each right after what it is compared with. */
 enum PingVariant {
@@ -21,17 +23,18 @@ enum PingVariant {
     UDP_SELECTOR("udp", CHANNEL_SELECTOR, Driver.NONE, 0),
     CHANNEL_SPIN("`DatagramChannel`, busy", null, Driver.NONE, 0),
     UDP_SPIN("udp, busy", CHANNEL_SPIN, Driver.NONE, 0),
-    BARE_PARK_10000("Aeron, pauses up to 10 ms", null, Driver.EMBEDDED, 10_000),
+    BARE_PARK_10000("Aeron, backoff", null, Driver.EMBEDDED, 10_000),
     AERON_PARK_10000("aeron", BARE_PARK_10000, Driver.EMBEDDED, 10_000),
-    BARE_PARK_50("Aeron, pauses up to 50 µs", null, Driver.EMBEDDED, 50),
-    AERON_PARK_50("aeron, `maxParkUs=50`", BARE_PARK_50, Driver.EMBEDDED, 50),
-    BARE_IPC_10000("Aeron IPC, pauses up to 10 ms", null, Driver.SHARED, 10_000),
-    AERON_IPC_10000("aeron, one driver", BARE_IPC_10000, Driver.SHARED, 10_000);
+    BARE_PARK_50("Aeron, backoff up to 50 µs", null, Driver.EMBEDDED, 50),
+    AERON_PARK_50("aeron, `threadingMode=SHARED`, `maxParkUs=50`", BARE_PARK_50, Driver.EMBEDDED, 50),
+    BARE_SPIN("Aeron, busy", null, Driver.EMBEDDED, 10_000),
+    AERON_SPIN("aeron, busy", BARE_SPIN, Driver.EMBEDDED, 10_000),
+    BARE_IPC_10000("Aeron IPC, backoff", null, Driver.SHARED, 10_000),
+    AERON_IPC_10000("aeron, one driver", BARE_IPC_10000, Driver.SHARED, 10_000),
+    BARE_IPC_SPIN("Aeron IPC, busy", null, Driver.SHARED, 10_000),
+    AERON_IPC_SPIN("aeron, one driver, busy", BARE_IPC_SPIN, Driver.SHARED, 10_000);
 
     static final String HOST = "127.0.0.1";
-
-    private static final long DRIVER_TIMEOUT_MS = 5_000;
-    private static final int TERM_LENGTH = 64 * 1024;
 
     private final String label;
     private final PingVariant baseline;
@@ -78,14 +81,11 @@ enum PingVariant {
         if (driver == Driver.NONE) {
             return baseline == null ? channel() : udp();
         }
-        final Optional<Path> shared = driver == Driver.SHARED ? Optional.of(directory) : Optional.empty();
-        return baseline == null
-                ? bareAeron(shared, driver == Driver.SHARED, TimeUnit.MICROSECONDS.toNanos(maxParkUs))
-                : aeron(shared);
+        return baseline == null ? bareAeron(directory) : aeron(directory);
     }
 
     private boolean isSpinning() {
-        return this == CHANNEL_SPIN || this == UDP_SPIN;
+        return name().endsWith("_SPIN");
     }
 
     private PingEnd channel() {
@@ -100,40 +100,33 @@ enum PingVariant {
         return new GossipEnd(new UdpTransportProvider().open(configuration(Map.of())), isSpinning());
     }
 
-    private PingEnd aeron(final Optional<Path> shared) {
-        final String park = Integer.toString(maxParkUs);
-        final Map<String, String> options = shared.isPresent()
-                ? Map.of("maxParkUs", park, "aeronDirectory", shared.get().toString())
-                : Map.of("maxParkUs", park);
-        return new GossipEnd(new AeronTransportProvider().open(configuration(options)), false);
+    private PingEnd aeron(final Path directory) {
+        final Map<String, String> options = new HashMap<>(Map.of("maxParkUs", Integer.toString(maxParkUs)));
+        if (driver == Driver.SHARED) {
+            options.put("aeronDirectory", directory.toString());
+        } else if (this == AERON_PARK_50) {
+            options.put("threadingMode", "SHARED");
+        }
+        return new GossipEnd(new AeronTransportProvider().open(configuration(options)), isSpinning());
     }
 
     private static TransportConfiguration configuration(final Map<String, String> options) {
         return new TransportConfiguration(new NodeAddress(HOST, 0), Optional.empty(), options);
     }
 
-    /** @return an end over the memory of a driver of this process, for two ends in one process */
-    static PingEnd bareMemory() {
-        final long maxParkNs = TimeUnit.MICROSECONDS.toNanos(BARE_IPC_10000.maxParkUs);
-        return bareAeron(Optional.empty(), true, maxParkNs);
+    private PingEnd bareAeron(final Path directory) {
+        if (driver == Driver.SHARED) {
+            return AeronEnd.overIpc(directory, isSpinning() ? BusySpinIdleStrategy.INSTANCE : backoff());
+        }
+        return isSpinning() ? AeronEnd.spinning() : AeronEnd.withDriverThread(this::backoff);
     }
 
-    private static PingEnd bareAeron(final Optional<Path> shared, final boolean isIpc, final long maxParkNs) {
-        final DriverSettings settings =
-                new DriverSettings(shared, DriverSettings.defaultParent(), DRIVER_TIMEOUT_MS, maxParkNs);
-        return new AeronEnd(DriverConnection.open(settings, new Loud()), isIpc, TERM_LENGTH, maxParkNs);
-    }
-
-    /** Nothing is expected to go wrong. */
-    private static final class Loud implements DriverEvents {
-        @Override
-        public void onDriverError(final Throwable error) {
-            System.err.println("the driver reports " + error);
-        }
-
-        @Override
-        public void onConnectFailed(final RuntimeException error) {
-            System.err.println("no driver " + error);
-        }
+    /** Returns the strategy that Aeron uses by default, which parks for at most 1 ms, or for less if the variant says so. */
+    private IdleStrategy backoff() {
+        return new BackoffIdleStrategy(
+                Configuration.IDLE_MAX_SPINS,
+                Configuration.IDLE_MAX_YIELDS,
+                Configuration.IDLE_MIN_PARK_NS,
+                Math.min(Configuration.IDLE_MAX_PARK_NS, TimeUnit.MICROSECONDS.toNanos(maxParkUs)));
     }
 }

@@ -51,7 +51,7 @@ final class SharedDriver implements AutoCloseable {
     }
 
     /** Files first, then what they were in. */
-    private static void delete(final Path folder) throws IOException {
+    static void delete(final Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             for (final Path path : all.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(path);

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Gossiper;
 import io.gossip.bench.report.Machine;
 import java.io.IOException;
 import java.util.List;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,13 +26,25 @@ class PingTest {
     /** One of each kind, for a moment; the others differ in pauses only. */
     @Tag("long")
     @ParameterizedTest
-    @EnumSource(names = {"CHANNEL_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "AERON_IPC_10000"})
+    @EnumSource(names = {"CHANNEL_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "BARE_SPIN", "AERON_IPC_10000"})
     void shouldPlayBetweenTwoProcesses(final PingVariant variant) throws IOException {
         final PingResult result = PingPongCommand.once(variant, MOMENT);
         assertTrue(result.count() > 0, result::toString);
         assertTrue(result.p50Ns() > 0 && result.p50Ns() <= result.p99Ns(), result::toString);
         assertTrue(result.p99Ns() <= result.p999Ns(), result::toString);
         assertTrue(result.packetsPerSecond() > 0, result::toString);
+    }
+
+    @Tag("long")
+    @Test
+    void shouldMeasureWritesAndAKillOnWholeNodes() throws IOException, InterruptedException {
+        final Histogram latencies = new Histogram(3);
+        try (WriteLatency cluster = new WriteLatency(false)) {
+            final List<Gossiper> nodes = cluster.start(NodeVariant.AERON_DRIVER_EACH, 3);
+            cluster.write(0, 50_000_000, latencies);
+            assertTrue(latencies.getTotalCount() > 0 && latencies.getMinValue() > 0);
+            assertTrue(KilledNode.timeUntilDownNs(NodeVariant.AERON_DRIVER_EACH, nodes) > 0);
+        }
     }
 
     /** As on a busy machine, where a span may be over before anything has happened. */

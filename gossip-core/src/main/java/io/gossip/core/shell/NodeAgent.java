@@ -6,11 +6,13 @@ import io.gossip.spi.Transport;
 import io.gossip.spi.UserCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -42,6 +44,8 @@ final class NodeAgent implements Runnable, UserCode.Steps {
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
     private final List<Upkeep> upkeep = new ArrayList<>();
     private final List<JoinWatch> watches = new ArrayList<>();
+    /** Empty if the thread blocks in the transport. */
+    private Optional<IdleStrategy> idleStrategy = Optional.empty();
     /** What the first command threw, until it has been told. */
     private Throwable failureOfFirst;
 
@@ -133,6 +137,11 @@ final class NodeAgent implements Runnable, UserCode.Steps {
         upkeep.add(task);
     }
 
+    /** Makes the thread poll, and pause as the strategy decides, instead of blocking in the transport. Before the first cycle. */
+    void pollWith(final IdleStrategy strategy) {
+        idleStrategy = Optional.of(strategy);
+    }
+
     /** Completes with the next cycle that finds it done. Protocol thread, or before the first cycle. */
     void watch(final JoinWatch watch) {
         watches.add(watch);
@@ -153,8 +162,7 @@ final class NodeAgent implements Runnable, UserCode.Steps {
         if (isEndRequested) {
             end();
         } else {
-            // After some work, too: what waits ends the wait at once, and costs less to find so than by another cycle.
-            rest(work == FAILED);
+            rest(work);
         }
         return true;
     }
@@ -166,12 +174,16 @@ final class NodeAgent implements Runnable, UserCode.Steps {
         LockSupport.parkNanos(PAUSE_NS);
     }
 
-    private void rest(final boolean hasFailed) {
+    private void rest(final int work) {
         // Interrupts mean nothing here, and an interrupted thread would not wait.
         Thread.interrupted();
-        if (hasFailed) {
+        if (work == FAILED) {
             LockSupport.parkNanos(PAUSE_NS);
+        } else if (idleStrategy.isPresent()) {
+            // A write or a command that has arrived during the cycle is work.
+            idleStrategy.get().idle(work == 0 && doorbell.isRung() ? 1 : work);
         } else {
+            // After some work, too: what waits ends the wait at once, and costs less to find so than by another cycle.
             transport.await(Math.min(idleNs(), MAX_SLEEP_NS));
         }
     }

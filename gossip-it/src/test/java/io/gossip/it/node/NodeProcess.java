@@ -5,6 +5,7 @@ import io.gossip.GossipException;
 import io.gossip.GossipNodeConfiguration;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
+import io.gossip.GossiperBuilder;
 import io.gossip.JoinResult;
 import io.gossip.NodeAddress;
 import io.gossip.NodeHealth;
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
  */
 public final class NodeProcess {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+    private static final String OPTION_PREFIX = "it.transport.";
+    private static final String ADVERTISE = "it.advertise";
 
     private final Gossiper node;
     private final Map<String, Integer> eventsByKind = new ConcurrentHashMap<>();
@@ -51,12 +54,31 @@ public final class NodeProcess {
      */
     public static void main(final String... arguments) throws IOException {
         final BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        try (Gossiper node = NodeSettings.parse(arguments).toBuilder().build()) {
+        final GossiperBuilder builder = NodeSettings.parse(arguments).toBuilder();
+        for (final String name : System.getProperties().stringPropertyNames()) {
+            if (name.startsWith(OPTION_PREFIX)) {
+                builder.transportOption(name.substring(OPTION_PREFIX.length()), System.getProperty(name));
+            }
+        }
+        if (System.getProperty(ADVERTISE) != null) {
+            builder.advertise(System.getProperty(ADVERTISE));
+        }
+        try (Gossiper node = builder.build()) {
             final NodeProcess process = new NodeProcess(node);
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
                 System.out.println(process.answer(line.split(" ", -1)));
             }
         }
+    }
+
+    /** Returns the JVM flag that sets a transport option of the node. */
+    public static String optionFlag(final String name, final String value) {
+        return "-D" + OPTION_PREFIX + name + "=" + value;
+    }
+
+    /** Returns the JVM flag that sets the node's advertised address. */
+    static String advertiseFlag(final NodeAddress address) {
+        return "-D" + ADVERTISE + "=" + address;
     }
 
     private String answer(final String... words) {

@@ -62,7 +62,8 @@ public final class RemoteCluster implements AutoCloseable {
         return launch(settings, classPath, List.of(), List.of());
     }
 
-    private RemoteNode launch(
+    /** Launches a node with a class path, words before its command line, and further JVM flags. */
+    RemoteNode launch(
             final NodeSettings settings,
             final String classPath,
             final List<String> prefix,

@@ -3,6 +3,7 @@ package io.gossip.it.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gossip.GossipEvent;
 import io.gossip.NodeAddress;
@@ -16,14 +17,17 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * The test's end of a {@link NodeProcess}. Every answer is waited for with a deadline; one thread at a time. Killed at the
@@ -219,6 +223,23 @@ public final class RemoteNode implements AutoCloseable {
             Thread.currentThread().interrupt();
             fail("interrupted, id=" + id, e);
         }
+    }
+
+    /** Stops the process with SIGSTOP until an action has run and a time has passed. Skips the test on Windows. */
+    public void freeze(final Duration minimum, final Runnable meanwhile) {
+        assumeFalse(OS.WINDOWS.isCurrentOs(), "needs POSIX signals");
+        signal("STOP");
+        final long endNs = System.nanoTime() + minimum.toNanos();
+        meanwhile.run();
+        while (System.nanoTime() - endNs < 0) {
+            LockSupport.parkNanos(endNs - System.nanoTime());
+        }
+        signal("CONT");
+    }
+
+    private void signal(final String name) {
+        final ProcessBuilder kill = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid());
+        assertEquals(0, FinishedProcess.run(kill).exitCode());
     }
 
     private String errorText() {

@@ -138,6 +138,14 @@ public final class UserClassPath {
                 .collect(Collectors.joining(File.pathSeparator));
     }
 
+    /** Returns the class path of a program that depends on the Aeron transport of the build with these jars. */
+    public static String aeronOf(final List<Path> jars) {
+        final Stream<String> transport =
+                jars.stream().map(Path::toString).filter(jar -> jar.contains("gossip-transport-aeron"));
+        return Stream.concat(transport, Stream.of(udpOf(jars), of(List.of("aeron-client", "aeron-driver"))))
+                .collect(Collectors.joining(File.pathSeparator));
+    }
+
     /** In the order of the names: whoever is measured beside another build looks for classes in as many places before they are found. */
     private static String of(final List<String> names) {
         final List<String> entries =

@@ -4,6 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.Subscription;
 import io.gossip.spi.Lane;
 import io.gossip.spi.address.IpLiteral;
+import io.gossip.transport.aeron.driver.DriverConnection;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -18,13 +19,13 @@ final class AeronEndpoint {
     /** Between two attempts: after a close, the driver takes a moment to let go of the socket. */
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final String MEMORY = "aeron:ipc";
+    private static final String MEMORY = "aeron:ipc?alias=" + Route.ALIAS;
 
     /** Streams in the driver's memory are everybody's: above what people choose. */
     private static final int MEMORY_STREAMS = 0x4000_0000;
 
     private final Aeron aeron;
-    private final AeronCounters counters;
+    private final NodeResources node;
     private final InetSocketAddress bind;
     private final EndpointStream packets;
     private final EndpointStream messages;
@@ -36,28 +37,23 @@ final class AeronEndpoint {
     private int port;
 
     /** @param bind port 0 for any free one */
-    AeronEndpoint(
-            final Aeron aeron,
-            final InetSocketAddress bind,
-            final IncomingLane packets,
-            final IncomingLane messages,
-            final AeronCounters counters) {
-        this.aeron = aeron;
-        this.counters = counters;
+    AeronEndpoint(final DriverConnection connection, final InetSocketAddress bind, final NodeResources node) {
+        this.aeron = connection.aeron();
+        this.node = node;
         this.bind = bind;
         this.port = bind.getPort();
         final String channel =
-                "aeron:udp?endpoint=" + text(bind, bind.getPort()) + "|tags=" + aeron.nextCorrelationId();
-        this.packets = overNetwork(packets, channel);
-        this.messages = overNetwork(messages, channel);
-        this.nearPackets = overMemory(packets);
-        this.nearMessages = overMemory(messages);
+                "aeron:udp?endpoint=" + text(bind, bind.getPort()) + "|tags=" + connection.newChannelTag(node.waiter());
+        this.packets = overNetwork(node.packets(), channel);
+        this.messages = overNetwork(node.messages(), channel);
+        this.nearPackets = overMemory(node.packets());
+        this.nearMessages = overMemory(node.messages());
         this.all = List.of(this.packets, this.messages, nearPackets, nearMessages);
     }
 
     private static EndpointStream overNetwork(final IncomingLane lane, final String channel) {
         final LaneTraits traits = lane.traits();
-        return new EndpointStream(lane, channel + traits.channelOption(), traits.streamId());
+        return new EndpointStream(lane, channel + traits.channelOption() + traits.channelSuffix(), traits.streamId());
     }
 
     /** Numbers that the driver gives out once. */
@@ -121,10 +117,36 @@ final class AeronEndpoint {
                 port = packets.subscription().localSocketAddresses().isEmpty() ? port : resolvedPort();
             }
         } catch (final RuntimeException e) {
-            counters.increment(AeronCounter.BIND_FAILURES);
+            onRefused(e);
             failure = e;
             nextNs = nowNs + RETRY_NS;
-            all.forEach(stream -> stream.reset(aeron));
+            close();
+        }
+    }
+
+    /** While the transport is being opened, the caller gets the cause as an exception instead. */
+    private void onRefused(final RuntimeException cause) {
+        if (node.counters().value(AeronCounter.DRIVERS_LOST) > 0) {
+            node.errors().onError(AeronCounter.BIND_FAILURES, "cannot listen again after a reconnect", cause);
+        } else {
+            node.counters().increment(AeronCounter.BIND_FAILURES);
+        }
+    }
+
+    /** Returns whether any peer currently publishes to this node over the network. */
+    boolean hasNetworkImages() {
+        return isReady()
+                && packets.subscription().imageCount() + messages.subscription().imageCount() > 0;
+    }
+
+    /** Removes the subscriptions. */
+    void close() {
+        for (final EndpointStream stream : all) {
+            try {
+                stream.reset(aeron);
+            } catch (final RuntimeException e) {
+                node.errors().onDriverError(e);
+            }
         }
     }
 

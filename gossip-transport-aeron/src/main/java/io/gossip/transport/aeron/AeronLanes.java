@@ -3,6 +3,7 @@ package io.gossip.transport.aeron;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Lane;
 import io.gossip.spi.PacketHandler;
+import io.gossip.spi.SignHandler;
 import io.gossip.spi.Transport;
 import io.gossip.spi.address.AddressResolver;
 import io.gossip.spi.address.Resolution;
@@ -11,71 +12,74 @@ import io.gossip.transport.aeron.driver.DriverConnection;
 import io.gossip.transport.aeron.driver.DriverConnector;
 import io.gossip.transport.aeron.driver.Interrupts;
 import io.gossip.transport.aeron.driver.Pauses;
+import io.gossip.transport.aeron.driver.Waiter;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
 /**
- * Both lanes, over one connection to the driver after the other. {@link #wakeup} belongs to any thread, all else to the
- * driving one, or to the closer once nobody drives any more.
+ * The duty cycle of a transport: sends, polls and waits on the current connection to the driver, and replaces a connection that is lost.
+ * Any thread may call {@link #wakeup}. All other methods are for the driving thread, or for the closing thread once no thread drives.
  *
- * <p>A wait has to look again and again, since nobody tells when something has come. The pauses in between go on from one wait to
- * the next, and are short again after a packet in either direction.
+ * <p>With an invoked driver the thread sleeps until data arrives. Otherwise it has to poll, with pauses that start short after a packet in
+ * either direction and then grow.
  */
 final class AeronLanes {
-    private final Setting setting;
+    /** The interval of Aeron's heartbeats. The client and an invoked driver run at least this often. */
+    static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final NodeResources node;
+    private final InetSocketAddress bind;
     private final DriverConnector connector;
     private final AddressResolver resolver;
-    private final Session.Incoming incoming;
+    private final ExitDetection tcp;
     private final AeronCounters counters;
+    private final Waiter waiter;
     private final UseGate gate;
     private final LongSupplier clock;
     private final Pauses pauses;
-    /** What others are told. */
+    /** The advertised address. */
     private NodeAddress self;
     /** Null while there is no driver. */
     private Session session;
 
-    private volatile Thread waiter;
     private volatile boolean isWakeupPending;
     private boolean isReliableFirst;
+    /** Whether the last wait has done the work that a poll begins with. */
+    private boolean hasJustWorked;
 
     /**
-     * What does not change.
+     * The node's place in the network.
      *
-     * @param config all settings
-     * @param bind where to listen, with the real port
-     * @param clock monotonic nanoseconds
+     * @param bind the address to listen on, with the actual port
+     * @param self the advertised address
+     * @param resolver resolves the names of peers
+     * @param tcp detects the exit of peers
      */
-    record Setting(AeronTransportConfig config, InetSocketAddress bind, LongSupplier clock) {}
-
-    /**
-     * What works beside the driving thread.
-     *
-     * @param connector finds the way back to the driver
-     * @param resolver looks up names
-     */
-    record Beside(DriverConnector connector, AddressResolver resolver) {}
+    record Network(InetSocketAddress bind, NodeAddress self, AddressResolver resolver, ExitDetection tcp) {}
 
     AeronLanes(
-            final Setting setting,
-            final Beside beside,
+            final NodeResources node,
+            final Network network,
             final Session session,
-            final Session.Incoming incoming,
+            final DriverConnector connector,
             final UseGate gate,
-            final AeronCounters counters) {
-        this.setting = setting;
-        this.connector = beside.connector();
-        this.resolver = beside.resolver();
-        this.self = session.self();
+            final LongSupplier clock) {
+        this.node = node;
+        this.bind = network.bind();
+        this.self = network.self();
+        this.resolver = network.resolver();
+        this.tcp = network.tcp();
         this.session = session;
-        this.incoming = incoming;
+        this.connector = connector;
         this.gate = gate;
-        this.counters = counters;
-        this.clock = setting.clock();
-        this.pauses = new Pauses(setting.config().driver().maxPark().toNanos());
+        this.clock = clock;
+        this.counters = node.counters();
+        this.waiter = node.waiter();
+        this.pauses = new Pauses(node.config().driver().maxPark().toNanos());
     }
 
     int send(
@@ -95,7 +99,7 @@ final class AeronLanes {
             counters.increment(AeronCounter.SENDS_UNRESOLVED);
             return resolution.isFailed() ? Transport.UNREACHABLE : Transport.BACK_PRESSURED;
         }
-        if (session == null) {
+        if (session == null || session.isLost()) {
             counters.increment(AeronCounter.SENDS_WITHOUT_DRIVER);
             return Transport.BACK_PRESSURED;
         }
@@ -103,16 +107,15 @@ final class AeronLanes {
         return session.send(lane, destination, address, buffer, offset, length, clock.getAsLong());
     }
 
-    /** Each message says where its sender is, so they go by new streams from now on. */
     void moveTo(final NodeAddress address) {
         self = address;
         if (session != null) {
-            session = session.movedTo(address);
+            session.moveTo(address);
         }
     }
 
     NodeAddress boundAddress() {
-        return SourceAddresses.toNodeAddress(setting.bind());
+        return SourceAddresses.toNodeAddress(bind);
     }
 
     List<NodeAddress> addressesOf(final NodeAddress destination) {
@@ -131,13 +134,28 @@ final class AeronLanes {
         resolver.onSilence(destination);
     }
 
+    void watch(final Set<NodeAddress> destinations) {
+        tcp.watcher().watch(destinations, clock.getAsLong());
+    }
+
+    void knock(final NodeAddress destination) {
+        tcp.watcher().probe(destination, clock.getAsLong());
+    }
+
+    void pollSigns(final SignHandler handler) {
+        tcp.watcher().poll(handler);
+    }
+
     int poll(final PacketHandler handler, final int limit) {
         final long nowNs = clock.getAsLong();
-        work(nowNs);
+        if (!hasJustWorked) {
+            work(nowNs);
+        }
+        hasJustWorked = false;
         if (session == null) {
             return 0;
         }
-        // In turn, so that a flood on one lane does not silence the other.
+        // The order alternates, so that a flood on one lane does not starve the other.
         isReliableFirst = !isReliableFirst;
         final Lane first = isReliableFirst ? Lane.RELIABLE : Lane.BEST_EFFORT;
         final Lane second = isReliableFirst ? Lane.BEST_EFFORT : Lane.RELIABLE;
@@ -149,53 +167,81 @@ final class AeronLanes {
         return polled;
     }
 
-    /** Calls no handler. */
-    private void work(final long nowNs) {
+    /** Does all work except delivering packets, and returns whether there is more to do at once. */
+    private boolean work(final long nowNs) {
         final boolean isInterrupted = Interrupts.pause();
         try {
-            if (session == null) {
-                connect();
+            waiter.pollSockets(nowNs);
+            tcp.runTimers(nowNs);
+            if (session == null && !tryConnect()) {
+                return false;
             }
-            if (session != null) {
-                session.work(nowNs);
-                if (session.isLost()) {
-                    counters.increment(AeronCounter.DRIVERS_LOST);
-                    final Session lost = session;
-                    session = null;
-                    lost.abandon();
-                }
+            final boolean hasMore = session.work(nowNs);
+            if (session.isLost()) {
+                counters.increment(AeronCounter.DRIVERS_LOST);
+                node.errors()
+                        .warn(
+                                "the connection to the media driver is lost, and the node is trying to reconnect, address="
+                                        + self);
+                closeSession();
             }
+            return hasMore;
         } finally {
             Interrupts.resume(isInterrupted);
         }
     }
 
-    private void connect() {
+    private boolean tryConnect() {
         final DriverConnection connection = connector.takeOrNull();
-        if (connection != null) {
-            counters.increment(AeronCounter.DRIVERS_CONNECTED);
-            final AeronEndpoint endpoint = new AeronEndpoint(
-                    connection.aeron(), setting.bind(), incoming.packets(), incoming.messages(), counters);
-            session = new Session(setting.config(), self, connection, endpoint, incoming, counters);
+        if (connection == null) {
+            return false;
         }
+        try {
+            session = new Session(node, self, connection, new AeronEndpoint(connection, bind, node));
+        } catch (final RuntimeException e) {
+            // The client has been closed since it was connected.
+            connection.close();
+            node.errors().onConnectFailed(e);
+            return false;
+        }
+        counters.increment(AeronCounter.DRIVERS_CONNECTED);
+        return true;
     }
 
     void await(final long timeoutNs) {
         final long beginNs = clock.getAsLong();
-        long nowNs = beginNs;
-        waiter = Thread.currentThread();
-        try {
-            while (nowNs - beginNs < timeoutNs && !isWoken()) {
-                work(nowNs);
-                if (session != null && session.isReadable()) {
-                    return;
-                }
-                LockSupport.parkNanos(this, Math.min(pauses.nextNs(), timeoutNs - (nowNs - beginNs)));
-                nowNs = clock.getAsLong();
+        for (long nowNs = beginNs; nowNs - beginNs < timeoutNs; nowNs = clock.getAsLong()) {
+            waiter.clearSignal();
+            if (isWoken()) {
+                return;
             }
-        } finally {
-            waiter = null;
+            final boolean hasMore = work(nowNs);
+            hasJustWorked = true;
+            if (tcp.watcher().hasEvents() || (session != null && session.isReadable())) {
+                return;
+            }
+            if (hasMore) {
+                pauses.reset();
+            } else {
+                sleep(timeoutNs - (nowNs - beginNs));
+            }
         }
+    }
+
+    private void sleep(final long leftNs) {
+        if (session != null && !session.needsPolling()) {
+            pauses.reset();
+            waiter.select(Math.min(leftNs, MAX_SLEEP_NS));
+            return;
+        }
+        final long pauseNs = Math.min(leftNs, pauses.nextNs());
+        if (pauseNs < Waiter.SELECT_RESOLUTION_NS) {
+            waiter.park(pauseNs);
+        } else {
+            waiter.select(pauseNs - pauseNs % Waiter.SELECT_RESOLUTION_NS);
+        }
+        // No socket reports what a pause waits for, so the next poll has to check.
+        hasJustWorked = false;
     }
 
     private boolean isWoken() {
@@ -208,20 +254,24 @@ final class AeronLanes {
 
     void wakeup() {
         isWakeupPending = true;
-        final Thread waiting = waiter;
-        if (waiting != null) {
-            LockSupport.unpark(waiting);
-        }
+        waiter.signal();
     }
 
-    /** Nobody drives any more, and nobody will. */
+    /** Called once, when no thread drives the transport any more. */
     void close() {
         resolver.close();
         connector.close();
+        // The selector goes first, because the driver's socket keeps its port for as long as it is registered there.
+        tcp.sockets().close();
         if (session != null) {
-            session.close();
-            session = null;
+            closeSession();
         }
+    }
+
+    private void closeSession() {
+        final Session closing = session;
+        session = null;
+        closing.close();
     }
 
     Session sessionOrNull() {

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
-/** The options by name: paths, and whole numbers otherwise; lengths in bytes, times in milliseconds or microseconds. */
+/** The options by name: paths, text and whole numbers. Lengths are in bytes, times in milliseconds or microseconds. */
 enum AeronOption {
     AERON_DIRECTORY("aeronDirectory", paths(Builder::aeronDirectory)),
     EMBEDDED_DIRECTORY("embeddedDirectory", paths(Builder::embeddedDirectory)),
@@ -27,7 +27,12 @@ enum AeronOption {
     RESOLVE_NEGATIVE_TTL("resolveNegativeTtlMs", times(Builder::resolveNegativeTtl)),
     DRIVER_TIMEOUT("driverTimeoutMs", times(Builder::driverTimeout)),
     MAX_PARK("maxParkUs", (builder, value) -> builder.maxPark(micros(value))),
-    IPC("ipc", (builder, value) -> builder.ipc(isOne(value)));
+    IPC("ipc", (builder, value) -> builder.ipc(isOne(value))),
+    PACKET_STREAM_ID("packetStreamId", ints((builder, value) -> builder.packetStreamId = value)),
+    MESSAGE_STREAM_ID("messageStreamId", ints((builder, value) -> builder.messageStreamId = value)),
+    CHANNEL_PARAMETERS("channelParameters", (builder, value) -> builder.channelParameters = value),
+    THREADING_MODE("threadingMode", (builder, value) -> builder.threadingMode = value),
+    CHECK_VERSION("checkVersion", (builder, value) -> builder.checkVersion = isOne(value));
 
     private static final int NANOS_PER_MICRO = 1_000;
 

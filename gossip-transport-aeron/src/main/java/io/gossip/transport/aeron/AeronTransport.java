@@ -5,10 +5,14 @@ import io.gossip.NodeAddress;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.Lane;
 import io.gossip.spi.PacketHandler;
+import io.gossip.spi.SignHandler;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportException;
+import io.gossip.transport.aeron.driver.OwnedClient;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
@@ -16,8 +20,9 @@ import org.agrona.DirectBuffer;
  * process or of another one. IPv4, IPv6, or both. Needs a JVM flag; without it, {@link #open} says which.
  *
  * <p>Threads: as {@link Transport} says, one drives it; {@link #wakeup}, {@link #close} and {@link #counters} are for any.
- * An embedded driver has one thread for all transports of this process; a driver that was lost is looked for on another,
- * which ends when it is found. Names are looked up on daemon threads that end with the last lookup.
+ * An embedded driver has no thread: it runs inside {@link #send}, {@link #poll} and {@link #await}, so a transport must be polled or
+ * waiting at least every {@link #maxPollIntervalNs}. A temporary thread reconnects after the loss of the driver. Names are looked up on
+ * daemon threads that end with the last lookup.
  *
  * <p>Failures: a destination that is a name, used for the first time, is {@link #BACK_PRESSURED} until it has been looked up,
  * and {@link #UNREACHABLE} when it was not found. Without a driver everything is BACK_PRESSURED until there is one again;
@@ -56,13 +61,12 @@ public final class AeronTransport implements Transport {
      * @param config all settings
      * @return an open transport
      * @throws InvalidValueException when the configuration is null
-     * @throws TransportException when a JVM flag is missing, no driver answers, or the address is in use, unknown, or not one
-     *     of this machine; the message names it
+     * @throws TransportException when a JVM flag is missing, the version of Aeron is not supported, no driver answers, or the address is
+     *     in use, unknown, or not one of this machine; the message names it
      */
     public static AeronTransport open(final AeronTransportConfig config) {
         Arguments.notNull(config, "config");
-        JvmFlags.require();
-        return Opening.open(config);
+        return Opening.open(config, AeronTransportConfig.builder(config.bind()).clientConfig(), Optional.empty());
     }
 
     @Override
@@ -174,6 +178,44 @@ public final class AeronTransport implements Transport {
     }
 
     @Override
+    public void watch(final Set<NodeAddress> destinations) {
+        if (gate.tryEnter()) {
+            try {
+                lanes.watch(destinations);
+            } finally {
+                gate.leave();
+            }
+        }
+    }
+
+    @Override
+    public void knock(final NodeAddress destination) {
+        if (gate.tryEnter()) {
+            try {
+                lanes.knock(destination);
+            } finally {
+                gate.leave();
+            }
+        }
+    }
+
+    @Override
+    public void pollSigns(final SignHandler handler) {
+        if (gate.tryEnter()) {
+            try {
+                lanes.pollSigns(handler);
+            } finally {
+                gate.leave();
+            }
+        }
+    }
+
+    @Override
+    public long maxPollIntervalNs() {
+        return AeronLanes.MAX_SLEEP_NS;
+    }
+
+    @Override
     public int poll(final PacketHandler handler, final int limit) {
         if (!gate.tryEnter()) {
             return 0;
@@ -211,7 +253,7 @@ public final class AeronTransport implements Transport {
 
     /** Ends an embedded driver under this transport, as if it had died. */
     void breakDriver() {
-        lanes.sessionOrNull().connection().breakDriver();
+        ((OwnedClient) lanes.sessionOrNull().connection()).breakDriver();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.address.BindAddress;
+import io.gossip.transport.aeron.driver.DriverSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,11 +16,11 @@ import java.util.Optional;
  *     families); port 0 takes any free port
  * @param advertise what to tell others instead of the bind address; required when that stands for all addresses; port 0 stands for the port
  *     that was bound
- * @param maxPacketLength longest packet, the same on all nodes. With 36 bytes and the host's name it must fit the path's MTU. <p>576 to 7,168
- *     bytes; longer ones are dropped on arrival. Beyond the MTU datagrams fragment, and one lost fragment loses all
- * @param maxReliableLength longest message, the same on all nodes. <p>128 KiB to 64 MiB; longer ones are dropped
- * @param resolveTtl how long a looked-up name is used
- * @param resolveNegativeTtl the same for a failed look-up. <p>And for an answer that leads to nobody who answers
+ * @param maxPacketLength the longest packet. Use the same value on all nodes. Together with 36 bytes of headers and the sender's host
+ *     name, it must fit the path MTU. <p>576 to 7,168 bytes; longer ones are dropped on arrival. Beyond the MTU datagrams fragment, and one lost fragment loses all
+ * @param maxReliableLength the longest reliable message. Use the same value on all nodes. <p>128 KiB to 64 MiB; longer ones are dropped
+ * @param resolveTtl how long a resolved host name is cached
+ * @param resolveNegativeTtl how long a failed name resolution is cached. <p>It also applies to an address at which no peer answers
  * @param streams bounds of the publications
  * @param driver which media driver
  */
@@ -86,6 +87,13 @@ public record AeronTransportConfig(
         private Duration driverTimeout = Duration.ofSeconds(5);
         private Duration maxPark = Duration.ofMillis(10);
         private boolean ipc = true;
+
+        // Set only by name, through AeronOption.
+        int packetStreamId = 7_946;
+        int messageStreamId = 7_947;
+        String channelParameters = "";
+        String threadingMode = DriverSettings.INVOKER;
+        boolean checkVersion = true;
 
         private Builder(final NodeAddress bind) {
             this.bind = bind;
@@ -214,6 +222,10 @@ public record AeronTransportConfig(
                     resolveNegativeTtl,
                     streams(),
                     new DriverConfig(aeronDirectory, embeddedDirectory, driverTimeout, maxPark, ipc));
+        }
+
+        ClientConfig clientConfig() {
+            return new ClientConfig(packetStreamId, messageStreamId, channelParameters, threadingMode, checkVersion);
         }
 
         private StreamConfig streams() {

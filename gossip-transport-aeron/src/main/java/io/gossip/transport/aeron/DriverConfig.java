@@ -9,13 +9,14 @@ import java.util.Optional;
 /**
  * Which media driver, and how it is watched.
  *
- * @param aeronDirectory directory of a driver that somebody else runs. <p>Unless set, the transports of this process with equal driver
+ * @param aeronDirectory the directory of an external media driver. <p>Unless set, the transports of this process with equal driver
  *     settings share one of its own
- * @param embeddedDirectory folder for the directory of an embedded driver. Unless set, {@code /dev/shm}, or the one for temporary files
- * @param timeout how long a driver may show no sign of life. Less finds its death sooner, and takes a stalled one for dead. <p>1 s to 1 h
- * @param maxPark longest pause between two looks at what has come. Less reacts sooner and costs more while idle. <p>1 µs to 100 ms, of {@code
- *     await} and of an embedded driver
- * @param ipc whether nodes of the same driver are reached over its memory
+ * @param embeddedDirectory where an embedded driver creates its directory. By default {@code /dev/shm}, or the temporary folder if
+ *     that is missing
+ * @param timeout how long a driver with its own threads may miss its heartbeat before it counts as dead. <p>1 s to 1 h
+ * @param maxPark the longest pause between two polls when the node does not run the driver itself. A shorter pause lowers latency and
+ *     costs more CPU. <p>1 µs to 100 ms. It also limits the pauses of an embedded driver in the threading mode SHARED
+ * @param ipc whether nodes of the same driver communicate over IPC
  */
 public record DriverConfig(
         Optional<Path> aeronDirectory,

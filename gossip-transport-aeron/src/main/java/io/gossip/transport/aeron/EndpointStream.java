@@ -47,12 +47,11 @@ final class EndpointStream {
     }
 
     void reset(final Aeron aeron) {
-        if (subscription != null) {
-            subscription.close();
-        } else if (registrationId != NONE) {
-            aeron.asyncRemoveSubscription(registrationId);
-        }
+        final long removedId = registrationId;
         subscription = null;
         registrationId = NONE;
+        if (removedId != NONE) {
+            aeron.asyncRemoveSubscription(removedId);
+        }
     }
 }

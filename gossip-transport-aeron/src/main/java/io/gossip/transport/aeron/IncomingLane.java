@@ -10,6 +10,8 @@ import io.gossip.spi.PacketHandler;
 import io.gossip.spi.address.AddressResolver;
 import io.gossip.spi.queue.MemoryBudget;
 import io.gossip.transport.aeron.message.MessageReader;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -32,6 +34,7 @@ final class IncomingLane implements ControlledFragmentHandler {
     private final long timeoutNs;
     private final NioBuffer piece;
     private final Long2ObjectHashMap<IncomingStream> streams = new Long2ObjectHashMap<>();
+    private final Queue<Long> endedImages = new ConcurrentLinkedQueue<>();
     private final ControlledFragmentHandler peeking = this::onPeek;
     private boolean isSomethingThere;
     private int incomplete;
@@ -98,7 +101,8 @@ final class IncomingLane implements ControlledFragmentHandler {
             // Another publication's turn in the same poll.
             return Action.ABORT;
         }
-        final IncomingStream stream = streamOf((Image) header.context());
+        final Image image = (Image) header.context();
+        final IncomingStream stream = streamOf(image);
         final MessageReader reader = stream.reader();
         final int end = offset + length;
         switch (reader.read(buffer, offset, length)) {
@@ -107,7 +111,8 @@ final class IncomingLane implements ControlledFragmentHandler {
             case NEXT -> onNext(stream, buffer, reader.bytesOffset(), end - reader.bytesOffset());
             case MALFORMED -> counters.increment(AeronCounter.STRANGERS_REFUSED);
         }
-        return isOver() ? Action.BREAK : Action.CONTINUE;
+        // The conductor of the application's client may have closed and unmapped the image during a slow handler.
+        return isOver() || image.isClosed() ? Action.BREAK : Action.CONTINUE;
     }
 
     private boolean isOver() {
@@ -217,17 +222,21 @@ final class IncomingLane implements ControlledFragmentHandler {
         counters.increment(AeronCounter.IMAGES_AVAILABLE);
     }
 
+    /** Called on the thread of the client's conductor, which is not the driving thread if the client is the application's. */
     void onUnavailable(final Image image) {
         counters.increment(AeronCounter.IMAGES_UNAVAILABLE);
-        final IncomingStream stream = streams.remove(image.correlationId());
-        if (stream != null) {
-            tearOff(stream);
-            stream.release();
-        }
+        endedImages.add(image.correlationId());
     }
 
     /** Drops messages whose rest does not come. */
     void work(final long now) {
+        for (Long imageId = endedImages.poll(); imageId != null; imageId = endedImages.poll()) {
+            final IncomingStream stream = streams.remove(imageId.longValue());
+            if (stream != null) {
+                tearOff(stream);
+                stream.release();
+            }
+        }
         if (incomplete == 0) {
             return;
         }
@@ -245,5 +254,6 @@ final class IncomingLane implements ControlledFragmentHandler {
             stream.release();
         }
         streams.clear();
+        endedImages.clear();
     }
 }

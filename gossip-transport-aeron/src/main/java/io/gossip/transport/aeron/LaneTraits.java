@@ -9,6 +9,7 @@ import io.gossip.transport.aeron.neighbour.Neighbour;
  * @param lane which
  * @param streamId its stream at every endpoint of the network
  * @param channelOption what its subscription says besides
+ * @param channelSuffix the alias and the application's parameters, for every UDP channel
  * @param maxLength longest packet or message
  * @param maxQueued bytes that may wait for one peer
  * @param isHeldBack whether what a connected peer has no room for is queued; else the sender is told
@@ -18,13 +19,11 @@ record LaneTraits(
         Lane lane,
         int streamId,
         String channelOption,
+        String channelSuffix,
         int maxLength,
         int maxQueued,
         boolean isHeldBack,
         Counts counts) {
-    private static final int PACKET_STREAM_ID = 7_946;
-    private static final int MESSAGE_STREAM_ID = 7_947;
-
     /** For packets to a peer that is just being found: some of the first, not a backlog. */
     private static final int HELD_PACKETS_LENGTH = 32 * 1024;
 
@@ -43,11 +42,12 @@ record LaneTraits(
             AeronCounter bytesLost,
             AeronCounter overlong) {}
 
-    static LaneTraits bestEffort(final AeronTransportConfig config) {
+    static LaneTraits bestEffort(final AeronTransportConfig config, final ClientConfig client) {
         return new LaneTraits(
                 Lane.BEST_EFFORT,
-                PACKET_STREAM_ID,
+                client.packetStreamId(),
                 "|reliable=false",
+                client.channelSuffix(),
                 config.maxPacketLength(),
                 HELD_PACKETS_LENGTH,
                 false,
@@ -61,11 +61,12 @@ record LaneTraits(
                         AeronCounter.PACKETS_OVERLONG));
     }
 
-    static LaneTraits reliable(final AeronTransportConfig config) {
+    static LaneTraits reliable(final AeronTransportConfig config, final ClientConfig client) {
         return new LaneTraits(
                 Lane.RELIABLE,
-                MESSAGE_STREAM_ID,
+                client.messageStreamId(),
                 "",
+                client.channelSuffix(),
                 config.maxReliableLength(),
                 config.streams().queueLength(),
                 true,

@@ -1,5 +1,6 @@
 package io.gossip.transport.aeron;
 
+import io.aeron.Aeron;
 import io.gossip.NodeAddress;
 import io.gossip.spi.TransportException;
 import io.gossip.spi.address.AddressResolver;
@@ -7,146 +8,237 @@ import io.gossip.spi.address.AddressResolver.Family;
 import io.gossip.spi.address.AddressResolver.ResolverTimes;
 import io.gossip.spi.address.BindAddress;
 import io.gossip.spi.address.LinkLocalZones;
+import io.gossip.spi.address.SourceAddresses;
+import io.gossip.spi.tcp.OpenSockets;
+import io.gossip.spi.tcp.PeerWatcher;
+import io.gossip.spi.tcp.SocketEvent;
+import io.gossip.transport.aeron.driver.BorrowedClient;
 import io.gossip.transport.aeron.driver.DriverConnection;
 import io.gossip.transport.aeron.driver.DriverConnector;
-import io.gossip.transport.aeron.driver.DriverEvents;
 import io.gossip.transport.aeron.driver.DriverSettings;
 import io.gossip.transport.aeron.driver.Interrupts;
+import io.gossip.transport.aeron.driver.OwnedClient;
+import io.gossip.transport.aeron.driver.Waiter;
+import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
-/** Puts a transport together: driver, endpoint, lanes, or nothing and an error. */
+/** Assembles a transport. If that fails, nothing stays open. */
 final class Opening {
     private static final int DESTINATIONS_REMEMBERED = 16_384;
 
-    /** Longer than a driver takes to let go of the socket of a client that it knows to be gone. */
-    private static final long BIND_PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
+    /** Longer than a driver takes to release the socket of a client that it knows to be gone. */
+    private static final long BIND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
-    /** A driver that lives may be busy with the publications of others; one that does not is noticed by its heartbeat. */
-    private static final long ANSWER_PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    /** A live driver may be busy with the publications of other clients. A dead one is detected by its heartbeat. */
+    private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
+    private static final int FREE_PORT_ATTEMPTS = 8;
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final AeronTransportConfig config;
+    private final ClientConfig client;
+    private final Optional<Supplier<Aeron>> applicationClient;
     private final AeronCounters counters = new AeronCounters();
     private final LongSupplier clock;
-    private final DriverEvents events = new Counting();
+    private final ErrorLog errors;
     private AeronLanes lanes;
     private final UseGate gate = new UseGate(() -> lanes.close());
 
-    private Opening(final AeronTransportConfig config) {
+    /** What has been opened so far, the latest first. */
+    private final Deque<Runnable> cleanups = new ArrayDeque<>();
+
+    private Opening(
+            final AeronTransportConfig config,
+            final ClientConfig client,
+            final Optional<Supplier<Aeron>> applicationClient) {
         this.config = config;
+        this.client = client;
+        this.applicationClient = applicationClient;
         final long originNs = System.nanoTime();
         this.clock = () -> System.nanoTime() - originNs;
+        this.errors = new ErrorLog(config.bind(), counters, clock);
     }
 
-    /** Counts what befalls the connections to the driver. */
-    private final class Counting implements DriverEvents {
-        @Override
-        public void onDriverError(final Throwable error) {
-            counters.increment(AeronCounter.DRIVER_ERRORS);
-        }
-
-        @Override
-        public void onConnectFailed(final RuntimeException error) {
-            counters.increment(AeronCounter.DRIVER_CONNECTS_FAILED);
-        }
-    }
-
-    static AeronTransport open(final AeronTransportConfig config) {
+    static AeronTransport open(
+            final AeronTransportConfig config,
+            final ClientConfig client,
+            final Optional<Supplier<Aeron>> applicationClient) {
+        final Opening opening = new Opening(config, client, applicationClient);
         final boolean isInterrupted = Interrupts.pause();
         try {
-            return new Opening(config).open();
+            return opening.assemble();
+        } catch (final LinkageError e) {
+            throw AeronVersions.incompatible(e);
         } finally {
+            opening.cleanups.forEach(Runnable::run);
             Interrupts.resume(isInterrupted);
         }
     }
 
-    private AeronTransport open() {
+    private AeronTransport assemble() {
+        checkEnvironment();
         final InetAddress host = BindAddress.find(config.bind());
-        final DriverSettings settings = settings(config.driver());
-        final DriverConnection connection = DriverConnection.open(settings, events);
-        try {
-            return open(host, settings, connection);
-        } catch (final RuntimeException | Error e) {
-            connection.close();
-            throw e;
-        }
-    }
-
-    private static DriverSettings settings(final DriverConfig driver) {
-        return new DriverSettings(
-                driver.aeronDirectory(),
-                driver.embeddedDirectory().orElseGet(DriverSettings::defaultParent),
-                driver.timeout().toMillis(),
-                driver.maxPark().toNanos());
-    }
-
-    private AeronTransport open(
-            final InetAddress host, final DriverSettings settings, final DriverConnection connection) {
-        counters.increment(AeronCounter.DRIVERS_CONNECTED);
         final AddressResolver resolver = resolver(host);
-        final Session.Incoming incoming = new Session.Incoming(
-                new IncomingLane(config, LaneTraits.bestEffort(config), counters, gate, resolver),
-                new IncomingLane(config, LaneTraits.reliable(config), counters, gate, resolver));
-        final AeronEndpoint endpoint = new AeronEndpoint(
-                connection.aeron(),
-                new InetSocketAddress(host, config.bind().port()),
-                incoming.packets(),
-                incoming.messages(),
-                counters);
-        take(connection, endpoint);
+        cleanups.push(resolver::close);
+        final OpenSockets sockets = openSelector();
+        cleanups.push(sockets::close);
+        final NodeResources node = new NodeResources(
+                config,
+                new IncomingLane(config, LaneTraits.bestEffort(config, client), counters, gate, resolver),
+                new IncomingLane(config, LaneTraits.reliable(config, client), counters, gate, resolver),
+                new Waiter(sockets, clock, errors),
+                counters,
+                errors);
+        final DriverConnection.Source source = source();
+        final DriverConnection connection = source.open();
+        cleanups.push(connection::close);
+        counters.increment(AeronCounter.DRIVERS_CONNECTED);
+        final ProbeListener listener = new ProbeListener(sockets, counters);
+        final AeronEndpoint endpoint = bind(connection, host, listener, node);
+
+        final InetSocketAddress bind = new InetSocketAddress(host, endpoint.port());
         final NodeAddress self = advertised(endpoint.port());
-        final Session session = new Session(config, self, connection, endpoint, incoming, counters);
-        final AeronLanes.Setting setting =
-                new AeronLanes.Setting(config, new InetSocketAddress(host, endpoint.port()), clock);
-        final AeronLanes.Beside beside = new AeronLanes.Beside(new DriverConnector(settings, events), resolver);
-        lanes = new AeronLanes(setting, beside, session, incoming, gate, counters);
+        final PeerWatcher watcher = new PeerWatcher(sockets, resolver, host, ProbeListener.greeting());
+        final AeronLanes.Network network =
+                new AeronLanes.Network(bind, self, resolver, new ExitDetection(sockets, watcher, listener));
+        final Session session = new Session(node, self, connection, endpoint);
+        lanes = new AeronLanes(node, network, session, new DriverConnector(source, errors), gate, clock);
+        cleanups.clear();
         return new AeronTransport(config, self, counters, gate, lanes);
     }
 
-    /** Waits until the driver has taken the endpoint; what may pass by itself, such as a socket that is just being closed, has some time. */
-    private void take(final DriverConnection connection, final AeronEndpoint endpoint) {
+    /** Binds the address for UDP and, if possible, for TCP. With port 0 it looks for a port that is free for both. */
+    private AeronEndpoint bind(
+            final DriverConnection connection,
+            final InetAddress host,
+            final ProbeListener listener,
+            final NodeResources node) {
+        final int port = config.bind().port();
+        for (int attempt = 1; ; attempt++) {
+            final AeronEndpoint endpoint = new AeronEndpoint(connection, new InetSocketAddress(host, port), node);
+            cleanups.push(endpoint::close);
+            take(connection, endpoint, node.waiter());
+            final InetSocketAddress bound = new InetSocketAddress(host, endpoint.port());
+            try {
+                listener.listen(bound);
+                return endpoint;
+            } catch (final IOException e) {
+                if (port != 0 || attempt == FREE_PORT_ATTEMPTS) {
+                    counters.increment(AeronCounter.TCP_ERRORS);
+                    errors.warn(
+                            "cannot listen on TCP, so peers will detect the exit of this process only by timeout, bind="
+                                    + SourceAddresses.toNodeAddress(bound) + " cause=" + e.getMessage()
+                                    + "; free that TCP port or choose another port");
+                    return endpoint;
+                }
+                endpoint.close();
+            }
+        }
+    }
+
+    private boolean isEmbedded() {
+        return applicationClient.isEmpty() && config.driver().aeronDirectory().isEmpty();
+    }
+
+    private void checkEnvironment() {
+        if (client.checkVersion()) {
+            AeronVersions.require(isEmbedded());
+        }
+        JvmFlags.require(isEmbedded());
+        final String property = System.getProperty("aeron.threading.mode");
+        if (isEmbedded() && property != null && !property.equals(client.threadingMode())) {
+            errors.warn("the embedded driver does not follow a system property, aeron.threading.mode=" + property
+                    + " threadingMode=" + client.threadingMode()
+                    + "; set the transport option threadingMode to change it");
+        }
+    }
+
+    private OpenSockets openSelector() {
+        try {
+            return OpenSockets.create(event -> {
+                if (event != SocketEvent.CLOSED) {
+                    counters.increment(
+                            event == SocketEvent.OPENED ? AeronCounter.TCP_CONNECTS : AeronCounter.TCP_ERRORS);
+                }
+            });
+        } catch (final IOException e) {
+            throw new TransportException("cannot open a selector, bind=" + config.bind() + " cause=" + e, e);
+        }
+    }
+
+    private DriverConnection.Source source() {
+        if (applicationClient.isPresent()) {
+            return () -> BorrowedClient.open(applicationClient.get());
+        }
+        final DriverConfig driver = config.driver();
+        final DriverSettings settings = new DriverSettings(
+                driver.aeronDirectory(),
+                driver.embeddedDirectory().orElseGet(DriverSettings::defaultParent),
+                driver.timeout().toMillis(),
+                driver.maxPark().toNanos(),
+                client.threadingMode());
+        return () -> OwnedClient.open(settings, errors);
+    }
+
+    /** Waits until the driver has bound the endpoint. A refusal is retried for a while, because a previous socket may still be closing. */
+    private void take(final DriverConnection connection, final AeronEndpoint endpoint, final Waiter waiter) {
         final long beginNs = clock.getAsLong();
-        final long patienceNs = patienceNs(connection);
+        final long bindTimeoutNs = bindTimeoutNs(connection);
+        long answeredNs = beginNs;
+        long inUseNs = beginNs;
         RuntimeException known = null;
         while (!endpoint.isReady()) {
             final long nowNs = clock.getAsLong();
+            waiter.pollSockets(nowNs);
+            connection.drainDriver();
             connection.work(nowNs);
             if (connection.isLost()) {
                 throw new TransportException("the media driver was lost, bind=" + config.bind(), null);
             }
             endpoint.work(nowNs);
-            final long waitedNs = nowNs - beginNs;
             if (endpoint.failureOrNull() != known) {
                 known = endpoint.failureOrNull();
-                if (waitedNs >= patienceNs
-                        || !AddressRefusal.isLocal(endpoint.bind().getAddress())) {
-                    throw refused(endpoint.bind(), known);
+                answeredNs = nowNs;
+                final AddressRefusal refusal = AddressRefusal.of(endpoint.bind());
+                inUseNs = refusal == AddressRefusal.OTHER ? inUseNs : nowNs;
+                // Only an address that is in use is worth the longer timeout; a wrong channel parameter is not.
+                if (refusal == AddressRefusal.NOT_LOCAL
+                        || nowNs - beginNs >= bindTimeoutNs
+                        || nowNs - inUseNs >= BIND_TIMEOUT_NS) {
+                    throw refused(refusal, known);
                 }
+                OwnedClient.releaseClosedSockets();
             }
-            if (waitedNs > ANSWER_PATIENCE_NS) {
+            if (nowNs - answeredNs > ANSWER_TIMEOUT_NS) {
                 throw new TransportException("the media driver does not answer, bind=" + config.bind(), known);
             }
             LockSupport.parkNanos(PAUSE_NS);
         }
     }
 
-    /** A driver of another process goes on holding the socket of a node that was killed, until it takes that for dead. */
-    private long patienceNs(final DriverConnection connection) {
-        return config.driver().aeronDirectory().isPresent()
-                ? BIND_PATIENCE_NS + connection.aeron().context().interServiceTimeoutNs()
-                : BIND_PATIENCE_NS;
+    /** An external driver holds the socket of a killed node until that client times out. */
+    private long bindTimeoutNs(final DriverConnection connection) {
+        return isEmbedded()
+                ? BIND_TIMEOUT_NS
+                : BIND_TIMEOUT_NS + connection.aeron().context().interServiceTimeoutNs();
     }
 
-    private TransportException refused(final InetSocketAddress address, final RuntimeException cause) {
-        final AddressRefusal refusal = AddressRefusal.of(address);
+    private TransportException refused(final AddressRefusal refusal, final RuntimeException cause) {
+        final String parameters =
+                client.channelParameters().isEmpty() ? "" : " channelParameters='" + client.channelParameters() + "'";
         return new TransportException(
-                refusal.fact() + ", bind=" + config.bind() + " cause=" + cause.getMessage() + refusal.remedy(), cause);
+                refusal.fact() + ", bind=" + config.bind() + parameters + " cause=" + cause.getMessage()
+                        + refusal.remedy(),
+                cause);
     }
 
     private NodeAddress advertised(final int port) {

@@ -108,7 +108,7 @@ final class OutgoingLane {
             stream = new OutgoingStream(parts, destination, address, route(destination, address), pieceLength);
         } catch (final RuntimeException e) {
             // The client is closed, as its next piece of work shows, or the driver takes no commands at present.
-            parts.counters().increment(AeronCounter.PUBLICATIONS_FAILED);
+            parts.errors().onError(AeronCounter.PUBLICATIONS_FAILED, "cannot add a publication", e);
             return null;
         }
         streams.put(destination, stream);
@@ -121,8 +121,8 @@ final class OutgoingLane {
                 "term-length=" + parts.config().termLength() + "|mtu=" + (pieceLength + FRAME_HEADER_LENGTH);
         final Neighbour neighbour = parts.neighbours().findOrNull(destination);
         return neighbour == null
-                ? Route.overNetwork(address, parts.bind(), parts.traits().streamId(), options)
-                : Route.overMemory(neighbour, parts.traits(), options);
+                ? Route.overNetwork(address, parts.bind(), parts.traits(), options)
+                : Route.overMemory(neighbour, parts.neighbours().wakeupOrNull(neighbour), parts.traits(), options);
     }
 
     /** Somebody has come to the driver, or left it: what waits for its receiver may be on the wrong way. */
@@ -155,18 +155,27 @@ final class OutgoingLane {
             stream.end();
         } catch (final RuntimeException e) {
             // The client is closed, and with it the publication.
-            parts.counters().increment(AeronCounter.DRIVER_ERRORS);
+            parts.errors().onDriverError(e);
         }
     }
 
-    /** Moves along what waits. */
-    void work(final long nowNs) {
+    /** Returns whether a stream is waiting for the driver or for its receiver. */
+    boolean isBusy() {
+        return !watched.isEmpty();
+    }
+
+    /** Publishes queued data and runs the timers. Returns whether any data was published. */
+    boolean work(final long nowNs) {
+        boolean hasPublished = false;
         if (neighbourChanges != parts.neighbours().changes()) {
             reroute();
         }
         for (int i = watched.size() - 1; i >= 0; i--) {
             final OutgoingStream stream = watched.get(i);
-            if (!isUseful(stream, nowNs)) {
+            final int queuedLength = stream.queuedLength();
+            final boolean isUseful = isUseful(stream, nowNs);
+            hasPublished |= stream.queuedLength() < queuedLength;
+            if (!isUseful) {
                 end(stream, AeronCounter.PUBLICATIONS_FAILED);
             } else if (!stream.isBusy()) {
                 stream.isWatched(false);
@@ -177,6 +186,7 @@ final class OutgoingLane {
         if (nowNs >= earliestNs) {
             runTimers(nowNs);
         }
+        return hasPublished;
     }
 
     private boolean isUseful(final OutgoingStream stream, final long nowNs) {
@@ -184,6 +194,9 @@ final class OutgoingLane {
             return stream.work(nowNs);
         } catch (final RuntimeException e) {
             // The driver refused the publication, or its file cannot be mapped.
+            parts.errors()
+                    .warn("the media driver refused a publication, destination=" + stream.destination() + " cause="
+                            + e);
             return false;
         }
     }

@@ -5,6 +5,7 @@ import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.gossip.spi.queue.MemoryBudget;
+import io.gossip.transport.aeron.driver.DriverConnection;
 import io.gossip.transport.aeron.message.MessageWriter;
 import io.gossip.transport.aeron.neighbour.DriverNeighbours;
 import java.net.InetSocketAddress;
@@ -13,7 +14,7 @@ import org.agrona.BitUtil;
 /**
  * What all publications of a lane share.
  *
- * @param aeron the client
+ * @param connection the client and its driver
  * @param neighbours who shares its driver
  * @param bind what packets leave from
  * @param traits of the lane
@@ -22,9 +23,10 @@ import org.agrona.BitUtil;
  * @param claim room in a term, while something is put there
  * @param memory what waits
  * @param counters where all is counted
+ * @param errors counts and logs errors
  */
 record OutgoingParts(
-        Aeron aeron,
+        DriverConnection connection,
         DriverNeighbours neighbours,
         InetSocketAddress bind,
         LaneTraits traits,
@@ -32,7 +34,12 @@ record OutgoingParts(
         MessageWriter writer,
         BufferClaim claim,
         MemoryBudget memory,
-        AeronCounters counters) {
+        AeronCounters counters,
+        ErrorLog errors) {
+
+    Aeron aeron() {
+        return connection.aeron();
+    }
 
     /** @return bytes that one datagram carries, headers of ours counted, so that a packet of the longest length is one */
     static int pieceLength(final AeronTransportConfig config, final MessageWriter writer) {

@@ -37,6 +37,9 @@ final class OutgoingStream {
     /** Whether the receiver had no room for what was sent last, which does not wait here. */
     private boolean isStalled;
 
+    /** The publication's window when the driver has sent everything. */
+    private long emptyWindow;
+
     private boolean isWatched;
     private long lastUsedNs;
     private long progressNs;
@@ -92,7 +95,19 @@ final class OutgoingStream {
 
     /** @return whether {@link #work} has something to do */
     boolean isBusy() {
-        return publication == null || !queue.isEmpty();
+        return publication == null || !queue.isEmpty() || hasUnsentData();
+    }
+
+    /** An invoked driver sends what flow control has held back only when it is invoked again. */
+    private boolean hasUnsentData() {
+        return !route.isIpc()
+                && parts.connection().isInvoked()
+                && isConnected
+                && publication.availableWindow() < emptyWindow;
+    }
+
+    int queuedLength() {
+        return queue.length();
     }
 
     /** @return whether the lane works on it; kept here, so that finding out costs nothing */
@@ -111,7 +126,7 @@ final class OutgoingStream {
             final long position = claim(parts.writer().wholeHeaderLength() + length);
             if (position > 0) {
                 parts.writer().putWhole(parts.claim().buffer(), parts.claim().offset(), buffer, offset, length);
-                parts.claim().commit();
+                commit();
                 return Transport.SENT;
             }
             if (isUseless(position)) {
@@ -138,9 +153,11 @@ final class OutgoingStream {
 
     /** @return a position, with room behind it to be filled and committed, or one of Aeron's negative codes */
     private long claim(final int length) {
-        long position = Publication.ADMIN_ACTION;
-        for (int i = 0; i < ADMIN_RETRIES && position == Publication.ADMIN_ACTION; i++) {
-            position = publication.tryClaim(length, parts.claim());
+        long position = tryClaim(length);
+        if (position == Publication.BACK_PRESSURED && parts.connection().isInvoked()) {
+            // Only the driver moves the limit after the receiver has made room.
+            parts.connection().invokeDriver();
+            position = tryClaim(length);
         }
         if (position > 0) {
             isConnected = true;
@@ -152,6 +169,25 @@ final class OutgoingStream {
             return route.isIpc() ? Publication.CLOSED : position;
         }
         return position;
+    }
+
+    private long tryClaim(final int length) {
+        emptyWindow = Math.max(emptyWindow, publication.availableWindow());
+        long position = Publication.ADMIN_ACTION;
+        for (int i = 0; i < ADMIN_RETRIES && position == Publication.ADMIN_ACTION; i++) {
+            position = publication.tryClaim(length, parts.claim());
+        }
+        return position;
+    }
+
+    /** Publishes the claimed frame, and makes sure that it does not wait for a sleeping thread. */
+    private void commit() {
+        parts.claim().commit();
+        if (!route.isIpc()) {
+            parts.connection().invokeDriver();
+        } else if (route.wakeupOrNull() != null) {
+            route.wakeupOrNull().run();
+        }
     }
 
     private boolean hold(final DirectBuffer buffer, final int offset, final int length, final long nowNs) {
@@ -226,7 +262,7 @@ final class OutgoingStream {
                             parts.claim().buffer(),
                             parts.claim().offset(),
                             length);
-            parts.claim().commit();
+            commit();
             queue.remove(Integer.BYTES + length);
             progressNs = nowNs;
         }

@@ -4,24 +4,34 @@ import io.gossip.transport.aeron.neighbour.Neighbour;
 import java.net.InetSocketAddress;
 
 /**
- * A way to a peer, as Aeron spells it.
+ * The Aeron channel and stream that lead to a peer.
  *
- * @param channel over the network, or over the memory of the driver that both ends share
- * @param streamId what the peer listens to there
- * @param isIpc whether it is the driver's memory, where a subscriber that is gone does not come back
+ * @param channel a UDP channel, or an IPC channel if both nodes share a driver
+ * @param streamId the stream on which the peer listens
+ * @param isIpc whether it is an IPC channel, to which a subscriber that has gone never returns
+ * @param wakeupOrNull wakes the peer if it is reached over IPC and runs in this process
  */
-record Route(String channel, int streamId, boolean isIpc) {
-    /** @param from what packets leave from: an address that the node listens at, or all */
+record Route(String channel, int streamId, boolean isIpc, Runnable wakeupOrNull) {
+    /** Marks this transport's channels in Aeron's tools. */
+    static final String ALIAS = "gossip";
+
+    /** Returns a route on which packets leave from the given local address, which may be the wildcard address. */
     static Route overNetwork(
-            final InetSocketAddress address, final InetSocketAddress from, final int streamId, final String options) {
+            final InetSocketAddress address,
+            final InetSocketAddress from,
+            final LaneTraits traits,
+            final String options) {
         final String local = from.getAddress().isAnyLocalAddress() ? "" : "|interface=" + AeronEndpoint.text(from, 0);
         return new Route(
-                "aeron:udp?endpoint=" + AeronEndpoint.text(address, address.getPort()) + local + "|" + options,
-                streamId,
-                false);
+                "aeron:udp?endpoint=" + AeronEndpoint.text(address, address.getPort()) + local + "|" + options
+                        + traits.channelSuffix(),
+                traits.streamId(),
+                false,
+                null);
     }
 
-    static Route overMemory(final Neighbour neighbour, final LaneTraits traits, final String options) {
-        return new Route("aeron:ipc?" + options, traits.streamId(neighbour), true);
+    static Route overMemory(
+            final Neighbour neighbour, final Runnable wakeupOrNull, final LaneTraits traits, final String options) {
+        return new Route("aeron:ipc?" + options + "|alias=" + ALIAS, traits.streamId(neighbour), true, wakeupOrNull);
     }
 }

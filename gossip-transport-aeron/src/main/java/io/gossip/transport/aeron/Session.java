@@ -12,94 +12,77 @@ import io.gossip.transport.aeron.neighbour.DriverNeighbours;
 import java.net.InetSocketAddress;
 import org.agrona.DirectBuffer;
 
-/** All that lives as long as one connection to the driver. Driving thread only. */
+/** The subscriptions, publications and announcement of a node on one connection to the driver. Not thread-safe. */
 final class Session {
-    private final AeronTransportConfig config;
+    private final NodeResources node;
     private final DriverConnection connection;
     private final AeronEndpoint endpoint;
-    private final Incoming incoming;
-    private final NodeAddress self;
     private final DriverNeighbours neighbours;
-    private final OutgoingLane packets;
-    private final OutgoingLane messages;
-    private final AeronCounters counters;
+    private NodeAddress self;
+    private OutgoingLane packets;
+    private OutgoingLane messages;
     private boolean isAnnounced;
     private boolean isNetworkFirst;
 
-    /**
-     * What comes in, which outlives connections.
-     *
-     * @param packets best-effort lane
-     * @param messages reliable lane
-     */
-    record Incoming(IncomingLane packets, IncomingLane messages) {}
-
-    /**
-     * @param self what others are told
-     * @param connection taken over
-     * @param endpoint of that connection, perhaps not ready yet
-     */
+    /** Takes ownership of a connection and of an endpoint on it, which need not be ready yet. */
     Session(
-            final AeronTransportConfig config,
+            final NodeResources node,
             final NodeAddress self,
             final DriverConnection connection,
-            final AeronEndpoint endpoint,
-            final Incoming incoming,
-            final AeronCounters counters) {
-        this.config = config;
-        this.counters = counters;
+            final AeronEndpoint endpoint) {
+        this.node = node;
         this.connection = connection;
         this.endpoint = endpoint;
-        this.incoming = incoming;
-        this.self = self;
-        this.neighbours = config.driver().ipc() ? new DriverNeighbours(connection.aeron()) : DriverNeighbours.none();
-        final MessageWriter writer = new MessageWriter(self);
-        final BufferClaim claim = new BufferClaim();
-        final MemoryBudget memory = new MemoryBudget(config.streams().memoryLength());
-        final int pieceLength = OutgoingParts.pieceLength(config, writer);
-        packets = new OutgoingLane(
-                new OutgoingParts(
-                        connection.aeron(),
-                        neighbours,
-                        endpoint.bind(),
-                        LaneTraits.bestEffort(config),
-                        config.streams(),
-                        writer,
-                        claim,
-                        memory,
-                        counters),
-                pieceLength);
-        messages = new OutgoingLane(
-                new OutgoingParts(
-                        connection.aeron(),
-                        neighbours,
-                        endpoint.bind(),
-                        LaneTraits.reliable(config),
-                        config.streams(),
-                        writer,
-                        claim,
-                        memory,
-                        counters),
-                pieceLength);
+        this.neighbours = node.config().driver().ipc()
+                ? DriverNeighbours.of(connection.aeron(), node.waiter()::signal)
+                : DriverNeighbours.none();
+        sendAs(self);
+    }
+
+    private void sendAs(final NodeAddress address) {
+        self = address;
+        final MessageWriter writer = new MessageWriter(address);
+        final MemoryBudget memory = new MemoryBudget(node.config().streams().memoryLength());
+        packets = outgoing(node.packets().traits(), writer, memory);
+        messages = outgoing(node.messages().traits(), writer, memory);
+        isAnnounced = false;
         announce();
     }
 
-    NodeAddress self() {
-        return self;
+    private OutgoingLane outgoing(final LaneTraits traits, final MessageWriter writer, final MemoryBudget memory) {
+        return new OutgoingLane(
+                new OutgoingParts(
+                        connection,
+                        neighbours,
+                        endpoint.bind(),
+                        traits,
+                        node.config().streams(),
+                        writer,
+                        new BufferClaim(),
+                        memory,
+                        node.counters(),
+                        node.errors()),
+                OutgoingParts.pieceLength(node.config(), writer));
     }
 
-    /** @return one in place of this, over the same connection; what waits to be sent is lost */
-    Session movedTo(final NodeAddress address) {
+    /** Changes the advertised address. Every message contains it, so queued messages are dropped and new publications are opened. */
+    void moveTo(final NodeAddress address) {
         packets.close();
         messages.close();
-        return new Session(config, address, connection, endpoint, incoming, counters);
+        sendAs(address);
     }
 
     private void announce() {
-        if (!isAnnounced && endpoint.isReady()) {
-            isAnnounced = true;
+        if (isAnnounced || !endpoint.isReady()) {
+            return;
+        }
+        isAnnounced = true;
+        try {
             neighbours.announce(
                     self, endpoint.memoryStreamId(Lane.BEST_EFFORT), endpoint.memoryStreamId(Lane.RELIABLE));
+        } catch (final RuntimeException e) {
+            // The other nodes of this driver use the network instead.
+            node.errors().onDriverError(e);
         }
     }
 
@@ -115,18 +98,32 @@ final class Session {
         return outgoing.send(destination, address, buffer, offset, length, nowNs);
     }
 
-    /** Goes on with everything but handing over. Calls no handler. */
-    void work(final long nowNs) {
-        connection.work(nowNs);
+    /** Does all work except delivering packets, and returns whether it made progress or has more to do at once. */
+    boolean work(final long nowNs) {
+        // IPC needs the driver only for flow control, so it does not pay for the system calls of a duty cycle.
+        if (node.waiter().takeDriverReadable() || isWaitingForDriver() || endpoint.hasNetworkImages()) {
+            connection.drainDriver();
+        }
+        final boolean hasMore = connection.work(nowNs);
         if (connection.isLost()) {
-            return;
+            return false;
         }
         endpoint.work(nowNs);
         announce();
-        packets.work(nowNs);
-        messages.work(nowNs);
-        incoming.packets().work(nowNs);
-        incoming.messages().work(nowNs);
+        final boolean hasSentPackets = packets.work(nowNs);
+        final boolean hasSentMessages = messages.work(nowNs);
+        node.packets().work(nowNs);
+        node.messages().work(nowNs);
+        return hasMore || hasSentPackets || hasSentMessages;
+    }
+
+    private boolean isWaitingForDriver() {
+        return !endpoint.isReady() || packets.isBusy() || messages.isBusy();
+    }
+
+    /** Returns whether something can happen that wakes no thread, so that the node has to poll. */
+    boolean needsPolling() {
+        return !connection.isInvoked() || connection.isRecovering() || isWaitingForDriver();
     }
 
     boolean isLost() {
@@ -137,8 +134,8 @@ final class Session {
         if (!endpoint.isReady()) {
             return 0;
         }
-        final IncomingLane from = lane == Lane.BEST_EFFORT ? incoming.packets() : incoming.messages();
-        // In turn, so that a flood from one side does not silence the other.
+        final IncomingLane from = lane == Lane.BEST_EFFORT ? node.packets() : node.messages();
+        // The order alternates, so that a flood from one side does not starve the other.
         isNetworkFirst = !isNetworkFirst;
         final Subscription first = isNetworkFirst ? endpoint.ofNetwork(lane) : endpoint.ofMemory(lane);
         final Subscription second = isNetworkFirst ? endpoint.ofMemory(lane) : endpoint.ofNetwork(lane);
@@ -148,30 +145,27 @@ final class Session {
 
     boolean isReadable() {
         return endpoint.isReady()
-                && (isReadable(incoming.packets(), Lane.BEST_EFFORT) || isReadable(incoming.messages(), Lane.RELIABLE));
+                && (isReadable(node.packets(), Lane.BEST_EFFORT) || isReadable(node.messages(), Lane.RELIABLE));
     }
 
     private boolean isReadable(final IncomingLane from, final Lane lane) {
         return from.isReadable(endpoint.ofMemory(lane)) || from.isReadable(endpoint.ofNetwork(lane));
     }
 
-    /** Counts what is lost with it, and lets go of the driver, which does not answer. */
-    void abandon() {
-        end();
-        connection.abandon();
-    }
-
-    /** What Aeron has taken still leaves. */
+    /** Removes everything that the node added to the client. Queued data is dropped and counted; published data is still sent. */
     void close() {
-        end();
-        connection.close();
-    }
-
-    private void end() {
-        packets.close();
-        messages.close();
-        incoming.packets().clear();
-        incoming.messages().clear();
+        try {
+            packets.close();
+            messages.close();
+            neighbours.close();
+        } catch (final RuntimeException e) {
+            node.errors().onDriverError(e);
+        } finally {
+            endpoint.close();
+            node.packets().clear();
+            node.messages().clear();
+            connection.close();
+        }
     }
 
     DriverConnection connection() {

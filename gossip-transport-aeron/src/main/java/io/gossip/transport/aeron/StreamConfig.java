@@ -5,19 +5,21 @@ import io.gossip.spi.Arguments;
 import java.time.Duration;
 
 /**
- * Bounds of the publications to others and of what waits for them. Times are 1 ms to 1 h.
+ * Limits of the publications to peers and of the data queued for them. Times are 1 ms to 1 h.
  *
- * @param termLength length of each of a publication's three buffers, a power of two. More carries more over long paths, and takes memory on
- *     both sides. <p>64 KiB to 16 MiB. Half of it is under way at most
- * @param maxPublications publications of each lane. Fewer than peers in use costs some milliseconds for each new one. <p>1 to 65,536. Beyond,
- *     the idle one used least recently is closed
- * @param queueLength bytes that may wait for one peer. <p>{@code maxReliableLength} to 1 GiB. Less pushes back earlier
- * @param memoryLength bytes for all queues together, and as many for the incomplete messages of each lane. <p>4 times {@code queueLength} to
- *     16 GiB
- * @param connectTimeout how long a receiver may take to be found. <p>What is held for it is dropped then
- * @param stallTimeout how long a receiver may take nothing. <p>One with too many files open, say, is reached again after that
- * @param idleTimeout how long an unused publication stays. <p>Less opens them again and again, which costs more
- * @param messageTimeout how long a message may take to arrive. <p>From its first piece to its last
+ * @param termLength the length of each of a publication's three term buffers, a power of two. Larger terms raise the throughput of
+ *     links with long round trips, and take memory at both ends. <p>64 KiB to 16 MiB. At most half of it is in flight
+ * @param maxPublications the limit on publications of each lane. A limit below the number of peers in use adds some milliseconds
+ *     whenever a publication is reopened. <p>1 to 65,536. At the limit, the least recently used idle publication is closed
+ * @param queueLength the limit on bytes queued for one peer. <p>{@code maxReliableLength} to 1 GiB
+ * @param memoryLength the limit on bytes in all send queues together. The partly received messages of each lane have a separate limit
+ *     of the same size. <p>4 times {@code queueLength} to 16 GiB
+ * @param connectTimeout the timeout for a publication to connect. <p>The data queued for it is then dropped
+ * @param stallTimeout how long a peer may accept no data before the publication is closed. <p>The next send opens a new one, which
+ *     helps a peer that has failed to map the old one
+ * @param idleTimeout how long an unused publication stays open; six times as long over IPC. <p>With a shorter time, probes reopen
+ *     publications constantly, which costs more than keeping them
+ * @param messageTimeout the timeout for receiving one complete message. <p>It runs from the first fragment to the last
  */
 public record StreamConfig(
         int termLength,

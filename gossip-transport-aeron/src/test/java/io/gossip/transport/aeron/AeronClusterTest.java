@@ -103,7 +103,7 @@ class AeronClusterTest {
             start("embeddedDirectory", folder);
         }
         until("membership", this::allSeeAllUp);
-        assertEquals(threadsBefore + 1, driverThreads());
+        assertEquals(threadsBefore, driverThreads(), "the nodes' threads run the driver");
         assertEquals(1, directories());
         for (final Gossiper node : nodes) {
             node.updateSelf(LOAD, "of " + node.nodeId().value());
@@ -115,7 +115,6 @@ class AeronClusterTest {
         try (Stream<Path> left = Files.list(folder)) {
             assertEquals(List.of(), left.toList());
         }
-        until("the driver's end", () -> driverThreads() == threadsBefore);
     }
 
     /** All users of the machine may see what such a driver carries, so these nodes have a key. */

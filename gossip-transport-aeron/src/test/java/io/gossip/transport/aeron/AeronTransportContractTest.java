@@ -1,16 +1,25 @@
 package io.gossip.transport.aeron;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.gossip.NodeAddress;
 import io.gossip.spi.Transport;
+import io.gossip.spi.TransportConfiguration;
+import io.gossip.spi.TransportProvider;
 import io.gossip.testkit.transport.TransportContract;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With an embedded driver that all share: over its memory, and over the network all the same. */
+/** The contract for each way of running the driver, over IPC and over the network. */
 class AeronTransportContractTest {
     @TempDir
     static Path folder;
@@ -68,6 +77,108 @@ class AeronTransportContractTest {
         @Override
         protected List<Path> directories() {
             return List.of(folder);
+        }
+    }
+
+    /** Opens all transports of a test with one provider and one set of options. */
+    abstract static class ProviderContract extends TransportContract {
+        abstract TransportProvider provider();
+
+        abstract Map<String, String> options();
+
+        @Override
+        protected Transport open() {
+            return openAgain(new NodeAddress("127.0.0.1", 0));
+        }
+
+        @Override
+        protected Transport openAgain(final NodeAddress address) {
+            return provider().open(new TransportConfiguration(address, Optional.empty(), options()));
+        }
+    }
+
+    @Nested
+    @Tag("long")
+    @TestInstance(Lifecycle.PER_CLASS)
+    class DriverThreadTest extends ProviderContract {
+        private Transport threadKeeper;
+
+        @BeforeAll
+        void start() {
+            threadKeeper = open();
+        }
+
+        @AfterAll
+        void end() {
+            threadKeeper.close();
+        }
+
+        @Override
+        TransportProvider provider() {
+            return new AeronTransportProvider();
+        }
+
+        @Override
+        Map<String, String> options() {
+            return Map.of(
+                    "embeddedDirectory", folder.toString(), "threadingMode", "SHARED", "ipc", "0", "maxParkUs", "1000");
+        }
+    }
+
+    @Nested
+    @Tag("long")
+    @TestInstance(Lifecycle.PER_CLASS)
+    class ExternalDriverTest extends ProviderContract {
+        private final Path directory = folder.resolve("external");
+        private final DriverProcess driver = new DriverProcess(directory);
+
+        @BeforeAll
+        void start() {
+            driver.start();
+        }
+
+        @AfterAll
+        void end() {
+            driver.close();
+        }
+
+        @Override
+        TransportProvider provider() {
+            return new AeronTransportProvider();
+        }
+
+        @Override
+        Map<String, String> options() {
+            return Map.of("aeronDirectory", directory.toString(), "driverTimeoutMs", "30000");
+        }
+    }
+
+    @Nested
+    @Tag("long")
+    @TestInstance(Lifecycle.PER_CLASS)
+    class ApplicationClientTest extends ProviderContract {
+        private ApplicationAeron application;
+
+        @BeforeAll
+        void start() {
+            application = new ApplicationAeron(folder.resolve("application"));
+        }
+
+        @AfterAll
+        void end() {
+            try (ApplicationAeron closing = application) {
+                assertFalse(closing.client().isClosed());
+            }
+        }
+
+        @Override
+        TransportProvider provider() {
+            return AeronTransportProvider.using(application.client());
+        }
+
+        @Override
+        Map<String, String> options() {
+            return Map.of();
         }
     }
 }

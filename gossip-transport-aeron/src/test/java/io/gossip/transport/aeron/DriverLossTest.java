@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
+import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportException;
 import io.gossip.testkit.transport.TransportPeer;
 import java.io.IOException;
@@ -18,6 +19,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +61,16 @@ class DriverLossTest {
 
     private TransportPeer embedded() {
         open(AeronTransportConfig.builder(ANY).embeddedDirectory(folder));
+        return opened.get(opened.size() - 1);
+    }
+
+    private TransportPeer threaded() {
+        final Map<String, String> options = Map.of(
+                "embeddedDirectory", folder.toString(),
+                "threadingMode", "SHARED",
+                "driverTimeoutMs", Long.toString(SILENCE.toMillis()));
+        opened.add(new TransportPeer(
+                new AeronTransportProvider().open(new TransportConfiguration(ANY, Optional.empty(), options))));
         return opened.get(opened.size() - 1);
     }
 
@@ -140,8 +153,8 @@ class DriverLossTest {
 
     @Test
     void shouldKeepItsDriverWhenAllThreadsAreInterrupted() {
-        final TransportPeer a = embedded();
-        final TransportPeer b = embedded();
+        final TransportPeer a = threaded();
+        final TransportPeer b = threaded();
         untilDelivered(Lane.RELIABLE, a, b);
         int interrupted = 0;
         for (final Thread thread : Thread.getAllStackTraces().keySet()) {
@@ -151,7 +164,7 @@ class DriverLossTest {
             }
         }
         assertEquals(1, interrupted);
-        final TransportPeer late = embedded();
+        final TransportPeer late = threaded();
         untilDelivered(Lane.RELIABLE, late, a);
         untilDelivered(Lane.BEST_EFFORT, a, b);
         assertEquals(0, count(a, AeronCounter.DRIVERS_LOST));

@@ -6,6 +6,8 @@ import io.gossip.spi.PacketHandler;
 import io.gossip.spi.Transport;
 import io.gossip.spi.address.LinkLocalZones;
 import io.gossip.spi.address.SourceAddresses;
+import io.gossip.spi.tcp.OpenSockets;
+import io.gossip.spi.tcp.ReadyListener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

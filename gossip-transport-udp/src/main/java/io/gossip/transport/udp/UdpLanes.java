@@ -10,8 +10,14 @@ import io.gossip.spi.address.AddressResolver.ResolverTimes;
 import io.gossip.spi.address.LinkLocalZones;
 import io.gossip.spi.address.NameService;
 import io.gossip.spi.address.Resolution;
+import io.gossip.spi.tcp.OpenSockets;
+import io.gossip.spi.tcp.PeerWatcher;
+import io.gossip.spi.tcp.ReadyListener;
+import io.gossip.spi.tcp.SocketEvent;
+import io.gossip.transport.udp.frame.FrameDescriptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.channels.CancelledKeyException;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
@@ -48,7 +54,7 @@ final class UdpLanes implements Transport, Consumer<SelectionKey> {
     private final DatagramLane packets;
     private final OutgoingConnections outgoing;
     private final IncomingConnections incoming;
-    private final ProcessSigns signs;
+    private final PeerWatcher signs;
     private final AddressResolver resolver;
     private final UdpCounters counters;
     private final LongSupplier clock;
@@ -85,12 +91,14 @@ final class UdpLanes implements Transport, Consumer<SelectionKey> {
                 DESTINATIONS_REMEMBERED);
         final LinkLocalZones zones = new LinkLocalZones(bound.host());
         this.resolver = new AddressResolver(outside.names(), bound.family(), zones, times, this::onResolveFailure);
-        this.sockets = OpenSockets.create(counters);
+        this.sockets = OpenSockets.create(this::onSocketEvent);
         try {
             this.packets = new DatagramLane(bound.packets(), sockets, counters, config.maxPacketLength(), zones);
             final ReliableParts outwards = ReliableParts.of(config.reliable(), sockets, counters);
             this.outgoing = new OutgoingConnections(outwards, bound.protocolFamily(), bound.outgoingOrNull());
-            this.signs = new ProcessSigns(outwards, resolver, bound.protocolFamily(), bound.outgoingOrNull());
+            final ByteBuffer preamble =
+                    FrameDescriptor.putPreamble(ByteBuffer.allocate(FrameDescriptor.PREAMBLE_LENGTH));
+            this.signs = new PeerWatcher(sockets, resolver, bound.host(), preamble.flip());
             this.incoming =
                     new IncomingConnections(ReliableParts.of(config.reliable(), sockets, counters), bound.server());
             sockets.registerOrNull(bound.packets(), SelectionKey.OP_READ, packets);
@@ -100,6 +108,16 @@ final class UdpLanes implements Transport, Consumer<SelectionKey> {
             sockets.close();
             throw e;
         }
+    }
+
+    private void onSocketEvent(final SocketEvent event) {
+        counters.increment(
+                switch (event) {
+                    case OPENED -> UdpCounter.CONNECTIONS_OPENED;
+                    case CLOSED -> UdpCounter.CONNECTIONS_CLOSED;
+                    case FAILED -> UdpCounter.CONNECTIONS_FAILED;
+                    case CLOSE_FAILED -> UdpCounter.CLOSE_ERRORS;
+                });
     }
 
     /** Any thread. */
@@ -200,7 +218,7 @@ final class UdpLanes implements Transport, Consumer<SelectionKey> {
     @Override
     public void knock(final NodeAddress destination) {
         try {
-            signs.knock(destination, clock.getAsLong());
+            signs.probe(destination, clock.getAsLong());
         } catch (final CancelledKeyException e) {
             ifClosed(e, 0);
         }

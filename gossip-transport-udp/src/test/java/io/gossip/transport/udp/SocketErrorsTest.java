@@ -8,6 +8,7 @@ import io.gossip.NodeAddress;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.Transport;
 import io.gossip.spi.address.LinkLocalZones;
+import io.gossip.spi.tcp.OpenSockets;
 import io.gossip.transport.udp.ScriptedDatagramChannel.Arrival;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +19,6 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
 import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.SelectorProvider;
@@ -42,7 +42,7 @@ class SocketErrorsTest {
 
     @BeforeEach
     void open() throws IOException {
-        sockets = new OpenSockets(Selector.open(), counters);
+        sockets = OpenSockets.create(event -> {});
         lane = new DatagramLane(
                 channel, sockets, counters, LIMIT, new LinkLocalZones(InetAddress.getLoopbackAddress()));
     }

@@ -11,18 +11,18 @@ public final class DriverConnector {
     private static final String THREAD_NAME = "gossip-aeron-connect";
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
-    private final DriverSettings settings;
+    private final DriverConnection.Source source;
     private final DriverEvents events;
     private DriverConnection found;
     private Thread thread;
     private boolean isClosed;
 
     /**
-     * @param settings which driver
-     * @param events told of failed attempts, and handed on to connections
+     * @param source opens connections
+     * @param events told of failed attempts
      */
-    public DriverConnector(final DriverSettings settings, final DriverEvents events) {
-        this.settings = settings;
+    public DriverConnector(final DriverConnection.Source source, final DriverEvents events) {
+        this.source = source;
         this.events = events;
     }
 
@@ -50,7 +50,7 @@ public final class DriverConnector {
     private void run() {
         while (!isOver()) {
             try {
-                put(DriverConnection.open(settings, events));
+                put(source.open());
             } catch (final RuntimeException e) {
                 events.onConnectFailed(e);
                 // Only a close interrupts for a reason, and is noticed anyway; an interrupted thread would not pause.

@@ -2,140 +2,114 @@ package io.gossip.transport.aeron.driver;
 
 import io.aeron.CommonContext;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ThreadingMode;
 import io.gossip.spi.TransportException;
 import io.gossip.spi.file.Uninterrupted;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A media driver in this process, with a directory and a thread of its own, shared by all transports whose settings are
- * equal: it starts with the first and ends, with all it had on disk, with the last. Any thread.
+ * A media driver in this process, shared by all transports with equal settings. It starts with the first of them, and ends with the last,
+ * which also deletes its directory. Thread-safe.
  *
- * <p>Guarantee: one that was {@linkplain #giveUp given up} gets no further users, so whoever lost it gets a new one.
+ * <p>Guarantee: a driver that was {@linkplain #giveUp given up} gets no further users, so a transport that lost it gets a new one.
  */
 final class EmbeddedDriver {
-    private static final int TERM_LENGTH = 64 * 1024;
-    private static final int BUFFER_LENGTH = 1024 * 1024;
-    /** 128 bytes a counter; a publication and its image have nine or ten together, so 32 nodes in full mesh need 10,000. */
-    private static final int COUNTERS_LENGTH = 2 * BUFFER_LENGTH;
-
-    private static final int RING_TRAILER_LENGTH = 768;
-    private static final int BROADCAST_TRAILER_LENGTH = 128;
-    private static final int ERROR_LENGTH = 4 * BUFFER_LENGTH;
-    /** Publications of others to one lane of one node: each costs memory, and strangers may ask for them. */
-    private static final int SESSION_LIMIT = 1_024;
-
-    /** Failures are the protocol's to detect; these only say how long Aeron holds on to what belonged to a dead peer. */
-    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
-
-    private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(250);
-
-    /** Its clients live in this process: one that pauses for long pauses with the driver, and is not dead. */
-    private static final long CLIENT_LIVENESS_NS = TimeUnit.SECONDS.toNanos(60);
-
-    /** What the last transport has handed over before it closed leaves within one of the driver's cycles. */
+    /** Lets a driver with its own threads send what the last transport published before it closed. */
     private static final long FLUSH_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final Map<DriverSettings, EmbeddedDriver> SHARED = new HashMap<>();
 
     private final DriverSettings settings;
     private final DriverDirectory directory;
+    private final Queue<DriverEvents> users = new ConcurrentLinkedQueue<>();
+    private final DriverInvoker invokerOrNull;
     private final MediaDriver driver;
     private final DriverFiles files;
-    private int users;
 
-    private EmbeddedDriver(final DriverSettings settings, final DriverDirectory directory, final MediaDriver driver) {
+    private EmbeddedDriver(final DriverSettings settings, final DriverDirectory directory) throws IOException {
         this.settings = settings;
         this.directory = directory;
-        this.driver = driver;
-        this.files = new DriverFiles(directory.path());
+        final MediaDriver.Context context = DriverContexts.create(settings)
+                .aeronDirectoryName(directory.path().toString())
+                .errorHandler(this::onError);
+        invokerOrNull = settings.threadingMode().equals(DriverSettings.INVOKER)
+                ? new DriverInvoker(context, this::onError)
+                : null;
+        driver = MediaDriver.launchEmbedded(context);
+        try {
+            // The driver recreates its directory, so the permissions can only be set now. It holds no packet yet.
+            directory.closeToOthers();
+        } catch (final IOException e) {
+            driver.close();
+            throw e;
+        }
+        if (invokerOrNull != null) {
+            invokerOrNull.start(driver);
+        }
+        files = new DriverFiles(directory.path());
     }
 
     /**
-     * Blocks while one starts, for some hundred milliseconds at most.
+     * Returns the driver for these settings. Blocks for up to a few hundred milliseconds if it has to be started.
      *
-     * @param events told of the driver's errors, if it is the first user's
-     * @throws TransportException when it cannot start
+     * @param user receives the driver's errors while it is the oldest user
+     * @throws TransportException when the driver cannot start
      */
-    static EmbeddedDriver acquire(final DriverSettings settings, final DriverEvents events) {
+    static EmbeddedDriver acquire(final DriverSettings settings, final DriverEvents user) {
         synchronized (SHARED) {
             EmbeddedDriver shared = SHARED.get(settings);
             if (shared == null || !shared.isActive()) {
-                shared = launch(settings, events);
+                shared = launch(settings);
                 SHARED.put(settings, shared);
             }
-            shared.users++;
+            shared.users.add(user);
             return shared;
         }
     }
 
-    private static EmbeddedDriver launch(final DriverSettings settings, final DriverEvents events) {
+    private static EmbeddedDriver launch(final DriverSettings settings) {
         DriverDirectory.sweep(settings.parent());
         DriverDirectory directory = null;
+        EmbeddedDriver launched = null;
         try {
             directory = DriverDirectory.take(settings.parent());
-            final MediaDriver.Context context = context(settings, events)
-                    .aeronDirectoryName(directory.path().toString());
-            return new EmbeddedDriver(settings, directory, launch(context, directory));
+            launched = new EmbeddedDriver(settings, directory);
+            return launched;
         } catch (final IOException | RuntimeException e) {
-            if (directory != null) {
-                directory.remove();
-            }
             throw new TransportException(
                     "the media driver does not start, embeddedDirectory=" + settings.parent() + " cause=" + e, e);
+        } finally {
+            if (launched == null && directory != null) {
+                directory.remove();
+            }
         }
     }
 
-    /** The driver makes its directory anew, so that others can be kept out only then; no packet is in it yet. */
-    private static MediaDriver launch(final MediaDriver.Context context, final DriverDirectory directory)
-            throws IOException {
-        final MediaDriver launched = MediaDriver.launchEmbedded(context);
-        try {
-            directory.closeToOthers();
-            return launched;
-        } catch (final IOException e) {
-            launched.close();
-            throw e;
+    /** Runs one duty cycle of every driver of this process that has no thread of its own. */
+    static void invokeAll() {
+        final List<EmbeddedDriver> drivers;
+        synchronized (SHARED) {
+            drivers = List.copyOf(SHARED.values());
+        }
+        for (final EmbeddedDriver driver : drivers) {
+            if (driver.invokerOrNull != null) {
+                driver.invokerOrNull.invoke(1);
+            }
         }
     }
 
-    private static MediaDriver.Context context(final DriverSettings settings, final DriverEvents events) {
-        return new MediaDriver.Context()
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new Pauses(settings.maxParkNs()))
-                .sharedThreadFactory(EmbeddedDriver::thread)
-                // Nothing that could block: it is given addresses only, no names.
-                .asyncExecutorEnabled(false)
-                .publicationTermBufferLength(TERM_LENGTH)
-                .ipcTermBufferLength(TERM_LENGTH)
-                .termBufferSparseFile(true)
-                .counterValuesBufferLength(COUNTERS_LENGTH)
-                .conductorBufferLength(BUFFER_LENGTH + RING_TRAILER_LENGTH)
-                .toClientsBufferLength(BUFFER_LENGTH + BROADCAST_TRAILER_LENGTH)
-                .errorBufferLength(ERROR_LENGTH)
-                .imageLivenessTimeoutNs(LIVENESS_NS)
-                .publicationConnectionTimeoutNs(LIVENESS_NS)
-                .publicationLingerTimeoutNs(LINGER_NS)
-                .timerIntervalNs(TIMER_NS)
-                .clientLivenessTimeoutNs(CLIENT_LIVENESS_NS)
-                .publicationUnblockTimeoutNs(2 * CLIENT_LIVENESS_NS)
-                .driverTimeoutMs(settings.timeoutMs())
-                .streamSessionLimit(SESSION_LIMIT)
-                .errorHandler(events::onDriverError)
-                .warnIfDirectoryExists(false);
-    }
-
-    /** Nobody's exit waits for it; what a process that just ends leaves behind, the next one removes. */
-    private static Thread thread(final Runnable work) {
-        final Thread thread = new Thread(work);
-        thread.setDaemon(true);
-        return thread;
+    private void onError(final Throwable error) {
+        final DriverEvents oldest = users.peek();
+        if (oldest != null) {
+            oldest.onDriverError(error);
+        }
     }
 
     Path directory() {
@@ -146,41 +120,55 @@ final class EmbeddedDriver {
         return files;
     }
 
-    /** @return whether it has all its files and has shown a sign of life lately */
+    /** Returns null if the driver has threads of its own. */
+    DriverInvoker invokerOrNull() {
+        return invokerOrNull;
+    }
+
+    /** Returns whether the driver is running and still has all its files. */
     boolean isActive() {
+        if (invokerOrNull != null) {
+            // Its heartbeat only shows when a node last invoked it.
+            return !invokerOrNull.isStopped() && files.areThere();
+        }
         try {
             return files.areThere()
                     && Uninterrupted.call(() -> CommonContext.isDriverActive(
                             directory.path().toFile(), settings.timeoutMs(), message -> {}));
         } catch (final IOException | RuntimeException e) {
-            // Its file is gone, or going, while we look.
+            // Its file is being removed.
             return false;
         }
     }
 
-    /** It does not answer any more: who acquires one next gets another. */
+    /** Makes the next {@link #acquire} start another driver. */
     void giveUp() {
         synchronized (SHARED) {
             SHARED.remove(settings, this);
         }
     }
 
-    /** Ends it with its last user. */
-    void release() {
+    /** Removes a user, and ends the driver if it was the last. */
+    void release(final DriverEvents user) {
         synchronized (SHARED) {
-            users--;
-            if (users > 0) {
+            users.remove(user);
+            if (!users.isEmpty()) {
                 return;
             }
             SHARED.remove(settings, this);
-            LockSupport.parkNanos(FLUSH_NS);
-            driver.close();
+            if (invokerOrNull == null) {
+                LockSupport.parkNanos(FLUSH_NS);
+            }
+            shutDown();
             directory.remove();
         }
     }
 
-    /** Ends it under its users, as if it had died. */
-    void breakDown() {
+    /** Ends the driver, whether or not it has users. */
+    void shutDown() {
+        if (invokerOrNull != null) {
+            invokerOrNull.stop();
+        }
         driver.close();
     }
 }

@@ -1,40 +1,67 @@
 package io.gossip.transport.aeron.neighbour;
 
 import io.aeron.Aeron;
+import io.aeron.Counter;
 import io.gossip.NodeAddress;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The nodes that are clients of one driver, this one included once it has said so. The driver tells of each that comes and goes
- * while the client's conductor is invoked, and takes back what a dead client has said. Driving thread only.
+ * The nodes that are clients of one driver, including this one once it has announced itself. Each node announces itself with a counter,
+ * which the driver removes when the client dies. The methods are for the node's thread; Aeron's callbacks may arrive on another.
  *
- * <p>Guarantees: who is here listens, or did so until the driver noticed its death; the driver holds the node's socket for as
- * long, so nobody else can be at its address meanwhile. Two that give the same address are both left out.
+ * <p>Guarantees: a node that is listed is listening, or was until the driver noticed its death. The driver holds the node's socket for as
+ * long, so no other node can be at its address. Two nodes that announce the same address are both left out.
  */
 public final class DriverNeighbours {
-    /** Null when nobody is to be found. */
+    /** Older versions of Aeron can only add a counter by waiting for the driver. */
+    private static final boolean HAS_ASYNC_COUNTERS = Stream.of(Aeron.class.getMethods())
+            .anyMatch(method -> method.getName().equals("asyncRemoveCounter"));
+
+    /** Null when IPC is disabled. */
     private final Aeron aeron;
 
+    private final LocalReceivers localReceivers;
+    private final Runnable wakeup;
+    /** Guarded by this. */
     private final Long2ObjectHashMap<Neighbour> known = new Long2ObjectHashMap<>();
-    private long changes;
 
-    private DriverNeighbours() {
-        aeron = null;
-    }
+    private volatile long changes;
+    private long availableHandlerId;
+    private long unavailableHandlerId;
+    /** Removes the current announcement. Null when there is none. */
+    private Runnable withdrawal;
 
-    /** @return one that finds nobody and says nothing */
-    public static DriverNeighbours none() {
-        return new DriverNeighbours();
-    }
+    private int announcedStreamId;
 
-    /** @param aeron the client, whose conductor nobody invokes meanwhile */
-    public DriverNeighbours(final Aeron aeron) {
+    private DriverNeighbours(final Aeron aeron, final Runnable wakeup) {
         this.aeron = aeron;
-        aeron.addAvailableCounterHandler(this::onAvailable);
-        aeron.addUnavailableCounterHandler(this::onUnavailable);
-        final CountersReader counters = aeron.countersReader();
+        this.wakeup = wakeup;
+        this.localReceivers = aeron == null ? null : new LocalReceivers(aeron);
+    }
+
+    /** {@return an instance that finds no node and announces nothing} */
+    public static DriverNeighbours none() {
+        return new DriverNeighbours(null, null);
+    }
+
+    /**
+     * {@return an instance that follows the announcements in the client's driver}
+     *
+     * @param aeron the client
+     * @param wakeup wakes this node's thread; called by senders in this process
+     */
+    public static DriverNeighbours of(final Aeron aeron, final Runnable wakeup) {
+        final DriverNeighbours neighbours = new DriverNeighbours(aeron, wakeup);
+        neighbours.availableHandlerId = aeron.addAvailableCounterHandler(neighbours::onAvailable);
+        neighbours.unavailableHandlerId = aeron.addUnavailableCounterHandler(neighbours::onUnavailable);
+        neighbours.scan(aeron.countersReader());
+        return neighbours;
+    }
+
+    private synchronized void scan(final CountersReader counters) {
         counters.forEach((final int id, final int typeId, final DirectBuffer key, final String label) -> {
             if (typeId == NeighbourDescriptor.TYPE_ID) {
                 onAvailable(counters, counters.getCounterRegistrationId(id), id);
@@ -42,7 +69,8 @@ public final class DriverNeighbours {
         });
     }
 
-    private void onAvailable(final CountersReader counters, final long registrationId, final int counterId) {
+    private synchronized void onAvailable(
+            final CountersReader counters, final long registrationId, final int counterId) {
         if (counters.getCounterTypeId(counterId) != NeighbourDescriptor.TYPE_ID) {
             return;
         }
@@ -55,28 +83,55 @@ public final class DriverNeighbours {
         }
     }
 
-    private void onUnavailable(final CountersReader counters, final long registrationId, final int counterId) {
+    private synchronized void onUnavailable(
+            final CountersReader counters, final long registrationId, final int counterId) {
         if (known.remove(registrationId) != null) {
             changes++;
         }
     }
 
     /**
-     * Says where this node listens, as soon as the driver gets to it; that it does must be so already. An address whose host is
-     * too long for it is not said, nor when the driver has no counter left: others use the network then.
+     * Announces this node, which must be listening already, and withdraws its earlier announcement. If the host is too long for a counter's
+     * key or the driver has no counter left, other nodes use the network.
      *
-     * @param address what others are told
+     * @param address the advertised address
+     * @param packetStreamId the IPC stream for packets
+     * @param messageStreamId the IPC stream for messages
      */
     public void announce(final NodeAddress address, final int packetStreamId, final int messageStreamId) {
-        if (aeron != null && NeighbourDescriptor.fits(address)) {
-            final DirectBuffer key = NeighbourDescriptor.encode(address, packetStreamId, messageStreamId);
-            final DirectBuffer label = NeighbourDescriptor.label(address);
-            aeron.asyncAddCounter(NeighbourDescriptor.TYPE_ID, key, 0, key.capacity(), label, 0, label.capacity());
+        withdraw();
+        if (aeron == null || !NeighbourDescriptor.fits(address)) {
+            return;
+        }
+        announcedStreamId = packetStreamId;
+        localReceivers.add(packetStreamId, wakeup);
+        final DirectBuffer key = NeighbourDescriptor.encode(address, packetStreamId, messageStreamId);
+        final DirectBuffer label = NeighbourDescriptor.label(address);
+        if (HAS_ASYNC_COUNTERS) {
+            final long id = aeron.asyncAddCounter(
+                    NeighbourDescriptor.TYPE_ID, key, 0, key.capacity(), label, 0, label.capacity());
+            withdrawal = () -> aeron.asyncRemoveCounter(id);
+        } else {
+            final Counter counter =
+                    aeron.addCounter(NeighbourDescriptor.TYPE_ID, key, 0, key.capacity(), label, 0, label.capacity());
+            withdrawal = counter::close;
         }
     }
 
-    /** @return the one node of this driver that others know by the address, or null */
-    public Neighbour findOrNull(final NodeAddress address) {
+    private void withdraw() {
+        final Runnable current = withdrawal;
+        withdrawal = null;
+        if (current != null && !aeron.isClosed()) {
+            current.run();
+        }
+    }
+
+    /**
+     * {@return the one node of this driver that advertises the address, or null}
+     *
+     * @param address a destination
+     */
+    public synchronized Neighbour findOrNull(final NodeAddress address) {
         Neighbour found = null;
         for (final Neighbour neighbour : known.values()) {
             if (neighbour.address().equals(address)) {
@@ -89,8 +144,27 @@ public final class DriverNeighbours {
         return found;
     }
 
-    /** @return a number that differs from an earlier one if nodes have come or gone in between */
+    /**
+     * {@return the action that wakes a neighbour, or null if it is in another process}
+     *
+     * @param neighbour a node of this driver
+     */
+    public Runnable wakeupOrNull(final Neighbour neighbour) {
+        return localReceivers.wakeupOrNull(neighbour.packetStreamId());
+    }
+
+    /** {@return a number that changes whenever a node has come or gone} */
     public long changes() {
         return changes;
+    }
+
+    /** Removes everything that this object added to the client. */
+    public void close() {
+        if (aeron != null) {
+            localReceivers.remove(announcedStreamId, wakeup);
+            aeron.removeAvailableCounterHandler(availableHandlerId);
+            aeron.removeUnavailableCounterHandler(unavailableHandlerId);
+            withdraw();
+        }
     }
 }

@@ -29,8 +29,9 @@ class DriverConnectionTest {
     private Path folder;
 
     private DriverConnection open() {
-        return DriverConnection.open(
-                new DriverSettings(Optional.empty(), folder, 5_000, TimeUnit.MILLISECONDS.toNanos(1)),
+        return OwnedClient.open(
+                new DriverSettings(
+                        Optional.empty(), folder, 5_000, TimeUnit.MILLISECONDS.toNanos(1), DriverSettings.INVOKER),
                 new DriverEvents() {
                     @Override
                     public void onDriverError(final Throwable error) {}

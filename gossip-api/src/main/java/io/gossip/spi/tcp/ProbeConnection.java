@@ -1,39 +1,33 @@
-package io.gossip.transport.udp;
+package io.gossip.spi.tcp;
 
 import io.gossip.NodeAddress;
-import io.gossip.transport.udp.frame.FrameDescriptor;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 
-/** A connection that carries no messages: it is taken or refused, and may be held open to see it end. Driving thread only. */
-final class SignConnection implements ReadyListener {
+/** A connection without payload: it is accepted or refused, and may be held open to detect its end. Not thread-safe. */
+final class ProbeConnection implements ReadyListener {
     /**
-     * The JDK has one exception for a refusal and for a request that nobody answers. The latter takes until it has been repeated, a
-     * second at the least (RFC 6298, section 2).
+     * The JDK throws the same exception for a refusal and for a timeout. A timeout takes at least one retransmit, which is a second
+     * (RFC 6298, section 2), so only a faster failure counts as a refusal.
      */
     private static final long REFUSAL_NS = 1_000_000_000L;
 
-    private final ProcessSigns owner;
-    private final ReliableParts parts;
+    private final PeerWatcher owner;
     private final NodeAddress destination;
     private final SocketChannel channel;
     private final boolean isHeld;
     private final long beganNs;
     private boolean isOpen;
 
-    /** @param isHeld whether it stays when it was taken */
-    SignConnection(
-            final ProcessSigns owner,
-            final ReliableParts parts,
+    ProbeConnection(
+            final PeerWatcher owner,
             final NodeAddress destination,
             final SocketChannel channel,
             final boolean isHeld,
             final long beganNs) {
         this.owner = owner;
-        this.parts = parts;
         this.destination = destination;
         this.channel = channel;
         this.isHeld = isHeld;
@@ -52,24 +46,23 @@ final class SignConnection implements ReadyListener {
         return isHeld;
     }
 
-    /** @return whether it was taken */
+    /** Returns whether the peer has accepted the connection. */
     boolean isOpen() {
         return isOpen;
     }
 
-    /** @return when it began */
     long beganNs() {
         return beganNs;
     }
 
-    /** Some systems know at once what comes of it. */
+    /** Starts to connect. Some systems report the result at once. */
     void begin(final InetSocketAddress address, final InetSocketAddress localOrNull, final long nowNs) {
         try {
             if (localOrNull != null) {
                 channel.bind(localOrNull);
             }
             if (channel.connect(address)) {
-                onTaken(nowNs);
+                onAccepted(nowNs);
             }
         } catch (final IOException e) {
             onFailure(e, nowNs);
@@ -80,8 +73,8 @@ final class SignConnection implements ReadyListener {
     public void onReady(final int operations, final long nowNs) {
         try {
             if (!isOpen && channel.finishConnect()) {
-                onTaken(nowNs);
-            } else if (isOpen && channel.read(parts.staging().clear()) != 0) {
+                onAccepted(nowNs);
+            } else if (isOpen && owner.hasEnded(channel)) {
                 owner.onEnded(this, nowNs);
             }
         } catch (final IOException e) {
@@ -89,15 +82,12 @@ final class SignConnection implements ReadyListener {
         }
     }
 
-    /** What is held says which protocol it speaks, and nothing more: so the other side knows it from the idle ones of strangers. */
-    private void onTaken(final long nowNs) throws IOException {
+    private void onAccepted(final long nowNs) throws IOException {
         isOpen = true;
         if (isHeld) {
-            KeepAlive.begin(channel);
-            channel.write(FrameDescriptor.putPreamble(parts.staging().clear()).flip());
-            channel.keyFor(parts.sockets().selector()).interestOps(SelectionKey.OP_READ);
+            owner.hold(channel);
         }
-        owner.onTaken(this, nowNs - beganNs);
+        owner.onAccepted(this, nowNs - beganNs);
     }
 
     private void onFailure(final IOException cause, final long nowNs) {

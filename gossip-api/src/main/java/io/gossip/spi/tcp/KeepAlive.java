@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.spi.tcp;
 
 import java.io.IOException;
 import java.net.SocketOption;
@@ -8,25 +8,31 @@ import java.util.Map;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Has the system say something on idle connections. Firewalls forget those that are silent, the first after some minutes, and then the
- * end of a process at the other end does not show.
+ * Enables TCP keep-alive on an idle connection. Firewalls drop the state of silent connections, some after a few minutes, and the exit of
+ * the peer process would then go unnoticed.
  */
-final class KeepAlive {
+public final class KeepAlive {
     private static final String MODULE = "jdk.net";
 
     private KeepAlive() {}
 
-    /** Without the module {@value #MODULE}, or where the system knows no such options, it begins after the system's own time, mostly two hours. */
-    static void begin(final SocketChannel channel) throws IOException {
+    /**
+     * Enables keep-alive. Without the module {@code jdk.net}, or where the system lacks the options, the first probe is sent after the
+     * system's default time, usually two hours.
+     *
+     * @param channel an open channel
+     * @throws IOException when an option cannot be set
+     */
+    public static void begin(final SocketChannel channel) throws IOException {
         channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
         if (ModuleLayer.boot().findModule(MODULE).isPresent()) {
             Seconds.set(channel);
         }
     }
 
-    /** Loaded only where its module is there. */
+    /** Loaded only when its module is present. */
     private static final class Seconds {
-        /** After a minute three questions, one every five seconds. */
+        /** After a minute of silence, three probes five seconds apart. */
         private static final Map<SocketOption<Integer>, Integer> VALUES = Map.of(
                 ExtendedSocketOptions.TCP_KEEPIDLE, 60,
                 ExtendedSocketOptions.TCP_KEEPINTERVAL, 5,

@@ -1,0 +1,34 @@
+package io.gossip.bench.ping;
+
+import io.gossip.Gossiper;
+import io.gossip.GossiperBuilder;
+import java.time.Duration;
+
+/** A transport and, for Aeron, the arrangement of the embedded drivers. */
+enum NodeVariant {
+    UDP("udp"),
+    AERON_DRIVER_EACH("aeron, a driver for each node"),
+    AERON_ONE_DRIVER("aeron, one driver (IPC)");
+
+    private final String label;
+
+    NodeVariant(final String label) {
+        this.label = label;
+    }
+
+    String label() {
+        return label;
+    }
+
+    /** Returns a builder for the node with this index. Only the transport and the graceful leave differ from the defaults. */
+    GossiperBuilder builder(final int index) {
+        final GossiperBuilder builder = Gossiper.node("n" + index)
+                .transport(this == UDP ? "udp" : "aeron")
+                .leaveAtClose(Duration.ZERO);
+        if (this == AERON_DRIVER_EACH) {
+            // Transports share an embedded driver only if their driver settings are equal.
+            builder.transportOption("driverTimeoutMs", Integer.toString(5_000 + index));
+        }
+        return builder;
+    }
+}

@@ -1,0 +1,73 @@
+package io.gossip.transport.aeron;
+
+import io.gossip.InvalidValueException;
+import io.gossip.spi.Arguments;
+import io.gossip.transport.aeron.driver.DriverSettings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The options that fit the transport into an application's own use of Aeron.
+ *
+ * @param packetStreamId the stream id of best-effort packets on UDP channels. Use the same value on all nodes
+ * @param messageStreamId the stream id of reliable messages on UDP channels. Use the same value on all nodes
+ * @param channelParameters parameters added to every UDP channel, written as in an Aeron URI
+ * @param threadingMode the threading mode of an embedded driver. With {@code INVOKER} the nodes' threads run it; {@code SHARED}, {@code
+ *     SHARED_NETWORK} and {@code DEDICATED} give it one, two and three threads
+ * @param checkVersion whether a version of Aeron outside the supported range is refused
+ */
+record ClientConfig(
+        int packetStreamId, int messageStreamId, String channelParameters, String threadingMode, boolean checkVersion) {
+    private static final List<String> THREADING_MODES =
+            List.of(DriverSettings.INVOKER, "SHARED", "SHARED_NETWORK", "DEDICATED");
+
+    /** The parameters that the transport sets itself, or that would change which peer a channel reaches. */
+    private static final List<String> RESERVED = List.of(
+            "endpoint", "interface", "control", "control-mode", "tags", "session-id", "reliable", "term-length", "mtu");
+
+    ClientConfig {
+        Arguments.inRange(packetStreamId, 1, Integer.MAX_VALUE, "packetStreamId");
+        Arguments.inRange(messageStreamId, 1, Integer.MAX_VALUE, "messageStreamId");
+        if (packetStreamId == messageStreamId) {
+            throw new InvalidValueException("the two lanes need different stream ids, packetStreamId=" + packetStreamId
+                    + " messageStreamId=" + messageStreamId);
+        }
+        if (!THREADING_MODES.contains(threadingMode)) {
+            throw new InvalidValueException(
+                    "unknown threading mode, threadingMode='" + threadingMode + "' known=" + THREADING_MODES);
+        }
+        parse(channelParameters);
+    }
+
+    /** Returns the text to append to the URI of a UDP channel, including the leading separator. */
+    String channelSuffix() {
+        final Map<String, String> parameters = parse(channelParameters);
+        parameters.putIfAbsent("alias", Route.ALIAS);
+        return parameters.entrySet().stream()
+                .map(parameter -> "|" + parameter.getKey() + "=" + parameter.getValue())
+                .collect(Collectors.joining());
+    }
+
+    private static Map<String, String> parse(final String text) {
+        final Map<String, String> parameters = new LinkedHashMap<>();
+        if (text.isEmpty()) {
+            return parameters;
+        }
+        for (final String parameter : text.split("\\|", -1)) {
+            if (!parameter.matches("[\\w.-]+=.+")) {
+                throw new InvalidValueException("malformed channel parameter, channelParameters='" + text
+                        + "'; write them like so-sndbuf=2m|so-rcvbuf=2m");
+            }
+            final String name = parameter.substring(0, parameter.indexOf('='));
+            if (RESERVED.contains(name)) {
+                throw new InvalidValueException("the transport controls the channel parameter '" + name
+                        + "', channelParameters='" + text
+                        + "'; remove it (termLength and maxPacketLength set term-length and mtu)");
+            }
+            parameters.put(name, parameter.substring(name.length() + 1));
+        }
+        return parameters;
+    }
+}

@@ -1,0 +1,21 @@
+package io.gossip.transport.aeron;
+
+import io.gossip.transport.aeron.driver.Waiter;
+
+/**
+ * The parts of a transport that outlive a connection to the driver.
+ *
+ * @param config the settings
+ * @param packets receives the best-effort lane
+ * @param messages receives the reliable lane
+ * @param waiter blocks and wakes the node's thread
+ * @param counters the transport's counters
+ * @param errors counts and logs errors
+ */
+record NodeResources(
+        AeronTransportConfig config,
+        IncomingLane packets,
+        IncomingLane messages,
+        Waiter waiter,
+        AeronCounters counters,
+        ErrorLog errors) {}
