@@ -26,6 +26,10 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-sim</artifactId>
     </dependency>
     <dependency>

@@ -38,11 +38,9 @@
       <groupId>io.aeron</groupId>
       <artifactId>aeron-driver</artifactId>
     </dependency>
-    <!-- Not used by this module's code: one dependency shall be enough for a working node. -->
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-core</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

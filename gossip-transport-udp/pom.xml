@@ -25,11 +25,9 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-api</artifactId>
     </dependency>
-    <!-- Not used by this module's code: one dependency shall be enough for a working node. -->
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-core</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

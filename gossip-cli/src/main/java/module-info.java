@@ -1,6 +1,7 @@
 /** The {@code gossip} command. */
 module io.gossip.cli {
     requires io.gossip.api;
+    requires io.gossip.core;
     requires io.gossip.duties;
     requires io.gossip.sim;
     requires HdrHistogram;

@@ -1,6 +1,9 @@
 @SuppressWarnings("module") // io.gossip.core is compiled later
 module io.gossip.store {
     exports io.gossip.store;
+    // Internal packages, for other modules of this project only.
+    exports io.gossip.store.file to
+            io.gossip.transport.aeron;
     exports io.gossip.store.journal to
             io.gossip.core;
 

@@ -4,6 +4,7 @@
  */
 module io.gossip.transport.aeron {
     requires transitive io.gossip.api;
+    requires io.gossip.core;
     requires transitive io.aeron.client;
     requires io.aeron.driver;
 

@@ -1,6 +1,7 @@
 /** The transport over datagrams, with TCP as the reliable lane. Runs without any JVM flag. */
 module io.gossip.transport.udp {
     requires transitive io.gossip.api;
+    requires io.gossip.core;
 
     exports io.gossip.transport.udp;
 

@@ -8,7 +8,7 @@ import io.gossip.spi.TransportProvider;
 import io.gossip.spi.address.BindAddress;
 import io.gossip.spi.address.HostName;
 import io.gossip.spi.address.IpNetwork;
-import io.gossip.spi.service.ZoneRecord;
+import io.gossip.spi.name.ZoneRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

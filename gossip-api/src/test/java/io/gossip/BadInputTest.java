@@ -13,10 +13,7 @@ import io.gossip.spi.NodeOperations;
 import io.gossip.spi.SignHandler;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;
-import io.gossip.spi.duty.DutyPart;
-import io.gossip.spi.duty.DutyRecord;
 import io.gossip.spi.file.Uninterrupted;
-import io.gossip.spi.service.ServiceRecord;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
@@ -64,12 +61,7 @@ class BadInputTest {
             "fromUtf8OrNull", "wire input: a verdict, never an exception");
 
     /** Packages that only modules of this project see. */
-    private static final Set<String> INTERNAL = Set.of(
-            "io.gossip.spi.address.",
-            "io.gossip.spi.counters.",
-            "io.gossip.spi.queue.",
-            "io.gossip.spi.tcp.",
-            "io.gossip.spi.text.");
+    private static final Set<String> INTERNAL = Set.of("io.gossip.spi.address.");
 
     /** Types whose methods are not called. */
     private static final Map<String, String> EXCLUDED_TYPES = Map.ofEntries(
@@ -98,7 +90,6 @@ class BadInputTest {
             entry("io.gossip.spi.ModuleNode", "interface, implemented in other modules"),
             entry("io.gossip.spi.UserCode", "its arguments are what other code throws, and steps of ours"),
             entry("io.gossip.spi.UserCode$Steps", "interface, implemented in other modules"),
-            entry("io.gossip.spi.duty.DutyTable$Row", "is made by the table only"),
             entry("io.gossip.spi.ModuleReporter", "interface, implemented in other modules"),
             entry("io.gossip.spi.HttpProvider", "interface, implemented in another module"),
             entry("io.gossip.SeedSource", "interface, implemented by the user"),
@@ -153,9 +144,6 @@ class BadInputTest {
                             BadInputTest.class.getClassLoader(),
                             new Class<?>[] {GossipStore.class},
                             (store, method, arguments) -> null)),
-            entry(DutyPart.class, new DutyPart("duty", 0)),
-            entry(DutyRecord.class, DutyRecord.NONE),
-            entry(ServiceRecord.class, new ServiceRecord(true, false, 8080, "localhost", "zone", "1", "1")),
             entry(ModuleSupport.class, ModuleSupport.NONE),
             entry(GossipStartConfiguration.class, GossipStartConfiguration.alone()),
             entry(GossiperConfiguration.class, Samples.gossiper()),

@@ -16,7 +16,7 @@ public final class CorePackages {
             List.of("flow"),
             List.of("membership", "metric"),
             List.of("wire", "finding"),
-            List.of("counters", "probation", "task"));
+            List.of("counters", "net", "probation", "report", "task"));
 
     private CorePackages() {}
 }

@@ -12,7 +12,7 @@ enum GossipModule {
     API(
             List.of("io.gossip", "io.gossip.spi.."),
             Set.of("io.gossip", "io.gossip.spi"),
-            Set.of("org.agrona", "com.fasterxml.jackson.annotation", "jdk.net")),
+            Set.of("org.agrona", "com.fasterxml.jackson.annotation")),
     STORE(
             List.of("io.gossip.store.."),
             Set.of("io.gossip.store"),
@@ -25,16 +25,16 @@ enum GossipModule {
                     "io.gossip.core.finding",
                     "io.gossip.core.node",
                     "io.gossip.core.probation"),
-            Set.of("HdrHistogram", "java.logging", "java.management", "java.naming"),
+            Set.of("HdrHistogram", "java.logging", "java.management", "java.naming", "jdk.net"),
             API,
             STORE),
-    TRANSPORT_UDP(List.of("io.gossip.transport.udp.."), Set.of("io.gossip.transport.udp"), Set.of(), API),
+    TRANSPORT_UDP(List.of("io.gossip.transport.udp.."), Set.of("io.gossip.transport.udp"), Set.of(), API, CORE),
     /** The one module that needs a JVM flag, which is Agrona's. */
     TRANSPORT_AERON(
             List.of("io.gossip.transport.aeron.."),
             Set.of("io.gossip.transport.aeron"),
             Set.of("io.aeron.client", "io.aeron.driver"),
-            API),
+            API, CORE),
     /** A member of clusters of another protocol; nothing here knows of it. */
     MEMBERLIST(List.of("io.gossip.memberlist.."), Set.of("io.gossip.memberlist"), Set.of(), API),
     DUTIES(
@@ -75,7 +75,7 @@ enum GossipModule {
             CORE,
             SIM),
     /** A program, so nothing of it is for users' code. It finds the transports at run time as users' programs do. */
-    CLI(List.of("io.gossip.cli.."), Set.of(), Set.of("info.picocli", "HdrHistogram", "java.logging"), API, DUTIES, SIM),
+    CLI(List.of("io.gossip.cli.."), Set.of(), Set.of("info.picocli", "HdrHistogram", "java.logging"), API, CORE, DUTIES, SIM),
     /** A tool that looks into packages which are not exported, so it lives on the class path only. */
     BENCH(
             List.of("io.gossip.bench.."),
@@ -128,23 +128,10 @@ enum GossipModule {
     /** Packages that only modules of this project see, as {@code package to modules}. */
     Set<String> exportsToFriends() {
         return switch (this) {
-            case API ->
-                Set.of(
-                        "io.gossip.spi.counters to io.gossip.cli,io.gossip.core",
-                        "io.gossip.spi.address to io.gossip.cli,io.gossip.core,io.gossip.transport.aeron,io.gossip.transport.udp",
-                        "io.gossip.spi.duty to io.gossip.cli,io.gossip.core,io.gossip.duties,io.gossip.http",
-                        "io.gossip.spi.file to io.gossip.core,io.gossip.store,io.gossip.transport.aeron",
-                        "io.gossip.spi.service to io.gossip.core,io.gossip.http,io.gossip.services",
-                        "io.gossip.spi.view to io.gossip.core,io.gossip.http",
-                        "io.gossip.spi.queue to io.gossip.transport.aeron,io.gossip.transport.udp",
-                        "io.gossip.spi.tcp to io.gossip.transport.aeron,io.gossip.transport.udp",
-                        "io.gossip.spi.text to io.gossip.cli,io.gossip.http");
-            case STORE -> Set.of("io.gossip.store.journal to io.gossip.core");
-            case CORE ->
-                Set.of(
-                        "io.gossip.core.seal to io.gossip.sim",
-                        "io.gossip.core.shell to io.gossip.sim",
-                        "io.gossip.core.metric to io.gossip.http,io.gossip.micrometer");
+            case API -> Set.of("io.gossip.spi.address to io.gossip.cli,io.gossip.core,io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.spi.file to io.gossip.core,io.gossip.store,io.gossip.transport.aeron", "io.gossip.spi.name to io.gossip.core,io.gossip.http,io.gossip.services");
+            case STORE -> Set.of("io.gossip.store.file to io.gossip.transport.aeron", "io.gossip.store.journal to io.gossip.core");
+            case CORE -> Set.of("io.gossip.core.metric to io.gossip.http,io.gossip.micrometer", "io.gossip.core.net.address to io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.core.net.queue to io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.core.net.tcp to io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.core.report to io.gossip.cli,io.gossip.http", "io.gossip.core.seal to io.gossip.sim", "io.gossip.core.shell to io.gossip.sim", "io.gossip.core.shell.counters to io.gossip.cli");
+            case DUTIES -> Set.of("io.gossip.duties.record to io.gossip.cli");
             case CLI -> Set.of("io.gossip.cli.agent to java.logging");
             default -> Set.of();
         };
@@ -187,15 +174,21 @@ enum GossipModule {
     String[] allowedPackages() {
         final List<String> allowed = new ArrayList<>(List.of("java..", "org.agrona..", "org.jspecify.annotations"));
         allowed.addAll(packages);
-        reads.forEach(module -> allowed.addAll(module.packages));
+        if (this == TRANSPORT_UDP || this == TRANSPORT_AERON) {
+            // A transport shares network and file code with the core, but knows nothing of the protocol.
+            allowed.addAll(API.packages);
+            allowed.addAll(List.of("io.gossip.core.net..", "io.gossip.store.file"));
+        } else {
+            reads.forEach(module -> allowed.addAll(module.packages));
+        }
         if (this == API) {
-            allowed.addAll(List.of("com.fasterxml.jackson.annotation", "jdk.net"));
+            allowed.add("com.fasterxml.jackson.annotation");
         }
         if (this == STORE) {
             allowed.add("net.openhft.chronicle..");
         }
         if (this == CORE) {
-            allowed.addAll(List.of("org.HdrHistogram..", "javax.crypto..", "javax.management..", "javax.naming.."));
+            allowed.addAll(List.of("org.HdrHistogram..", "javax.crypto..", "javax.management..", "javax.naming..", "jdk.net"));
         }
         if (this == TESTKIT) {
             allowed.addAll(List.of("net.jqwik..", "org.junit..", "com.sun.management"));

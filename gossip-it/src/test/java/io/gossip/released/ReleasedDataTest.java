@@ -13,7 +13,7 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.cli.command.RootCommand;
 import io.gossip.cli.control.RunDirectory;
-import io.gossip.spi.counters.CountersReading;
+import io.gossip.core.shell.counters.CountersReading;
 import io.gossip.store.journal.Journal;
 import io.gossip.store.journal.JournalOwner;
 import io.gossip.store.journal.Recovered;

@@ -9,7 +9,7 @@ import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
 import io.gossip.StoreKey;
 import io.gossip.ValueCodec;
-import io.gossip.spi.counters.CountersReading;
+import io.gossip.core.shell.counters.CountersReading;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import io.gossip.duties.vote.Holder;
 import io.gossip.duties.vote.ShardLease;
 import io.gossip.duties.vote.ShardTracker;
 import io.gossip.spi.ModuleNode;
-import io.gossip.spi.duty.DutyRecord;
+import io.gossip.duties.record.DutyRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

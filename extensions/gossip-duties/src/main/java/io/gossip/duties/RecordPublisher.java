@@ -3,7 +3,7 @@ package io.gossip.duties;
 import io.gossip.GossipException;
 import io.gossip.LimitExceededException;
 import io.gossip.spi.ModuleNode;
-import io.gossip.spi.duty.DutyRecord;
+import io.gossip.duties.record.DutyRecord;
 import java.time.Duration;
 import java.util.Optional;
 

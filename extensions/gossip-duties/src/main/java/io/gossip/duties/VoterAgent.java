@@ -9,7 +9,7 @@ import io.gossip.duties.vote.DutyTimes;
 import io.gossip.duties.vote.Reply;
 import io.gossip.duties.vote.Voter;
 import io.gossip.spi.ModuleNode;
-import io.gossip.spi.duty.DutyRecord;
+import io.gossip.duties.record.DutyRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,8 +5,8 @@ import io.gossip.Gossiper;
 import io.gossip.NodeHealth;
 import io.gossip.QuorumStatus;
 import io.gossip.spi.PlainText;
-import io.gossip.spi.text.Json;
-import io.gossip.spi.view.SeenMembers;
+import io.gossip.core.report.Json;
+import io.gossip.core.report.SeenMembers;
 import java.util.Map;
 import org.agrona.concurrent.EpochClock;
 

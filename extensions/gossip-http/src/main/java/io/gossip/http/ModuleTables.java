@@ -4,7 +4,7 @@ import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import io.gossip.spi.ModuleReporter;
 import io.gossip.spi.PlainText;
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

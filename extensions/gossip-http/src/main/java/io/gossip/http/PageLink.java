@@ -1,7 +1,8 @@
 package io.gossip.http;
 
+import io.gossip.spi.name.Words;
 import io.gossip.NodeAddress;
-import io.gossip.spi.service.ServiceRecord;
+import io.gossip.services.record.ServiceRecord;
 import java.util.Optional;
 import java.util.Set;
 
@@ -28,7 +29,7 @@ final class PageLink {
         final boolean isOnThisMachine = Request.isLoopback(machine) || machine.equals(here.host());
         final boolean isReached = !Request.isLoopback(host) || (isFromHere && isOnThisMachine);
         // A zone such as fe80::1%eth0 has no place in an address of the web.
-        return isReached && !host.isEmpty() && host.indexOf('%') < 0 && ServiceRecord.isHost(host)
+        return isReached && !host.isEmpty() && host.indexOf('%') < 0 && Words.isHost(host)
                 ? Optional.of("http://" + new NodeAddress(host, page.port()) + '/')
                 : Optional.empty();
     }

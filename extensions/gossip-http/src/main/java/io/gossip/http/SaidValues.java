@@ -4,7 +4,7 @@ import io.gossip.Gossiper;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.spi.PlainText;
-import io.gossip.spi.service.ZoneRecord;
+import io.gossip.spi.name.ZoneRecord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;

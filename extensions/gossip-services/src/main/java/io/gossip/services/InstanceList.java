@@ -1,5 +1,6 @@
 package io.gossip.services;
 
+import io.gossip.spi.name.Words;
 import io.gossip.ClusterView;
 import io.gossip.GossipStore;
 import io.gossip.InvalidValueException;
@@ -7,8 +8,8 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeValueVisitor;
 import io.gossip.StoreKey;
-import io.gossip.spi.service.ServiceOffer;
-import io.gossip.spi.service.ServiceRecord;
+import io.gossip.services.record.ServiceOffer;
+import io.gossip.services.record.ServiceRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -92,7 +93,7 @@ record InstanceList(List<Instance> live, List<Instance> candidates) {
             final String host = record.host().isEmpty()
                     ? member.address().map(NodeAddress::host).orElse("")
                     : record.host();
-            if (!ServiceRecord.isHost(host)) {
+            if (!Words.isHost(host)) {
                 throw new InvalidValueException("no host for a URI");
             }
             return new NodeAddress(host, record.port());

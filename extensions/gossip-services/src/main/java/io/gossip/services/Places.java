@@ -8,7 +8,7 @@ import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.ModuleNode;
-import io.gossip.spi.service.PlaceRecord;
+import io.gossip.services.record.PlaceRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -5,7 +5,7 @@ import io.gossip.Messenger;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.spi.ModuleNode;
-import io.gossip.spi.service.ZoneRecord;
+import io.gossip.spi.name.ZoneRecord;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;

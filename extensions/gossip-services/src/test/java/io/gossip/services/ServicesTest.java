@@ -13,7 +13,7 @@ import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.sim.VirtualCluster;
-import io.gossip.spi.service.ServiceRecord;
+import io.gossip.services.record.ServiceRecord;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

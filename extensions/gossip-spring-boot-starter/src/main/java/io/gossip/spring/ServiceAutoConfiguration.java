@@ -3,7 +3,7 @@ package io.gossip.spring;
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.services.Services;
-import io.gossip.spi.service.ZoneRecord;
+import io.gossip.spi.name.ZoneRecord;
 import java.time.Duration;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;

@@ -5,7 +5,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.QuorumStatus;
 import io.gossip.services.Instance;
 import io.gossip.services.Services;
-import io.gossip.spi.service.ServiceRecord;
+import io.gossip.services.record.ServiceRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

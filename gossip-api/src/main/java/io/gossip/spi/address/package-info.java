@@ -1,5 +1,2 @@
-/**
- * From node addresses to socket addresses and back, without ever waiting on the calling thread. Used by transports that
- * send to IP addresses; depends on the API and the JDK only.
- */
+/** Parses and validates the addresses and networks that a node is configured with. */
 package io.gossip.spi.address;

@@ -5,7 +5,7 @@ import io.gossip.GossipEvent;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.QuorumStatus;
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.util.Optional;
 
 /** Puts events into words. Pure. */

@@ -2,7 +2,7 @@ package io.gossip.cli.agent;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.util.List;
 import java.util.Optional;
 

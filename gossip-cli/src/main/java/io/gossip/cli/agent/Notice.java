@@ -1,6 +1,6 @@
 package io.gossip.cli.agent;
 
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 
 /**
  * Something that happened, for people and for programs.

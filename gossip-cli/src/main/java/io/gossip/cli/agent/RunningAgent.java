@@ -11,7 +11,7 @@ import io.gossip.cli.control.ControlServer;
 import io.gossip.cli.control.RunDirectory;
 import io.gossip.cli.hook.Occasion;
 import io.gossip.duties.Duties;
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.gossip.cli.query.AgentProxy;
 import io.gossip.cli.query.ForgetRow;
 import io.gossip.cli.query.MemberRow;
 import io.gossip.cli.report.Printable;
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

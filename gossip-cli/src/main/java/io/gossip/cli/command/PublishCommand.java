@@ -1,6 +1,6 @@
 package io.gossip.cli.command;
 
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package io.gossip.cli.command;
 
-import io.gossip.spi.counters.CountersReading;
+import io.gossip.core.shell.counters.CountersReading;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.gossip.cli.control;
 
 import io.gossip.CountersFileException;
 import io.gossip.NodeId;
-import io.gossip.spi.counters.CountersReading;
+import io.gossip.core.shell.counters.CountersReading;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

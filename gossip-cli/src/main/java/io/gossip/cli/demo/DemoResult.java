@@ -1,6 +1,6 @@
 package io.gossip.cli.demo;
 
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.util.List;
 import java.util.stream.Collectors;
 

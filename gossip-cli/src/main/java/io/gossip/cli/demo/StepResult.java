@@ -1,6 +1,6 @@
 package io.gossip.cli.demo;
 
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.time.Duration;
 import java.util.Locale;
 

@@ -3,7 +3,7 @@ package io.gossip.cli.query;
 import io.gossip.QuorumStatus;
 import io.gossip.cli.control.FieldReader;
 import io.gossip.cli.control.FieldWriter;
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 
 /**
  * What came of forgetting a node: how the quorum stands without it.

@@ -4,7 +4,7 @@ import io.gossip.sim.experiment.ExperimentResult;
 import io.gossip.sim.experiment.ExperimentSettings;
 import io.gossip.sim.experiment.Spread;
 import io.gossip.sim.experiment.Verdicts;
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.util.List;
 
 /** Results for programs. The same for the same settings, on every machine. */

@@ -1,6 +1,6 @@
 package io.gossip.cli.simulation;
 
-import io.gossip.spi.text.Json;
+import io.gossip.core.report.Json;
 import java.util.List;
 
 /**

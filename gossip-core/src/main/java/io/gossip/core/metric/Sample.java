@@ -5,7 +5,7 @@ import io.gossip.Gossiper;
 import io.gossip.NodeCounter;
 import io.gossip.NodeHealth;
 import io.gossip.spi.ModuleReporter;
-import io.gossip.spi.view.SeenMembers;
+import io.gossip.core.report.SeenMembers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.membership.Zones;
-import io.gossip.spi.service.ZoneRecord;
+import io.gossip.spi.name.ZoneRecord;
 import io.gossip.store.OwnerStore;
 import org.agrona.DirectBuffer;
 

@@ -7,7 +7,7 @@ import io.gossip.JournalException;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeAddress;
 import io.gossip.core.node.NodeMemory;
-import io.gossip.spi.service.ZoneRecord;
+import io.gossip.spi.name.ZoneRecord;
 import io.gossip.store.journal.Journal;
 import io.gossip.store.journal.JournalOwner;
 import java.nio.file.Path;

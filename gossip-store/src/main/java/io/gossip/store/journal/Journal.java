@@ -5,7 +5,7 @@ import io.gossip.JournalException;
 import io.gossip.NodeAddress;
 import io.gossip.StoreLimits;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.file.ProcessLock;
+import io.gossip.store.file.ProcessLock;
 import io.gossip.store.ChunkSource;
 import io.gossip.store.OwnerReader;
 import io.gossip.store.SelfWriter;

@@ -1,7 +1,7 @@
 package io.gossip.transport.aeron;
 
-import io.gossip.spi.tcp.OpenSockets;
-import io.gossip.spi.tcp.PeerWatcher;
+import io.gossip.core.net.tcp.OpenSockets;
+import io.gossip.core.net.tcp.PeerWatcher;
 
 /**
  * The TCP side of the transport. Aeron does not report that a peer's process has exited, but the peer's operating system closes and

@@ -2,9 +2,9 @@ package io.gossip.transport.aeron;
 
 import io.gossip.NodeAddress;
 import io.gossip.spi.address.IpLiteral;
-import io.gossip.spi.address.SourceAddresses;
-import io.gossip.spi.queue.ByteQueue;
-import io.gossip.spi.queue.MemoryBudget;
+import io.gossip.core.net.address.SourceAddresses;
+import io.gossip.core.net.queue.ByteQueue;
+import io.gossip.core.net.queue.MemoryBudget;
 import io.gossip.transport.aeron.message.MessageReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.protocol.DataHeaderFlyweight;
-import io.gossip.spi.queue.MemoryBudget;
+import io.gossip.core.net.queue.MemoryBudget;
 import io.gossip.transport.aeron.driver.DriverConnection;
 import io.gossip.transport.aeron.message.MessageWriter;
 import io.gossip.transport.aeron.neighbour.DriverNeighbours;

@@ -4,7 +4,7 @@ import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Transport;
-import io.gossip.spi.queue.ByteQueue;
+import io.gossip.core.net.queue.ByteQueue;
 import io.gossip.transport.aeron.message.MessageWriter;
 import java.net.InetSocketAddress;
 import java.nio.ByteOrder;

@@ -1,8 +1,8 @@
 package io.gossip.transport.aeron;
 
-import io.gossip.spi.tcp.KeepAlive;
-import io.gossip.spi.tcp.OpenSockets;
-import io.gossip.spi.tcp.ReadyListener;
+import io.gossip.core.net.tcp.KeepAlive;
+import io.gossip.core.net.tcp.OpenSockets;
+import io.gossip.core.net.tcp.ReadyListener;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;

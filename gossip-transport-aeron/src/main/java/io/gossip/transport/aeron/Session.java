@@ -5,7 +5,7 @@ import io.aeron.logbuffer.BufferClaim;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Lane;
 import io.gossip.spi.PacketHandler;
-import io.gossip.spi.queue.MemoryBudget;
+import io.gossip.core.net.queue.MemoryBudget;
 import io.gossip.transport.aeron.driver.DriverConnection;
 import io.gossip.transport.aeron.message.MessageWriter;
 import io.gossip.transport.aeron.neighbour.DriverNeighbours;

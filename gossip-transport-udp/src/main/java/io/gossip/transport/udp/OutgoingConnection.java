@@ -1,7 +1,7 @@
 package io.gossip.transport.udp;
 
 import io.gossip.NodeAddress;
-import io.gossip.spi.tcp.ReadyListener;
+import io.gossip.core.net.tcp.ReadyListener;
 import io.gossip.transport.udp.frame.FrameWriter;
 import java.io.IOException;
 import java.net.InetSocketAddress;

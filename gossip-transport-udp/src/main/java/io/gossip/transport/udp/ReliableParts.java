@@ -1,7 +1,7 @@
 package io.gossip.transport.udp;
 
-import io.gossip.spi.queue.MemoryBudget;
-import io.gossip.spi.tcp.OpenSockets;
+import io.gossip.core.net.queue.MemoryBudget;
+import io.gossip.core.net.tcp.OpenSockets;
 import java.nio.ByteBuffer;
 
 /**

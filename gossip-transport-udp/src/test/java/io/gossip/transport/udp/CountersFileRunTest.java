@@ -10,7 +10,7 @@ import io.gossip.GossiperBuilder;
 import io.gossip.MembershipMode;
 import io.gossip.NodeCounter;
 import io.gossip.NodeStatus;
-import io.gossip.spi.counters.CountersReading;
+import io.gossip.core.shell.counters.CountersReading;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

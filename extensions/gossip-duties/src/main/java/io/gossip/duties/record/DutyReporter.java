@@ -3,8 +3,6 @@ package io.gossip.duties.record;
 import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import io.gossip.spi.ModuleReporter;
-import io.gossip.spi.duty.DutyRecord;
-import io.gossip.spi.duty.DutyTable;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gossip.duties.vote;
 
-import io.gossip.spi.duty.DutyPart;
-import io.gossip.spi.duty.DutyRecord;
+import io.gossip.duties.record.DutyPart;
+import io.gossip.duties.record.DutyRecord;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.gossip.duties.vote;
 
-import io.gossip.spi.duty.DutyPart;
+import io.gossip.duties.record.DutyPart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -6,8 +6,6 @@ import io.gossip.NodeId;
 import io.gossip.NodeValue;
 import io.gossip.StoreKey;
 import io.gossip.spi.ModuleReporter;
-import io.gossip.spi.service.PlaceRecord;
-import io.gossip.spi.service.ServiceRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

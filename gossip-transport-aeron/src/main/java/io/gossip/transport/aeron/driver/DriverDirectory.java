@@ -1,6 +1,6 @@
 package io.gossip.transport.aeron.driver;
 
-import io.gossip.spi.file.ProcessLock;
+import io.gossip.store.file.ProcessLock;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;

@@ -1,7 +1,7 @@
 package io.gossip.transport.aeron.driver;
 
-import io.gossip.spi.tcp.OpenSockets;
-import io.gossip.spi.tcp.ReadyListener;
+import io.gossip.core.net.tcp.OpenSockets;
+import io.gossip.core.net.tcp.ReadyListener;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.ClosedSelectorException;

@@ -1,7 +1,7 @@
 package io.gossip.transport.udp.frame;
 
-import io.gossip.spi.queue.ByteQueue;
-import io.gossip.spi.queue.MemoryBudget;
+import io.gossip.core.net.queue.ByteQueue;
+import io.gossip.core.net.queue.MemoryBudget;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;

@@ -1,0 +1,49 @@
+package io.gossip.spi.name;
+
+import java.util.regex.Pattern;
+import io.gossip.InvalidValueException;
+import io.gossip.spi.Arguments;
+import io.gossip.spi.PlainText;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Validates names that appear in records, addresses and logs: they are short, visible and without spaces. */
+public final class Words {
+    public static final int MAX_LENGTH = 100;
+
+    private static final int SHOWN = 64;
+
+    private static final Pattern HOST = Pattern.compile("[\\p{Alnum}._:%-]*");
+
+    private Words() {}
+
+    /** {@return whether the text has only the characters of a host name or an IP address} */
+    public static boolean isHost(final String host) {
+        return HOST.matcher(Arguments.notNull(host, "host")).matches();
+    }
+
+    /**
+     * @param value text that goes into a record, and from there into addresses, headers, logs and pages
+     * @param name of the argument, for the message
+     * @return the same
+     * @throws InvalidValueException when it is null, longer than {@value #MAX_LENGTH}, or has blanks or characters that cannot be seen
+     */
+    public static String checked(final String value, final String name) {
+        if (!isWord(Arguments.notNull(value, name))) {
+            throw new InvalidValueException(
+                    "must have at most " + MAX_LENGTH + " characters, all of them visible and none a blank, " + name
+                            + "='" + PlainText.of(value.substring(0, Math.min(SHOWN, value.length()))) + "' length="
+                            + value.length());
+        }
+        return value;
+    }
+
+    /** @return whether a record may have that */
+    public static boolean isWord(final String value) {
+        return value.length() <= MAX_LENGTH
+                && value.codePoints().noneMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c))
+                && PlainText.of(value).equals(value);
+    }
+}

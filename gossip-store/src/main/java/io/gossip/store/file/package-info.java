@@ -1,0 +1,2 @@
+/** File locks that reserve a directory for one process. The journal and the Aeron transport use them. */
+package io.gossip.store.file;
