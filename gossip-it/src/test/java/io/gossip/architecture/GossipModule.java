@@ -34,7 +34,8 @@ enum GossipModule {
             List.of("io.gossip.transport.aeron.."),
             Set.of("io.gossip.transport.aeron"),
             Set.of("io.aeron.client", "io.aeron.driver"),
-            API, CORE),
+            API,
+            CORE),
     /** A member of clusters of another protocol; nothing here knows of it. */
     MEMBERLIST(List.of("io.gossip.memberlist.."), Set.of("io.gossip.memberlist"), Set.of(), API),
     DUTIES(
@@ -75,7 +76,14 @@ enum GossipModule {
             CORE,
             SIM),
     /** A program, so nothing of it is for users' code. It finds the transports at run time as users' programs do. */
-    CLI(List.of("io.gossip.cli.."), Set.of(), Set.of("info.picocli", "HdrHistogram", "java.logging"), API, CORE, DUTIES, SIM),
+    CLI(
+            List.of("io.gossip.cli.."),
+            Set.of(),
+            Set.of("info.picocli", "HdrHistogram", "java.logging"),
+            API,
+            CORE,
+            DUTIES,
+            SIM),
     /** A tool that looks into packages which are not exported, so it lives on the class path only. */
     BENCH(
             List.of("io.gossip.bench.."),
@@ -128,9 +136,25 @@ enum GossipModule {
     /** Packages that only modules of this project see, as {@code package to modules}. */
     Set<String> exportsToFriends() {
         return switch (this) {
-            case API -> Set.of("io.gossip.spi.address to io.gossip.cli,io.gossip.core,io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.spi.file to io.gossip.core,io.gossip.store,io.gossip.transport.aeron", "io.gossip.spi.name to io.gossip.core,io.gossip.http,io.gossip.services");
-            case STORE -> Set.of("io.gossip.store.file to io.gossip.transport.aeron", "io.gossip.store.journal to io.gossip.core");
-            case CORE -> Set.of("io.gossip.core.metric to io.gossip.http,io.gossip.micrometer", "io.gossip.core.net.address to io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.core.net.queue to io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.core.net.tcp to io.gossip.transport.aeron,io.gossip.transport.udp", "io.gossip.core.report to io.gossip.cli,io.gossip.http", "io.gossip.core.seal to io.gossip.sim", "io.gossip.core.shell to io.gossip.sim", "io.gossip.core.shell.counters to io.gossip.cli");
+            case API ->
+                Set.of(
+                        "io.gossip.spi.address to io.gossip.cli,io.gossip.core,io.gossip.transport.aeron,io.gossip.transport.udp",
+                        "io.gossip.spi.file to io.gossip.core,io.gossip.store,io.gossip.transport.aeron",
+                        "io.gossip.spi.name to io.gossip.core,io.gossip.http,io.gossip.services");
+            case STORE ->
+                Set.of(
+                        "io.gossip.store.file to io.gossip.transport.aeron",
+                        "io.gossip.store.journal to io.gossip.core");
+            case CORE ->
+                Set.of(
+                        "io.gossip.core.metric to io.gossip.http,io.gossip.micrometer",
+                        "io.gossip.core.net.address to io.gossip.transport.aeron,io.gossip.transport.udp",
+                        "io.gossip.core.net.queue to io.gossip.transport.aeron,io.gossip.transport.udp",
+                        "io.gossip.core.net.tcp to io.gossip.transport.aeron,io.gossip.transport.udp",
+                        "io.gossip.core.report to io.gossip.cli,io.gossip.http",
+                        "io.gossip.core.seal to io.gossip.sim",
+                        "io.gossip.core.shell to io.gossip.sim",
+                        "io.gossip.core.shell.counters to io.gossip.cli");
             case DUTIES -> Set.of("io.gossip.duties.record to io.gossip.cli");
             case CLI -> Set.of("io.gossip.cli.agent to java.logging");
             default -> Set.of();
@@ -188,7 +212,8 @@ enum GossipModule {
             allowed.add("net.openhft.chronicle..");
         }
         if (this == CORE) {
-            allowed.addAll(List.of("org.HdrHistogram..", "javax.crypto..", "javax.management..", "javax.naming..", "jdk.net"));
+            allowed.addAll(
+                    List.of("org.HdrHistogram..", "javax.crypto..", "javax.management..", "javax.naming..", "jdk.net"));
         }
         if (this == TESTKIT) {
             allowed.addAll(List.of("net.jqwik..", "org.junit..", "com.sun.management"));

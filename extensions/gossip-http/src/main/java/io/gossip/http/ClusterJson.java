@@ -4,9 +4,9 @@ import io.gossip.ClusterView;
 import io.gossip.Gossiper;
 import io.gossip.NodeHealth;
 import io.gossip.QuorumStatus;
-import io.gossip.spi.PlainText;
 import io.gossip.core.report.Json;
 import io.gossip.core.report.SeenMembers;
+import io.gossip.spi.PlainText;
 import java.util.Map;
 import org.agrona.concurrent.EpochClock;
 

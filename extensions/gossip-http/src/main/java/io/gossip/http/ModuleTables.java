@@ -2,9 +2,9 @@ package io.gossip.http;
 
 import io.gossip.GossipStore;
 import io.gossip.NodeId;
+import io.gossip.core.report.Json;
 import io.gossip.spi.ModuleReporter;
 import io.gossip.spi.PlainText;
-import io.gossip.core.report.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,7 @@
 package io.gossip.http;
 
-import io.gossip.spi.name.Words;
 import io.gossip.NodeAddress;
-import io.gossip.services.record.ServiceRecord;
+import io.gossip.spi.name.Words;
 import java.util.Optional;
 import java.util.Set;
 

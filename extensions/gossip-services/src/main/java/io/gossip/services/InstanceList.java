@@ -1,6 +1,5 @@
 package io.gossip.services;
 
-import io.gossip.spi.name.Words;
 import io.gossip.ClusterView;
 import io.gossip.GossipStore;
 import io.gossip.InvalidValueException;
@@ -10,6 +9,7 @@ import io.gossip.NodeValueVisitor;
 import io.gossip.StoreKey;
 import io.gossip.services.record.ServiceOffer;
 import io.gossip.services.record.ServiceRecord;
+import io.gossip.spi.name.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,13 +1,9 @@
 package io.gossip.spi.name;
 
-import java.util.regex.Pattern;
 import io.gossip.InvalidValueException;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.PlainText;
-import java.util.Arrays;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Validates names that appear in records, addresses and logs: they are short, visible and without spaces. */
 public final class Words {

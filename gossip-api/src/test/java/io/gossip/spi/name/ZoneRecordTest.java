@@ -1,6 +1,7 @@
 package io.gossip.spi.name;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.gossip.NodeId;
 import org.junit.jupiter.api.Test;
 

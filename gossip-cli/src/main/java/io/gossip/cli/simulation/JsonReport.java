@@ -1,10 +1,10 @@
 package io.gossip.cli.simulation;
 
+import io.gossip.core.report.Json;
 import io.gossip.sim.experiment.ExperimentResult;
 import io.gossip.sim.experiment.ExperimentSettings;
 import io.gossip.sim.experiment.Spread;
 import io.gossip.sim.experiment.Verdicts;
-import io.gossip.core.report.Json;
 import java.util.List;
 
 /** Results for programs. The same for the same settings, on every machine. */

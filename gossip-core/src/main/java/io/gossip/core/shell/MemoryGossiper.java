@@ -14,6 +14,7 @@ import io.gossip.NodeUpdate;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.core.node.NodeMemory;
+import io.gossip.core.shell.events.EventDispatch;
 import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.HashSet;

@@ -2,6 +2,8 @@ package io.gossip.core.shell;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
+import io.gossip.core.shell.monitoring.ReportedHealth;
+import io.gossip.core.shell.system.Surroundings;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.NodeOperations;

@@ -7,6 +7,7 @@ import io.gossip.NodeId;
 import io.gossip.NodeInfo;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.node.Updates;
+import io.gossip.core.shell.system.Surroundings;
 import io.gossip.spi.Arguments;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -3,6 +3,7 @@ package io.gossip.core.report;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;

@@ -17,6 +17,7 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.core.fixture.DurableChild;
+import io.gossip.core.shell.system.Surroundings;
 import io.gossip.spi.GossiperResources;
 import io.gossip.spi.NodeOperations;
 import java.io.File;

@@ -1,13 +1,13 @@
 package io.gossip.transport.aeron;
 
 import io.gossip.NodeAddress;
+import io.gossip.core.net.address.AddressResolver;
+import io.gossip.core.net.address.Resolution;
+import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.spi.Lane;
 import io.gossip.spi.PacketHandler;
 import io.gossip.spi.SignHandler;
 import io.gossip.spi.Transport;
-import io.gossip.core.net.address.AddressResolver;
-import io.gossip.core.net.address.Resolution;
-import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.transport.aeron.driver.DriverConnection;
 import io.gossip.transport.aeron.driver.DriverConnector;
 import io.gossip.transport.aeron.driver.Interrupts;

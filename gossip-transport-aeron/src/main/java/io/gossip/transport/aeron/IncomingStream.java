@@ -1,10 +1,10 @@
 package io.gossip.transport.aeron;
 
 import io.gossip.NodeAddress;
-import io.gossip.spi.address.IpLiteral;
 import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.core.net.queue.ByteQueue;
 import io.gossip.core.net.queue.MemoryBudget;
+import io.gossip.spi.address.IpLiteral;
 import io.gossip.transport.aeron.message.MessageReader;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -2,16 +2,16 @@ package io.gossip.transport.aeron;
 
 import io.aeron.Aeron;
 import io.gossip.NodeAddress;
-import io.gossip.spi.TransportException;
 import io.gossip.core.net.address.AddressResolver;
 import io.gossip.core.net.address.AddressResolver.Family;
 import io.gossip.core.net.address.AddressResolver.ResolverTimes;
-import io.gossip.spi.address.BindAddress;
 import io.gossip.core.net.address.LinkLocalZones;
 import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.core.net.tcp.OpenSockets;
 import io.gossip.core.net.tcp.PeerWatcher;
 import io.gossip.core.net.tcp.SocketEvent;
+import io.gossip.spi.TransportException;
+import io.gossip.spi.address.BindAddress;
 import io.gossip.transport.aeron.driver.BorrowedClient;
 import io.gossip.transport.aeron.driver.DriverConnection;
 import io.gossip.transport.aeron.driver.DriverConnector;

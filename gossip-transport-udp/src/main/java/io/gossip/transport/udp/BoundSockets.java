@@ -1,12 +1,12 @@
 package io.gossip.transport.udp;
 
 import io.gossip.NodeAddress;
-import io.gossip.spi.Lane;
-import io.gossip.spi.TransportException;
 import io.gossip.core.net.address.AddressResolver.Family;
-import io.gossip.spi.address.BindAddress;
 import io.gossip.core.net.address.LinkLocalZones;
 import io.gossip.core.net.address.SourceAddresses;
+import io.gossip.spi.Lane;
+import io.gossip.spi.TransportException;
+import io.gossip.spi.address.BindAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.Inet4Address;

@@ -1,13 +1,13 @@
 package io.gossip.transport.udp;
 
-import io.gossip.spi.Lane;
-import io.gossip.spi.NioBuffer;
-import io.gossip.spi.PacketHandler;
-import io.gossip.spi.Transport;
 import io.gossip.core.net.address.LinkLocalZones;
 import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.core.net.tcp.OpenSockets;
 import io.gossip.core.net.tcp.ReadyListener;
+import io.gossip.spi.Lane;
+import io.gossip.spi.NioBuffer;
+import io.gossip.spi.PacketHandler;
+import io.gossip.spi.Transport;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

@@ -1,9 +1,9 @@
 package io.gossip.transport.udp;
 
 import io.gossip.NodeAddress;
+import io.gossip.core.net.tcp.ReadyListener;
 import io.gossip.spi.Lane;
 import io.gossip.spi.PacketHandler;
-import io.gossip.core.net.tcp.ReadyListener;
 import io.gossip.transport.udp.frame.FrameReader;
 import io.gossip.transport.udp.frame.FrameVerdict;
 import java.io.IOException;

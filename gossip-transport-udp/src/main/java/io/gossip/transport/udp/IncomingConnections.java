@@ -1,8 +1,8 @@
 package io.gossip.transport.udp;
 
-import io.gossip.spi.PacketHandler;
 import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.core.net.tcp.ReadyListener;
+import io.gossip.spi.PacketHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SelectionKey;

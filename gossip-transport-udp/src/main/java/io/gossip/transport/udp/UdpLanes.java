@@ -1,19 +1,19 @@
 package io.gossip.transport.udp;
 
 import io.gossip.NodeAddress;
-import io.gossip.spi.Lane;
-import io.gossip.spi.PacketHandler;
-import io.gossip.spi.SignHandler;
-import io.gossip.spi.Transport;
 import io.gossip.core.net.address.AddressResolver;
 import io.gossip.core.net.address.AddressResolver.ResolverTimes;
 import io.gossip.core.net.address.LinkLocalZones;
-import io.gossip.spi.address.NameService;
 import io.gossip.core.net.address.Resolution;
 import io.gossip.core.net.tcp.OpenSockets;
 import io.gossip.core.net.tcp.PeerWatcher;
 import io.gossip.core.net.tcp.ReadyListener;
 import io.gossip.core.net.tcp.SocketEvent;
+import io.gossip.spi.Lane;
+import io.gossip.spi.PacketHandler;
+import io.gossip.spi.SignHandler;
+import io.gossip.spi.Transport;
+import io.gossip.spi.address.NameService;
 import io.gossip.transport.udp.frame.FrameDescriptor;
 import java.io.IOException;
 import java.net.InetSocketAddress;

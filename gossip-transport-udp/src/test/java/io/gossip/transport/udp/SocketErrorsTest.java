@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
-import io.gossip.spi.NioBuffer;
-import io.gossip.spi.Transport;
 import io.gossip.core.net.address.LinkLocalZones;
 import io.gossip.core.net.tcp.OpenSockets;
+import io.gossip.spi.NioBuffer;
+import io.gossip.spi.Transport;
 import io.gossip.transport.udp.ScriptedDatagramChannel.Arrival;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,7 +1,7 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.record.DutyPart;
+import io.gossip.duties.vote.Ballot.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gossip.duties.vote;
 
+import io.gossip.duties.record.DutyPart;
+import io.gossip.duties.record.DutyRecord;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.DutyRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

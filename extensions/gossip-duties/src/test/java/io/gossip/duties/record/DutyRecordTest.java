@@ -3,11 +3,12 @@ package io.gossip.duties.record;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.gossip.InvalidValueException;
 import io.gossip.NodeId;
-import io.gossip.spi.NioBuffer;
 import io.gossip.duties.record.DutyRecord.Held;
 import io.gossip.duties.record.DutyRecord.Rest;
+import io.gossip.spi.NioBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

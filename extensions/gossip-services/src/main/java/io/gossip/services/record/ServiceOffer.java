@@ -1,10 +1,10 @@
 package io.gossip.services.record;
 
-import io.gossip.spi.name.Words;
 import io.gossip.InvalidValueException;
 import io.gossip.StoreKey;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.name.Words;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

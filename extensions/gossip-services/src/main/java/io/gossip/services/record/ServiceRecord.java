@@ -1,15 +1,14 @@
 package io.gossip.services.record;
 
-import io.gossip.spi.name.Words;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.StoreKey;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.name.Words;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * What a member says of one service that it offers, under a key of the service's own. Text, so that people can read it: {@code up https 8443

@@ -1,10 +1,10 @@
 package io.gossip.core.net.address;
 
-import io.gossip.spi.address.IpLiteral;
-import io.gossip.spi.address.NameService;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.address.IpLiteral;
+import io.gossip.spi.address.NameService;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package io.gossip.core.net.address;
 
-import io.gossip.spi.address.IpLiteral;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.address.IpLiteral;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.LinkedHashMap;

@@ -1,8 +1,8 @@
 package io.gossip.core.net.tcp;
 
 import io.gossip.NodeAddress;
-import io.gossip.spi.SignHandler;
 import io.gossip.core.net.address.AddressResolver;
+import io.gossip.spi.SignHandler;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

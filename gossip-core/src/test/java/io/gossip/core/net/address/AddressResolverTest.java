@@ -1,16 +1,17 @@
 package io.gossip.core.net.address;
 
-import io.gossip.spi.address.IpLiteral;
-import io.gossip.spi.address.NameService;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
+
 import io.gossip.NodeAddress;
 import io.gossip.core.net.address.AddressResolver.Family;
 import io.gossip.core.net.address.AddressResolver.ResolverTimes;
+import io.gossip.spi.address.IpLiteral;
+import io.gossip.spi.address.NameService;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

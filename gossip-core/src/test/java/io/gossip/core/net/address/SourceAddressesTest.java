@@ -3,6 +3,7 @@ package io.gossip.core.net.address;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
+
 import io.gossip.NodeAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,0 +1,2 @@
+/** Delivers events to the application's listeners through bounded queues. */
+package io.gossip.core.shell.events;

@@ -1,0 +1,2 @@
+/** Loads and rotates the encryption keys. */
+package io.gossip.core.shell.keys;

@@ -1,0 +1,75 @@
+package io.gossip.core.shell.lifecycle;
+
+import io.gossip.AgentMode;
+import io.gossip.GossiperConfiguration;
+import io.gossip.NodeHealth;
+import io.gossip.core.node.NodeMemory;
+import io.gossip.core.operator.Condition;
+import io.gossip.spi.PlainText;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/**
+ * Answers how a node does, in every phase: from what was published last, without waiting for anybody. Any thread.
+ *
+ * @param configuration says who drives it
+ * @param lifecycle its phases
+ * @param memory what it shows
+ */
+public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecycle, NodeMemory memory)
+        implements Supplier<NodeHealth> {
+    /** Above all that garbage collection and a busy machine bring about, below what probes wait for. */
+    static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A node that is not meant to run is live: a new process would not run either. */
+    @Override
+    public NodeHealth get() {
+        final Run run = lifecycle.runningOrNull();
+        if (run == null) {
+            return notReady(true, fact(lifecycle.phase()));
+        }
+        if (run.driver().isThreadGone()) {
+            return notReady(false, "the thread of this node has ended, and the process lives on; restart the process");
+        }
+        final long overdueNs = run.driver().overdueNs();
+        return overdueNs > PATIENCE_NS ? notReady(false, stuck(overdueNs)) : of(configuration, memory);
+    }
+
+    /** {@return how a node that runs does} */
+    public static NodeHealth of(final GossiperConfiguration configuration, final NodeMemory memory) {
+        try {
+            return new Condition(
+                            memory.view(),
+                            configuration.node().membershipMode(),
+                            configuration.node().expectedMembers(),
+                            memory.inactiveDomain(),
+                            memory.findings())
+                    .toHealth();
+        } catch (final RuntimeException e) {
+            return notReady(
+                    true, PlainText.of("the quorum provider failed, cause=" + e) + "; correct it, the log says where");
+        }
+    }
+
+    private String stuck(final long overdueNs) {
+        final long seconds = TimeUnit.NANOSECONDS.toSeconds(overdueNs);
+        return configuration.agentMode() == AgentMode.INVOKER
+                ? "doWork is overdue for " + seconds + " s; call it again after idleTimeNs at the latest"
+                : "the thread of this node has not run for " + seconds
+                        + " s; take a thread dump, which shows what blocks it, then restart the process";
+    }
+
+    private static String fact(final Lifecycle.Phase phase) {
+        return switch (phase) {
+            case CREATED -> "this node has not been started; call start";
+            case STARTING -> "this node is being started; wait until start returns";
+            case CLOSED -> "this node is closed; build another one";
+            case RUNNING, STOPPING, STOPPED -> "this node has stopped; call start to run it again";
+        };
+    }
+
+    private static NodeHealth notReady(final boolean isLive, final String sentence) {
+        return new NodeHealth(isLive, false, Condition.NOT_READY + sentence + '.', List.of());
+    }
+}

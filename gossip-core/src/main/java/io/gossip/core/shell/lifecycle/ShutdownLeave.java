@@ -1,0 +1,81 @@
+package io.gossip.core.shell.lifecycle;
+
+import io.gossip.GossipException;
+import io.gossip.Gossiper;
+import io.gossip.core.shell.monitoring.FarewellLogger;
+import io.gossip.core.shell.storage.JournalAgent;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Lets a node say good-bye when the JVM ends, unless it is closed before. Any thread. */
+public final class ShutdownLeave implements Runnable {
+    /** For what follows the good-bye. */
+    private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private final Gossiper node;
+    private final Optional<JournalAgent> journal;
+    private final Duration timeout;
+    private Thread hook;
+
+    public ShutdownLeave(final Gossiper node, final Optional<JournalAgent> journal, final Duration timeout) {
+        this.node = node;
+        this.journal = journal;
+        this.timeout = timeout;
+    }
+
+    /** From now on; without effect when it is so already, or the JVM is ending. */
+    public synchronized void begin() {
+        if (hook != null) {
+            return;
+        }
+        final Thread made = new Thread(this, "gossip-" + node.nodeId() + "-leave");
+        try {
+            Runtime.getRuntime().addShutdownHook(made);
+            hook = made;
+        } catch (final IllegalStateException e) {
+            // The JVM is ending. Who starts a node now has to stop it.
+        }
+    }
+
+    /** Not any more. */
+    public synchronized void end() {
+        if (hook != null) {
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (final IllegalStateException e) {
+                // The JVM is ending, and this may be the hook itself.
+            }
+            hook = null;
+        }
+    }
+
+    /** The JVM waits for this alone, so nothing of the application's runs here: it may hang, or call {@code System.exit}, which is the same by now. */
+    @Override
+    public void run() {
+        FarewellLogger.onJvmEnding();
+        final Thread leaving = new Thread(this::leave, "gossip-" + node.nodeId() + "-farewell");
+        leaving.setDaemon(true);
+        try {
+            leaving.start();
+            TimeUnit.NANOSECONDS.timedJoin(leaving, timeout.plus(GRACE).toNanos());
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (final OutOfMemoryError e) {
+            // No thread to be had.
+            leave();
+        }
+        // The disk has its own time.
+        journal.ifPresent(JournalAgent::close);
+    }
+
+    private void leave() {
+        try {
+            node.stop(timeout);
+        } catch (final GossipException e) {
+            // It does not run, or another thread stops it.
+        } finally {
+            node.close();
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** Starts and stops a node, runs its protocol thread, and passes calls to that thread. */
+package io.gossip.core.shell.lifecycle;

@@ -1,0 +1,87 @@
+package io.gossip.core.shell.monitoring;
+
+import io.gossip.NodeHealth;
+import io.gossip.NodeHealth.Problem;
+import io.gossip.core.operator.Condition;
+import io.gossip.spi.Arguments;
+import io.gossip.spi.PlainText;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+
+/** How a node does, and after that what modules and the application have found wrong, each under a name of its own. Any thread. */
+public final class ReportedHealth implements Supplier<NodeHealth> {
+    /** Of one source: more than anybody reads. */
+    static final int MAX_PER_SOURCE = 32;
+
+    private final Supplier<NodeHealth> own;
+    private final Map<String, List<Problem>> bySource = new ConcurrentSkipListMap<>();
+    private final Map<String, String> readinessDelays = new ConcurrentSkipListMap<>();
+    private volatile List<Problem> reported = List.of();
+
+    public ReportedHealth(final Supplier<NodeHealth> own) {
+        this.own = own;
+    }
+
+    public synchronized void replace(final String source, final List<Problem> problems) {
+        Arguments.notNull(source, "source");
+        final List<Problem> shown = new ArrayList<>();
+        for (final Problem problem : Arguments.copyOf(problems, "problems")) {
+            if (shown.size() < MAX_PER_SOURCE) {
+                shown.add(new Problem(
+                        PlainText.of(problem.code()), PlainText.of(problem.fact()), PlainText.of(problem.remedy())));
+            }
+        }
+        if (shown.isEmpty()) {
+            bySource.remove(source);
+        } else {
+            bySource.put(source, List.copyOf(shown));
+        }
+        final List<Problem> all = new ArrayList<>();
+        for (final List<Problem> ofSource : bySource.values()) {
+            all.addAll(ofSource);
+        }
+        reported = List.copyOf(all);
+    }
+
+    /** Returns the problems of all sources. The same object is returned until one of them reports again. */
+    List<Problem> reported() {
+        return reported;
+    }
+
+    public void delayReadiness(final String source, final String reason) {
+        Arguments.notNull(source, "source");
+        if (Arguments.notNull(reason, "reason").isEmpty()) {
+            readinessDelays.remove(source);
+        } else {
+            readinessDelays.put(source, PlainText.of(reason));
+        }
+    }
+
+    /** The sentence is about the first problem of others only where the node has nothing to say. */
+    @Override
+    public NodeHealth get() {
+        final NodeHealth health = own.get();
+        final List<Problem> all = new ArrayList<>(health.problems());
+        all.addAll(reported);
+        final Iterator<String> delays = readinessDelays.values().iterator();
+        if (health.ready() && delays.hasNext()) {
+            return new NodeHealth(health.live(), false, Condition.NOT_READY + delays.next() + '.', all);
+        }
+        if (all.size() == health.problems().size()) {
+            return health;
+        }
+        final Problem first = all.get(0);
+        final boolean isSilent = health.ready() && health.problems().isEmpty();
+        final String summary = isSilent ? "Ready, but " + first.fact() + "; " + first.remedy() + '.' : health.summary();
+        return new NodeHealth(health.live(), health.ready(), summary, all);
+    }
+
+    /** Returns whether only a module keeps the node from being ready. */
+    boolean isWaitingForModule() {
+        return !readinessDelays.isEmpty() && own.get().ready();
+    }
+}

@@ -1,0 +1,2 @@
+/** Discovers seeds from DNS, files and custom sources. */
+package io.gossip.core.shell.seeds;
