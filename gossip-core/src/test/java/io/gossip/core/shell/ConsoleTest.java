@@ -67,7 +67,7 @@ final class ConsoleTest {
         assertFalse(classes.contains("javax.crypto"), "ciphers were loaded, without a key");
         assertFalse(classes.contains("javax.management"), "JMX was loaded");
         assertFalse(classes.contains("org.HdrHistogram"), "HdrHistogram was loaded before there was a duration");
-        assertFalse(classes.contains("io.gossip.spi.view"), "nobody has asked how this node sees others");
+        assertFalse(classes.contains("io.gossip.core.report"), "nobody has asked how this node sees others");
     }
 
     /** Chronicle, which these values write themselves to, has something to say about texts. */
