@@ -122,7 +122,7 @@ final class NodesProcess {
                 "Writes: median / 90th / 99th percentile in microseconds (samples). Other columns: each round.");
         System.out.println();
         System.out.println(
-                "| transport | a write every 20 ms | writes back to back | idle, % of a core | open files | killed until DOWN, ms |");
+                "| transport | a write every 20 ms | writes back to back | idle CPU, percent | open files | killed until DOWN, ms |");
         System.out.println("|---|---:|---:|---:|---:|---:|");
         results.forEach((variant, samples) -> System.out.println(Stream.of(
                         variant.label(),
