@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * that are malformed.
  */
 @NullMarked
+@SuppressWarnings("exports") // Applications compile without the nullness annotations.
 public interface ModuleReporter {
     /**
      * {@return the reporters that the class loader of this library finds}

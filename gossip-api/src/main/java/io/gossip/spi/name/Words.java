@@ -38,7 +38,7 @@ public final class Words {
 
     /** @return whether a record may have that */
     public static boolean isWord(final String value) {
-        return value.length() <= MAX_LENGTH
+        return Arguments.notNull(value, "value").length() <= MAX_LENGTH
                 && value.codePoints().noneMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c))
                 && PlainText.of(value).equals(value);
     }

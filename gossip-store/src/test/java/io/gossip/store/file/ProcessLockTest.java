@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.spi.Arguments;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -57,7 +58,9 @@ class ProcessLockTest {
     private Object tryTakeByAnotherClassLoader() throws IOException, ReflectiveOperationException {
         final URL classes =
                 ProcessLock.class.getProtectionDomain().getCodeSource().getLocation();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
+        final URL api = Arguments.class.getProtectionDomain().getCodeSource().getLocation();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {classes, api}, ClassLoader.getPlatformClassLoader())) {
             final Class<?> copy = loader.loadClass(ProcessLock.class.getName());
             assertTrue(copy != ProcessLock.class);
             return copy.getMethod("tryTake", Path.class).invoke(null, file());
