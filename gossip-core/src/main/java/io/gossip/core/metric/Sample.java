@@ -12,8 +12,6 @@ import java.util.Map;
 
 /** What a node said of itself at one moment, for the metrics. Immutable; it does not hold the node. */
 public final class Sample {
-    private static final double MS_IN_A_SECOND = 1_000;
-
     private final Map<String, Long> counters;
     private final NodeHealth health;
     private final double up;
