@@ -21,7 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class AeronFlagIT {
     private static final Pattern MISSING = Pattern.compile("a JVM flag is missing, flag='([^']+)'\\R");
-    private static final Pattern MODULES = Pattern.compile("gossip-api|gossip-transport-aeron|agrona|aeron-.*");
+    private static final Pattern MODULES = Pattern.compile(
+            "gossip-(api|store|core|transport-aeron)|agrona|aeron-.*|chronicle-.*|HdrHistogram|slf4j-api");
 
     private static Stream<JavaInstallation> jdks() {
         return JavaInstallation.installed(LongTests.areOn() ? List.of(17, 25) : List.of()).stream();

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.AnnotatedElementContext;
+import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.io.TempDirFactory;
 
 /** The command of each release and this one on one machine: each talks to the others' agents, and all agents are one cluster. */
 @Timeout(600)
@@ -39,8 +42,20 @@ class ReleasedCommandIT {
 
     private final Map<Release, PrintingProcess> agents = new EnumMap<>(Release.class);
 
-    @TempDir
+    @TempDir(factory = ShortPath.class)
     private Path folder;
+
+    /** The released commands refuse a folder whose path is too long for a Unix socket, such as the temporary folder of macOS. */
+    static final class ShortPath implements TempDirFactory {
+        @Override
+        public Path createTempDirectory(final AnnotatedElementContext element, final ExtensionContext context)
+                throws IOException {
+            final Path shared = Path.of("/tmp");
+            return Files.isDirectory(shared)
+                    ? Files.createTempDirectory(shared, "junit-")
+                    : Files.createTempDirectory("junit-");
+        }
+    }
 
     @AfterEach
     void killAgents() {
