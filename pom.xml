@@ -783,6 +783,8 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <!-- The long tests run Maven builds and Spring applications. Eight at once starve each other's nodes on two cores. -->
+        <its.side.by.side>4</its.side.by.side>
       </properties>
     </profile>
     <!-- The jqwik properties of all modules and no other test. With new values, each for a minute: -Dseconds=60. -->

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,6 +47,7 @@ class SpringBootIT {
     private static final NodeId SHOP = NodeId.of("shop");
     private static final Pattern ARTIFACT = Pattern.compile("^[| ] +[+\\\\| -]*([^: ]+:[^:]+):jar:.*$");
 
+    private static final String BOTH_MEMBERS_UP = "gossip_members{cluster=\"default\",node=\"shop\",state=\"up\"} 2.0";
     private static final String SETTINGS_BEGIN = "```yaml\n";
 
     private final HttpClient http = HttpClient.newHttpClient();
@@ -103,9 +105,20 @@ class SpringBootIT {
     }
 
     private void assertShown(final String port) throws IOException, InterruptedException {
-        assertEquals(200, get(port, "health").statusCode());
-        final String metrics = get(port, "prometheus").body();
-        assertTrue(metrics.contains("gossip_members{cluster=\"default\",node=\"shop\",state=\"up\"} 2.0"), metrics);
+        awaitAnswer(port, "health", answer -> answer.statusCode() == 200);
+        awaitAnswer(port, "prometheus", answer -> answer.body().contains(BOTH_MEMBERS_UP));
+    }
+
+    /** Repeats a request, because a node that misses a probe on a busy machine suspects its peer for a moment. */
+    private void awaitAnswer(final String port, final String path, final Predicate<HttpResponse<String>> expected)
+            throws IOException, InterruptedException {
+        final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
+        HttpResponse<String> answer = get(port, path);
+        while (!expected.test(answer) && System.nanoTime() - deadlineNs < 0) {
+            Thread.sleep(100);
+            answer = get(port, path);
+        }
+        assertTrue(expected.test(answer), answer.body());
     }
 
     private void loseAndFindQuorum(final Gossiper peer, final PrintingProcess shop)
