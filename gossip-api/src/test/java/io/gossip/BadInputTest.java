@@ -91,6 +91,8 @@ class BadInputTest {
             entry("io.gossip.spi.UserCode", "its arguments are what other code throws, and steps of ours"),
             entry("io.gossip.spi.UserCode$Steps", "interface, implemented in other modules"),
             entry("io.gossip.spi.ModuleReporter", "interface, implemented in other modules"),
+            entry("io.gossip.spi.ModuleReporter$Row", "interface, implemented in another module"),
+            entry("io.gossip.spi.ModuleReporter$Tables", "interface, implemented in another module"),
             entry("io.gossip.spi.HttpProvider", "interface, implemented in another module"),
             entry("io.gossip.SeedSource", "interface, implemented by the user"),
             entry("io.gossip.spi.SeedSourceProvider", "interface, implemented by providers"),

@@ -4,10 +4,8 @@ import io.gossip.GossipException;
 import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
@@ -55,13 +53,12 @@ public interface ModuleReporter {
     }
 
     /**
-     * {@return a bounded number of rows for the tables of the status page}
+     * Adds a bounded number of rows to the tables of the status page.
      *
      * @param store the store of the reporting node
+     * @param tables receives the rows; valid only during this call
      */
-    default List<Row> rows(final GossipStore store) {
-        return List.of();
-    }
+    default void addRows(final GossipStore store, final Tables tables) {}
 
     /**
      * A metric that rises and falls, with one series for each value of its tag.
@@ -83,19 +80,39 @@ public interface ModuleReporter {
         }
     }
 
-    /**
-     * One row of a table.
-     *
-     * @param table the name of the table
-     * @param member the member that the row describes, or empty if it describes the cluster
-     * @param fields strings, numbers, booleans and lists of strings, by column
-     */
-    record Row(String table, Optional<NodeId> member, Map<String, Object> fields) {
-        /** Copies the fields in their order. No argument may be null. */
-        public Row {
-            Arguments.notNull(table, "table");
-            Arguments.notNull(member, "member");
-            fields = Collections.unmodifiableMap(new LinkedHashMap<>(Arguments.notNull(fields, "fields")));
-        }
+    /** The tables of the status page. It shows {@code duties}, {@code places} and each member's {@code services}. Not thread-safe. */
+    interface Tables {
+        /**
+         * {@return a new last row that describes the cluster}
+         *
+         * @param table the name of the table
+         */
+        Row addRow(String table);
+
+        /**
+         * {@return a new last row that describes one member}
+         *
+         * @param table the name of the table
+         * @param member the member
+         */
+        Row addRow(String table, NodeId member);
+    }
+
+    /** A row of a table. Each method appends one column and returns this row. The page sanitises all text. Not thread-safe. */
+    interface Row {
+        /** Appends a text. */
+        Row put(String column, String value);
+
+        /** Appends an integer. */
+        Row put(String column, long value);
+
+        /** Appends a number, which must be finite. */
+        Row put(String column, double value);
+
+        /** Appends a boolean. */
+        Row put(String column, boolean value);
+
+        /** Appends a list of texts. */
+        Row put(String column, List<String> values);
     }
 }

@@ -41,7 +41,7 @@ final class ClusterJson {
                         health.problems().stream().map(ClusterJson::problem).toList())
                 .put("quorum", quorum(view.quorum()));
         final SaidValues said = hasValues ? SaidValues.read(node) : new SaidValues();
-        final ModuleTables tables = hasValues ? ModuleTables.read(node) : ModuleTables.EMPTY;
+        final ModuleTables tables = hasValues ? ModuleTables.read(node) : new ModuleTables();
         json.put("hasValues", hasValues).put("keysLeftOut", said.keysLeftOut());
         json.put(
                 "members",

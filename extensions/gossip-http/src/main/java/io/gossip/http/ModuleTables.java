@@ -12,28 +12,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The rows that extensions report for the status page, as JSON whose text is safe to display. */
-final class ModuleTables {
-    static final ModuleTables EMPTY = new ModuleTables(Map.of());
-
+final class ModuleTables implements ModuleReporter.Tables {
     private static final List<ModuleReporter> REPORTERS = ModuleReporter.all();
 
-    private final Map<Key, List<Json>> rows;
+    private final Map<Key, List<Json>> rows = new HashMap<>();
 
     private record Key(String table, Optional<NodeId> member) {}
 
-    private ModuleTables(final Map<Key, List<Json>> rows) {
-        this.rows = rows;
-    }
-
     static ModuleTables read(final GossipStore store) {
-        final Map<Key, List<Json>> rows = new HashMap<>();
-        for (final ModuleReporter reporter : REPORTERS) {
-            for (final ModuleReporter.Row row : reporter.rows(store)) {
-                rows.computeIfAbsent(new Key(row.table(), row.member()), key -> new ArrayList<>())
-                        .add(json(row.fields()));
-            }
-        }
-        return new ModuleTables(rows);
+        final ModuleTables tables = new ModuleTables();
+        REPORTERS.forEach(reporter -> reporter.addRows(store, tables));
+        return tables;
     }
 
     /** Returns whether a key appears in a table, and therefore not among the raw values. */
@@ -51,25 +40,51 @@ final class ModuleTables {
         return rows.getOrDefault(new Key(table, Optional.of(member)), List.of());
     }
 
-    private static Json json(final Map<String, Object> fields) {
-        final Json json = Json.object();
-        fields.forEach((name, value) -> {
-            if (value instanceof Boolean flag) {
-                json.put(name, flag);
-            } else if (value instanceof Double fraction) {
-                json.put(name, fraction);
-            } else if (value instanceof Number whole) {
-                json.put(name, whole.longValue());
-            } else if (value instanceof List<?> texts) {
-                json.putTexts(name, texts.stream().map(ModuleTables::text).toList());
-            } else {
-                json.put(name, text(value));
-            }
-        });
-        return json;
+    @Override
+    public ModuleReporter.Row addRow(final String table) {
+        return add(new Key(table, Optional.empty()));
     }
 
-    private static String text(final Object value) {
-        return PlainText.of(String.valueOf(value));
+    @Override
+    public ModuleReporter.Row addRow(final String table, final NodeId member) {
+        return add(new Key(table, Optional.of(member)));
+    }
+
+    private JsonRow add(final Key key) {
+        final Json json = Json.object();
+        rows.computeIfAbsent(key, absent -> new ArrayList<>()).add(json);
+        return new JsonRow(json);
+    }
+
+    private record JsonRow(Json json) implements ModuleReporter.Row {
+        @Override
+        public JsonRow put(final String column, final String value) {
+            json.put(column, PlainText.of(value));
+            return this;
+        }
+
+        @Override
+        public JsonRow put(final String column, final long value) {
+            json.put(column, value);
+            return this;
+        }
+
+        @Override
+        public JsonRow put(final String column, final double value) {
+            json.put(column, value);
+            return this;
+        }
+
+        @Override
+        public JsonRow put(final String column, final boolean value) {
+            json.put(column, value);
+            return this;
+        }
+
+        @Override
+        public JsonRow put(final String column, final List<String> values) {
+            json.putTexts(column, values.stream().map(PlainText::of).toList());
+            return this;
+        }
     }
 }

@@ -4,10 +4,8 @@ import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import io.gossip.spi.ModuleReporter;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Reports the holders of leases, as the records of live members name them. */
 public final class DutyReporter implements ModuleReporter {
@@ -51,19 +49,14 @@ public final class DutyReporter implements ModuleReporter {
     }
 
     @Override
-    public List<Row> rows(final GossipStore store) {
-        return DutyTable.shares(DutyTable.up(store)).stream()
-                .limit(MAX_ROWS)
-                .map(DutyReporter::row)
-                .toList();
-    }
-
-    private static Row row(final DutyTable.Share share) {
-        final Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", share.duty());
-        fields.put("parts", share.partsText());
-        fields.put("holder", share.holder().map(NodeId::value).orElse(""));
-        fields.put("since", share.sinceMs());
-        return new Row("duties", Optional.empty(), fields);
+    public void addRows(final GossipStore store, final Tables tables) {
+        final List<DutyTable.Share> shares = DutyTable.shares(DutyTable.up(store));
+        for (final DutyTable.Share share : shares.subList(0, Math.min(MAX_ROWS, shares.size()))) {
+            tables.addRow("duties")
+                    .put("name", share.duty())
+                    .put("parts", share.partsText())
+                    .put("holder", share.holder().map(NodeId::value).orElse(""))
+                    .put("since", share.sinceMs());
+        }
     }
 }

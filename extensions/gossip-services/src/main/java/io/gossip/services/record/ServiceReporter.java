@@ -9,7 +9,6 @@ import io.gossip.spi.ModuleReporter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +22,9 @@ public final class ServiceReporter implements ModuleReporter {
     private static final int MAX_MEMBERS = 20;
     private static final double PERCENT = 100;
 
+    /** Members of one placement that have the same weight, and thus the same percentage of its keys. */
+    private record WeightGroup(String placement, double percent, List<String> members) {}
+
     /** Called by {@link java.util.ServiceLoader}. */
     public ServiceReporter() {}
 
@@ -32,19 +34,17 @@ public final class ServiceReporter implements ModuleReporter {
     }
 
     @Override
-    public List<Row> rows(final GossipStore store) {
+    public void addRows(final GossipStore store, final Tables tables) {
         final Collection<String> keys = new TreeSet<>(store.storeKeys());
-        final List<Row> rows = new ArrayList<>();
         byName(keys, ServiceRecord::service, ServiceRecord::key).forEach((name, key) -> {
             for (final NodeValue<ServiceRecord> offer : store.storeKeyValue(key).values()) {
-                offer.value().ifPresent(record -> rows.add(serviceRow(name, offer.id(), record)));
+                offer.value().ifPresent(record -> addService(tables, name, offer.id(), record));
             }
         });
         byName(keys, PlaceRecord::places, PlaceRecord::key).entrySet().stream()
-                .flatMap(entry -> placementRows(entry.getKey(), store.values(entry.getValue())).stream())
+                .flatMap(entry -> weightGroups(entry.getKey(), store.values(entry.getValue())).stream())
                 .limit(MAX_NAMES)
-                .forEach(rows::add);
-        return rows;
+                .forEachOrdered(group -> addWeightGroup(tables, group));
     }
 
     /** Returns the first keys of one kind, by the name that each contains. */
@@ -66,32 +66,34 @@ public final class ServiceReporter implements ModuleReporter {
         return named;
     }
 
-    private static Row serviceRow(final String name, final NodeId member, final ServiceRecord record) {
-        final Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", name);
-        fields.put("up", record.isUp());
-        fields.put("port", record.port());
-        fields.put("zone", record.zone());
-        fields.put("version", record.version());
-        return new Row("services", Optional.of(member), fields);
+    private static void addService(
+            final Tables tables, final String name, final NodeId member, final ServiceRecord record) {
+        tables.addRow("services", member)
+                .put("name", name)
+                .put("up", record.isUp())
+                .put("port", record.port())
+                .put("zone", record.zone())
+                .put("version", record.version());
     }
 
-    /** Members with the same weight have the same share and appear in one row. The largest share comes first. */
-    private static List<Row> placementRows(final String name, final Map<NodeId, PlaceRecord> members) {
+    private static void addWeightGroup(final Tables tables, final WeightGroup group) {
+        final int shown = Math.min(MAX_MEMBERS, group.members().size());
+        tables.addRow("places")
+                .put("name", group.placement())
+                .put("percent", group.percent())
+                .put("members", group.members().subList(0, shown))
+                .put("more", group.members().size() - shown);
+    }
+
+    /** Groups the members of a placement by weight, the largest first. */
+    private static List<WeightGroup> weightGroups(final String name, final Map<NodeId, PlaceRecord> members) {
         final Map<Integer, List<String>> byWeight = new TreeMap<>(Comparator.reverseOrder());
         members.forEach((member, record) -> byWeight.computeIfAbsent(record.weight(), weight -> new ArrayList<>())
                 .add(member.value()));
         final long total =
                 members.values().stream().mapToLong(PlaceRecord::weight).sum();
-        final List<Row> rows = new ArrayList<>();
-        byWeight.forEach((weight, ids) -> {
-            final Map<String, Object> fields = new LinkedHashMap<>();
-            fields.put("name", name);
-            fields.put("percent", weight * PERCENT / total);
-            fields.put("members", ids.subList(0, Math.min(MAX_MEMBERS, ids.size())));
-            fields.put("more", Math.max(0, ids.size() - MAX_MEMBERS));
-            rows.add(new Row("places", Optional.empty(), fields));
-        });
-        return rows;
+        final List<WeightGroup> groups = new ArrayList<>();
+        byWeight.forEach((weight, ids) -> groups.add(new WeightGroup(name, weight * PERCENT / total, ids)));
+        return groups;
     }
 }
