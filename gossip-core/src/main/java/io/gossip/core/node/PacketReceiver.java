@@ -436,12 +436,12 @@ final class PacketReceiver implements MessageHandler {
 
     @Override
     public void onShare(final PacketOrigin from, final ShareDecoder share) {
-        parts.broadcastReceiver.onShare(false, share.rangeFrom(), share.rangeTo(), (int) share.token());
+        parts.broadcastReceiver.onRange(false, share.rangeFrom(), share.rangeTo(), (int) share.token());
     }
 
     @Override
     public void onZoneShare(final PacketOrigin from, final ZoneShareDecoder share) {
-        parts.broadcastReceiver.onShare(true, share.rangeFrom(), share.rangeTo(), (int) share.token());
+        parts.broadcastReceiver.onRange(true, share.rangeFrom(), share.rangeTo(), (int) share.token());
     }
 
     @Override

@@ -40,16 +40,16 @@ final class WriteReceiver {
 
     void onChunk(final long sender, final ChunkSource chunk) {
         senderHash = sender;
-        final boolean isShared = parts.broadcastReceiver.takeAnnounced() && isFromMember();
+        final boolean isBroadcast = parts.broadcastReceiver.takeAnnounced() && isFromMember();
         try {
-            take(chunk, isShared);
+            take(chunk, isBroadcast);
         } finally {
             parts.reactions.way(Way.OTHER);
         }
-        if (isShared) {
+        if (isBroadcast) {
             if (parts.store.replica().visible(chunk.ownerHash(), visible)
                     && chunk.fromVersionExclusive() < visible.frontier()) {
-                parts.broadcaster.onShared(chunk.ownerHash(), chunk.fromVersionExclusive());
+                parts.broadcaster.onBroadcastReceived(chunk.ownerHash(), chunk.fromVersionExclusive());
             }
             final int lifeTag = parts.store.hash().ofLife(chunk.counter(), chunk.nonce());
             parts.broadcastReceiver.onWrite(
@@ -57,8 +57,8 @@ final class WriteReceiver {
         }
     }
 
-    private void take(final ChunkSource chunk, final boolean isShared) {
-        parts.reactions.way(isShared ? Way.SHARE : chunk.isRumor() ? Way.RUMOR : Way.OTHER);
+    private void take(final ChunkSource chunk, final boolean isBroadcast) {
+        parts.reactions.way(isBroadcast ? Way.BROADCAST : chunk.isRumor() ? Way.RUMOR : Way.OTHER);
         // Of an owner whose record was changed often enough the sender is asked for all that is left at once.
         final MergeOutcome outcome = merged.contains(chunk.ownerHash()) ? MergeOutcome.PULL : merge(chunk);
         if (bulkLength > 0 && (outcome == MergeOutcome.IGNORED || outcome == MergeOutcome.PULL) && isFromMember()) {
@@ -67,7 +67,7 @@ final class WriteReceiver {
         switch (outcome) {
             case PULL -> {
                 onNews(chunk.ownerHash());
-                pull(chunk.ownerHash(), isShared);
+                pull(chunk.ownerHash(), isBroadcast);
             }
             case STAGED -> {
                 if (isFromMember()) {
@@ -79,7 +79,7 @@ final class WriteReceiver {
             case IGNORED -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_KNOWN);
             case REFUSED -> {
                 // A doubted chunk may be merged here, and is not passed on as a rumor then.
-                parts.reactions.way(isShared ? Way.SHARE : Way.OTHER);
+                parts.reactions.way(isBroadcast ? Way.BROADCAST : Way.OTHER);
                 if (!isFromMember() || !parts.doubts.tryClear(chunk, nowNs)) {
                     parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_REFUSED);
                     parts.shortages.onRefused(chunk, nowNs);
@@ -110,8 +110,8 @@ final class WriteReceiver {
                 .onAnnounced(id.owner(), (int) id.generationTag(), (int) id.versionLow(), sender, timeoutNs, nowNs);
     }
 
-    private void pull(final long owner, final boolean isShared) {
-        if (isShared && parts.broadcaster.writesOften(owner)) {
+    private void pull(final long owner, final boolean isBroadcast) {
+        if (isBroadcast && parts.broadcaster.writesOften(owner)) {
             parts.pulls.wantSoon(owner, parts.broadcaster.timeoutNs(parts.table.find(senderHash)), nowNs);
         } else {
             parts.pulls.wantRumor(owner, nowNs);

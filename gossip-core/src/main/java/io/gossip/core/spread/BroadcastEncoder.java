@@ -37,7 +37,7 @@ final class BroadcastEncoder {
         final PacketEncoder packet = outbox.current();
         final int position = packet.position();
         final boolean isAlone = packet.isEmpty();
-        final boolean isAnnounced = broadcast.ring.isByZone
+        final boolean isAnnounced = broadcast.tree.isByZone
                 ? packet.tryZoneShare(broadcast.from, broadcast.to, broadcast.wireToken)
                 : packet.tryShare(broadcast.from, broadcast.to, broadcast.wireToken);
         if (!isAnnounced) {

@@ -68,9 +68,9 @@ public final class BroadcastReceiver {
     }
 
     /** Notes the range within which the next write of the packet is to be forwarded. */
-    public void onShare(final boolean isOfPlaces, final long rangeFrom, final long rangeTo, final int broadcastToken) {
+    public void onRange(final boolean isZoneOrder, final long rangeFrom, final long rangeTo, final int broadcastToken) {
         isAnnounced = true;
-        isByZone = isOfPlaces;
+        isByZone = isZoneOrder;
         from = rangeFrom;
         to = rangeTo;
         token = broadcastToken;
@@ -171,13 +171,13 @@ public final class BroadcastReceiver {
      * @return whether there were any
      */
     public boolean onPublish(final long owner, final long nowNs) {
-        boolean isShared = false;
+        boolean wasAwaited = false;
         for (int i = awaitedCount - 1; i >= 0; i--) {
             final Awaited broadcast = awaited.get(i);
             if (nowNs - broadcast.sinceNs > MAX_WAIT_NS) {
                 remove(i);
             } else if (broadcast.owner == owner && isVisible(broadcast)) {
-                isShared = true;
+                wasAwaited = true;
                 remove(i);
                 broadcaster.forward(
                         owner,
@@ -194,7 +194,7 @@ public final class BroadcastReceiver {
                 }
             }
         }
-        return isShared;
+        return wasAwaited;
     }
 
     private boolean isVisible(final Awaited broadcast) {

@@ -41,8 +41,8 @@ public final class Broadcaster implements TimedTask {
     private final Outbox outbox;
     private final Rumors rumors;
     private final MemberTable table;
-    private final BroadcastTree ring;
-    private final BroadcastTree zones;
+    private final BroadcastTree treeByHash;
+    private final BroadcastTree treeByZone;
     private final RecentVersions recent = new RecentVersions();
     private final DuplicateFilter duplicates = new DuplicateFilter();
     private final WriteCoalescer coalescer = new WriteCoalescer();
@@ -83,11 +83,11 @@ public final class Broadcaster implements TimedTask {
         this.outbox = outbox;
         this.rumors = rumors;
         this.table = table;
-        this.ring = new BroadcastTree(table, own, false, random, MAX_FAN_OUT);
-        this.zones = new BroadcastTree(table, own, true, random, MAX_FAN_OUT);
+        this.treeByHash = new BroadcastTree(table, own, false, random, MAX_FAN_OUT);
+        this.treeByZone = new BroadcastTree(table, own, true, random, MAX_FAN_OUT);
         this.relays = new RelayPolicy(table);
         this.encoder = new BroadcastEncoder(outbox, replica, recent);
-        this.retransmits = new RetransmitQueue(ring, outbox, encoder, rumors, random, ceilingNs);
+        this.retransmits = new RetransmitQueue(treeByHash, outbox, encoder, rumors, random, ceilingNs);
     }
 
     /** Returns the capacity of the queue. Further writes would be late, so they are announced by id at once. */
@@ -97,7 +97,7 @@ public final class Broadcaster implements TimedTask {
 
     /** {@return whether any other member understands broadcasts} */
     public boolean hasPeers() {
-        return !ring.isEmpty();
+        return !treeByHash.isEmpty();
     }
 
     /** Notes that a member has joined, returned or changed its zone. */
@@ -115,9 +115,9 @@ public final class Broadcaster implements TimedTask {
     }
 
     /** Notes that a broadcast held the writes after that version. The subtree may lack some that this node already had. */
-    public void onShared(final long owner, final long fromVersionExclusive) {
+    public void onBroadcastReceived(final long owner, final long fromVersionExclusive) {
         if (owner != own) {
-            recent.onShared(owner, fromVersionExclusive);
+            recent.onBroadcastReceived(owner, fromVersionExclusive);
         }
     }
 
@@ -141,15 +141,15 @@ public final class Broadcaster implements TimedTask {
         // A local broadcast that is still queued will carry these writes too.
         if (ownQueued == null || !encoder.isSeries(owner)) {
             final int before = queue.size();
-            add(owner, table.isZoned() ? zones : ring, 0, -1, 0, nowNs);
+            add(owner, table.isZoned() ? treeByZone : treeByHash, 0, -1, 0, nowNs);
             ownQueued = queue.size() > before ? queue.peekLast() : ownQueued;
         }
     }
 
     /** Notes that a write arrived as a rumor or by anti-entropy, so the broadcast of its owner has not reached this node. */
-    public void onUnshared(final long owner, final long nowNs) {
+    public void onBroadcastMissed(final long owner, final long nowNs) {
         if (takesOver(owner, nowNs)) {
-            add(owner, ring, 0, -1, 0, nowNs);
+            add(owner, treeByHash, 0, -1, 0, nowNs);
         }
     }
 
@@ -195,7 +195,7 @@ public final class Broadcaster implements TimedTask {
             final int token,
             final long nowNs) {
         final boolean isDetour = RetransmitQueue.isDetour(token);
-        final BroadcastTree tree = isByZone ? zones : ring;
+        final BroadcastTree tree = isByZone ? treeByZone : treeByHash;
         if (duplicates.tryAdd(owner, lifeTag, version, from, to)) {
             add(owner, tree, from, to, isDetour ? 1 : 0, nowNs);
         } else if (isDetour && duplicates.tryAdd(owner, lifeTag, ~version, from, to)) {
@@ -220,7 +220,7 @@ public final class Broadcaster implements TimedTask {
         }
         final QueuedBroadcast queued = spares.isEmpty() ? new QueuedBroadcast() : spares.pollLast();
         queued.owner = owner;
-        queued.ring = tree;
+        queued.tree = tree;
         queued.from = from;
         queued.to = to;
         queued.tries = tries;
@@ -246,8 +246,9 @@ public final class Broadcaster implements TimedTask {
 
     /** {@return how long to wait for a reply from the member} An unmeasured member of another zone gets the longest timeout. */
     public long timeoutNs(final Member member) {
-        final boolean isUnknown =
-                table.isZoned() && zones.isInOtherZone(member) && !member.link().isRoundTripKnown();
+        final boolean isUnknown = table.isZoned()
+                && treeByZone.isInOtherZone(member)
+                && !member.link().isRoundTripKnown();
         return isUnknown ? outbox.waitNs(member, ceilingNs) : retransmits.timeoutNs(member);
     }
 
@@ -300,7 +301,7 @@ public final class Broadcaster implements TimedTask {
         }
         outbox.flow().onBlocked();
         // When this many members write, most writes will be late, and queueing them first would only waste the budget.
-        if (queue.size() > MANY_WAITING && ring.count(0, -1) > queueCapacity()) {
+        if (queue.size() > MANY_WAITING && treeByHash.count(0, -1) > queueCapacity()) {
             overloadedUntilNs = nowNs + OVERLOAD_NS;
         }
         while (!queue.isEmpty() && isLate(queue.peekFirst(), nowNs)) {
@@ -317,7 +318,7 @@ public final class Broadcaster implements TimedTask {
     }
 
     private void forward(final QueuedBroadcast queued, final long nowNs) {
-        final BroadcastTree tree = queued.ring;
+        final BroadcastTree tree = queued.tree;
         queued.isOfSeries = encoder.isSeries(queued.owner);
         if (queued.isOfSeries && queued.owner == own) {
             coalescer.onSent(nowNs);

@@ -4,7 +4,7 @@ package io.gossip.core.spread;
 final class QueuedBroadcast {
     long owner;
     /** The order that the range refers to. */
-    BroadcastTree ring;
+    BroadcastTree tree;
 
     long from;
     long to;

@@ -43,7 +43,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     private static final int TRY_MODULUS = 8;
     private static final int FLAG_BITS = DETOUR_BIT | (TRY_MODULUS - 1) << TRY_SHIFT;
 
-    private final BroadcastTree ring;
+    private final BroadcastTree tree;
     private final MemberTable table;
     private final Outbox outbox;
     /** Collects the broadcasts and acknowledgements of this duty cycle. */
@@ -59,14 +59,14 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     private long blockedUntilNs = Long.MIN_VALUE;
 
     RetransmitQueue(
-            final BroadcastTree ring,
+            final BroadcastTree tree,
             final Outbox outbox,
             final BroadcastEncoder encoder,
             final Rumors rumors,
             final RandomGenerator random,
             final long ceilingNs) {
-        this.ring = ring;
-        this.table = ring.table;
+        this.tree = tree;
+        this.table = tree.table;
         this.outbox = outbox;
         this.batcher = new PacketBatcher(outbox, encoder, rumors, this);
         this.random = random;
@@ -87,7 +87,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     void send(final QueuedBroadcast queued, final long from, final long to, final Member target, final long nowNs) {
         final UnackedBroadcast broadcast = spares.isEmpty() ? new UnackedBroadcast() : spares.pollLast();
         broadcast.owner = queued.owner;
-        broadcast.ring = queued.ring;
+        broadcast.tree = queued.tree;
         broadcast.from = from;
         broadcast.to = to;
         broadcast.isOfSeries = queued.isOfSeries;
@@ -101,7 +101,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     }
 
     private void send(final UnackedBroadcast broadcast, final Member target, final long nowNs) {
-        final boolean isDetour = !BroadcastTree.isIn(broadcast.ring.placeOf(target), broadcast.from, broadcast.to);
+        final boolean isDetour = !BroadcastTree.isIn(broadcast.tree.placeOf(target), broadcast.from, broadcast.to);
         broadcast.wireToken =
                 broadcast.token | broadcast.tries % TRY_MODULUS << TRY_SHIFT | (isDetour ? DETOUR_BIT : 0);
         broadcast.sentNs = nowNs;
@@ -151,7 +151,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
         }
         // Before the first acknowledgement, use the probes of another member: a short timeout would duplicate
         // every write on long paths.
-        final Member known = ring.findMeasured();
+        final Member known = tree.findMeasured();
         return known == null ? ceilingNs : known.link().timeoutNs(MIN_TIMEOUT_NS, ceilingNs);
     }
 
@@ -247,7 +247,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
             return true;
         }
         // Within another zone duplicates are cheap, while a further timeout across zones is expensive.
-        final boolean isCostly = members > 1 && broadcast.ring.isInOtherZone(last);
+        final boolean isCostly = members > 1 && broadcast.tree.isInOtherZone(last);
         // A single member has no substitute, and its silence may be just three lost packets.
         final boolean isPassedOver = members > 1 && last.link().isSilent();
         return !isCostly && !isPassedOver && broadcast.tries < (members > WIDE ? 3 : 2);
@@ -255,17 +255,17 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
 
     private Member nextTarget(final UnackedBroadcast broadcast) {
         final Member last = table.findPresent(broadcast.target);
-        final int members = broadcast.ring.count(broadcast.from, broadcast.to);
+        final int members = broadcast.tree.count(broadcast.from, broadcast.to);
         if (last != null && isAskedAgain(broadcast, last, members)) {
             return last;
         }
-        final Member next = broadcast.ring.nextIn(broadcast.from, broadcast.to, last);
+        final Member next = broadcast.tree.nextIn(broadcast.from, broadcast.to, last);
         final boolean isDoubted =
                 next != null && (next.isDoubted() || next.link().isSilent());
         if (!isDoubted && members > broadcast.tries - FIRST_DETOUR + 1) {
             return next;
         }
         // If the whole range is silent, a detour seldom helps: most of the cluster may have failed.
-        return isDoubted && !outbox.flow().hasPlenty() ? null : broadcast.ring.drawIn(0, -1, last);
+        return isDoubted && !outbox.flow().hasPlenty() ? null : broadcast.tree.drawIn(0, -1, last);
     }
 }

@@ -4,7 +4,7 @@ package io.gossip.core.spread;
 final class UnackedBroadcast implements Comparable<UnackedBroadcast> {
     long owner;
     /** The order that the range refers to. */
-    BroadcastTree ring;
+    BroadcastTree tree;
 
     long from;
     long to;

@@ -138,7 +138,7 @@ class BroadcastAllocationTest {
             outbox.at(nowNs);
             version++;
             sharedWrites.beginPacket();
-            sharedWrites.onShare(false, version, -1, version);
+            sharedWrites.onRange(false, version, -1, version);
             sharedWrites.onWrite(parts.identity.hash(), LIFE_TAG, 1 + i % 2, false, sender.hash(), nowNs);
             sharedWrites.endPacket(sender);
             broadcaster.run(nowNs);

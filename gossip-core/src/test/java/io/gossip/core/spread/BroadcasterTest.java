@@ -308,7 +308,7 @@ class BroadcasterTest extends BroadcastFixture {
         final int flood = 3 * BroadcastReceiver.MAX_AWAITED;
         for (int i = 0; i < flood; i++) {
             writes.beginPacket();
-            writes.onShare(false, i, -1, i);
+            writes.onRange(false, i, -1, i);
             writes.onWrite(owner, lifeTag, 1, false, Cluster.hash(1), NOW_NS + i);
         }
         parts.store.self().put(KEY, "v");

@@ -79,7 +79,7 @@ class RelayPolicyTest extends BroadcastFixture {
         receive(1);
         final BroadcastReceiver writes = new BroadcastReceiver(broadcaster, parts.store.replica(), parts.table);
         writes.beginPacket();
-        writes.onShare(false, Cluster.hash(4), Cluster.hash(4), token);
+        writes.onRange(false, Cluster.hash(4), Cluster.hash(4), token);
         writes.onWrite(
                 Cluster.hash(1),
                 Cluster.HASH.ofLife(Cluster.FIRST_COUNTER, LIFE.nonce()),
@@ -96,7 +96,7 @@ class RelayPolicyTest extends BroadcastFixture {
         beginMixed(RelayPolicy.MANY_SUSPECTS);
         for (int owner = 1; owner < 40; owner += 2) {
             receive(owner);
-            broadcaster.onUnshared(Cluster.hash(owner), NOW_NS);
+            broadcaster.onBroadcastMissed(Cluster.hash(owner), NOW_NS);
         }
         assertEquals(8 * Broadcaster.MAX_FAN_OUT, sharesSent());
     }

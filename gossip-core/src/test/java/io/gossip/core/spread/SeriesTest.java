@@ -95,7 +95,7 @@ class SeriesTest extends BroadcastFixture {
         answered(beginSeries(), 0);
         writeNewKey(VALUE, 1);
         writeNewKey(VALUE, 2);
-        broadcaster.onShared(parts.identity.hash(), 5);
+        broadcaster.onBroadcastReceived(parts.identity.hash(), 5);
         assertEquals(List.of("4..6", "4..6", "4..6"), versions(next()));
     }
 
@@ -126,7 +126,7 @@ class SeriesTest extends BroadcastFixture {
         for (int version = 0; version < 10; version++) {
             recent.onPublish(1, version, false, NOW_NS);
         }
-        recent.onShared(1, 8);
+        recent.onBroadcastReceived(1, 8);
         assertEquals(8, recent.last(1));
     }
 
