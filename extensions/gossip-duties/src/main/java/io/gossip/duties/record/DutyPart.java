@@ -6,16 +6,16 @@ import io.gossip.spi.PlainText;
 import java.util.Comparator;
 
 /**
- * One part of a duty: what one member has at a time. Ordered by duty, then number. Immutable.
+ * Identifies a shard of a duty, or a lock: the unit that one member leases at a time. Ordered by duty, then number. Immutable.
  *
- * @param duty its name, 1 to {@value #MAX_LENGTH} characters without control characters
- * @param number 0 to {@value #MAX_PARTS} - 1; 0 of a duty that is not divided
+ * @param duty the name of the duty or lock, 1 to {@value #MAX_LENGTH} characters without control characters
+ * @param number 0 to {@value #MAX_PARTS} - 1; 0 for a lock and for a duty with one shard
  */
 public record DutyPart(String duty, int number) implements Comparable<DutyPart> {
-    /** Parts that a duty may have. */
+    /** The maximum number of shards of a duty. */
     public static final int MAX_PARTS = 10_000;
 
-    /** Characters of a name. */
+    /** The maximum length of a name, in characters. */
     public static final int MAX_LENGTH = 200;
 
     private static final Comparator<DutyPart> ORDER =

@@ -16,25 +16,25 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * What a member says of duties under the key {@code gossip.duties}. Text, a line for each thing said, so that people can read it; readers
- * pass over lines that a later release adds:
+ * The lease state that a member publishes under the key {@code gossip.duties}. It is stored as readable text, and readers ignore lines
+ * that a later release adds:
  *
  * <pre>
- * offer 64 orders                                  it takes its share of 64 parts
- * away 4-5 orders                                  it takes none of these for now: the user's code there fails, or has not come back
- * hold:1767225600123:1767225600456 0-3,7 orders    it has these, with this term, since that time by its wall clock
- * rest:1767225600123:k3x9:3600000 0 nightly        a voter: nobody but that asker has it for so many milliseconds more
- * bound 1767229200123                              a voter: it has confirmed no term above
- * time 3000                                        it goes by words of voters, or a voter's words are gone by, for so many milliseconds
+ * offer 64 orders                                  the member is a candidate for the 64 shards of a duty
+ * away 4-5 orders                                  it declines these shards for now, because the application's callback fails or hangs
+ * hold:1767225600123:1767225600456 0-3,7 orders    it holds these shards, with this fencing token, since this time on its wall clock
+ * rest:1767225600123:k3x9:3600000 0 nightly        a voter: the lock's minimum hold time for this token and owner lasts so many more milliseconds
+ * bound 1767229200123                              a voter has granted no fencing token above this one
+ * time 3000                                        the longest time in milliseconds for which a grant to or by this member is relied on
  * revision 1                                       the protocol revision of a voter or candidate, unless it is 0
  * </pre>
  *
- * @param offers how many parts the member takes its share of, by duty
- * @param away parts it does not take for now
- * @param held what it has
- * @param rests what nobody else may have for a while; of voters
- * @param bound no term above it was confirmed; of voters, 0 of others
- * @param timeMs the longest duty time by which the member goes, or others may by its word; 0 where it has had nothing and confirms nothing
+ * @param offers the number of shards of each duty for which the member is a candidate
+ * @param away the shards that it declines for now
+ * @param held the leases that it holds
+ * @param rests the minimum hold times that a voter enforces
+ * @param bound the upper bound of the fencing tokens that a voter has granted; 0 for other members
+ * @param timeMs the longest duty time of a grant to or by the member; 0 if it has held no lease and is not a voter
  * @param revision the revision of the lease protocol that the member implements
  */
 public record DutyRecord(
@@ -49,10 +49,10 @@ public record DutyRecord(
     /** The current revision of the lease protocol. Revision 1 added reservations, wait queues and the even division of shards. */
     public static final int REVISION = 1;
 
-    /** Nothing. */
+    /** The empty record. */
     public static final DutyRecord NONE = new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), 0, 0);
 
-    /** Where it stands. */
+    /** The key of the record in the store. */
     public static final StoreKey<DutyRecord> KEY =
             StoreKey.of("gossip.duties", ValueCodec.text(DutyRecord::toText, DutyRecord::parse));
 
@@ -66,15 +66,19 @@ public record DutyRecord(
     private static final int RADIX = 36;
 
     /**
-     * @param term rises with each holder
-     * @param sinceMs when it began, by the holder's wall clock
+     * A lease that the member holds.
+     *
+     * @param term the fencing token, which rises with each holder
+     * @param sinceMs when the lease was acquired, by the holder's wall clock
      */
     public record Held(long term, long sinceMs) {}
 
     /**
-     * @param term of who may go on
-     * @param asker the same
-     * @param leftMs how much longer, as of the write
+     * A minimum hold time, during which no other process may acquire the lock.
+     *
+     * @param term the owner's fencing token
+     * @param asker the owner's requester id
+     * @param leftMs the remaining time when the record was written
      */
     public record Rest(long term, long asker, long leftMs) {}
 
@@ -98,11 +102,11 @@ public record DutyRecord(
     }
 
     /**
-     * Reads what a member says, for those that show it.
+     * Decodes a stored record for display.
      *
-     * @param member who says it
-     * @param value as it is stored
-     * @return the record; {@link #NONE} where a later release writes it otherwise
+     * @param member the owner of the record
+     * @param value the stored bytes
+     * @return the record, or {@link #NONE} if it is malformed
      */
     public static DutyRecord read(final NodeId member, final byte[] value) {
         Arguments.notNull(member, "member");
@@ -117,10 +121,10 @@ public record DutyRecord(
     }
 
     /**
-     * Leaves out half of what others can best do without, for where there is no room for all: first locks that it has, then rests, which
-     * voters remember besides, then what it has of duties.
+     * Shrinks a record that is too large for the store, by dropping half of its least important entries. Held locks go first, then
+     * minimum hold times, which voters also keep in memory, and then held shards.
      *
-     * @return the same when nothing of these is left
+     * @return the smaller record, or an equal one if no such entry is left
      */
     public DutyRecord halved() {
         final Map<DutyPart, Held> locks = new TreeMap<>(held);
@@ -166,9 +170,9 @@ public record DutyRecord(
         return text.toString();
     }
 
-    private static void append(final String what, final long number, final StringBuilder text) {
+    private static void append(final String prefix, final long number, final StringBuilder text) {
         if (number != 0) {
-            text.append(what).append(number).append('\n');
+            text.append(prefix).append(number).append('\n');
         }
     }
 
@@ -180,9 +184,9 @@ public record DutyRecord(
         long bound = 0;
         long timeMs = 0;
         int revision = 0;
-        final Map<DutyPart, String> said = new TreeMap<>();
+        final Map<DutyPart, String> labels = new TreeMap<>();
         for (final String line : text.split("\n", -1)) {
-            said.clear();
+            labels.clear();
             if (line.startsWith(BOUND)) {
                 bound = Long.parseLong(line.substring(BOUND.length()));
             } else if (line.startsWith(TIME)) {
@@ -190,23 +194,23 @@ public record DutyRecord(
             } else if (line.startsWith(REVISION_LINE)) {
                 revision = Integer.parseInt(line.substring(REVISION_LINE.length()));
             } else if (line.startsWith(OFFER + ' ')) {
-                final String[] words = line.split(" ", 3);
-                final int parts = checkedParts(Integer.parseInt(words[1]));
-                for (final String duty : PartLines.names(words[2])) {
+                final String[] fields = line.split(" ", 3);
+                final int parts = checkedParts(Integer.parseInt(fields[1]));
+                for (final String duty : PartLines.names(fields[2])) {
                     offers.put(new DutyPart(duty, 0).duty(), parts);
                 }
             } else if (line.startsWith(AWAY + ' ')) {
-                PartLines.read(line, said);
-                away.addAll(said.keySet());
+                PartLines.read(line, labels);
+                away.addAll(labels.keySet());
             } else if (line.startsWith(HOLD)) {
-                final String[] words = PartLines.read(line, said).split(":", -1);
-                final Held one = new Held(Long.parseLong(words[1]), Long.parseLong(words[2]));
-                said.keySet().forEach(part -> held.put(part, one));
+                final String[] fields = PartLines.read(line, labels).split(":", -1);
+                final Held one = new Held(Long.parseLong(fields[1]), Long.parseLong(fields[2]));
+                labels.keySet().forEach(part -> held.put(part, one));
             } else if (line.startsWith(REST)) {
-                final String[] words = PartLines.read(line, said).split(":", -1);
-                final Rest one =
-                        new Rest(Long.parseLong(words[1]), Long.parseLong(words[2], RADIX), Long.parseLong(words[3]));
-                said.keySet().forEach(part -> rests.put(part, one));
+                final String[] fields = PartLines.read(line, labels).split(":", -1);
+                final Rest one = new Rest(
+                        Long.parseLong(fields[1]), Long.parseLong(fields[2], RADIX), Long.parseLong(fields[3]));
+                labels.keySet().forEach(part -> rests.put(part, one));
             }
             final long offered =
                     offers.values().stream().mapToLong(parts -> parts).sum();
@@ -216,8 +220,10 @@ public record DutyRecord(
     }
 
     /**
-     * @param parts that a duty is to have
-     * @return the same
+     * Validates a number of shards.
+     *
+     * @param parts the number of shards of a duty
+     * @return the argument
      * @throws InvalidValueException when it is not 1 to {@value DutyPart#MAX_PARTS}
      */
     public static int checkedParts(final int parts) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Who has which duty, as far as the records of members tell. Needs the records only, and not the module that writes them. */
+/** Derives the holders of shards and locks from the members' {@linkplain DutyRecord records}. */
 public final class DutyTable {
     private static final Comparator<Share> ORDER = Comparator.comparing(Share::duty)
             .thenComparing(share -> share.parts().get(0));
@@ -20,23 +20,23 @@ public final class DutyTable {
     private DutyTable() {}
 
     /**
-     * One part of a duty that somebody takes or has.
+     * A shard or lock that is offered or held.
      *
-     * @param part which
-     * @param holder who has it; empty for nobody who is up
-     * @param term by which it is had, 0 for none
-     * @param sinceMs since when, in milliseconds since 1970 by the holder's clock; 0 for none
+     * @param part the shard or lock
+     * @param holder its holder; empty if no member that is up holds it
+     * @param term the holder's fencing token, or 0
+     * @param sinceMs when it was acquired, in milliseconds since 1970 by the holder's clock, or 0
      */
     public record Row(DutyPart part, Optional<NodeId> holder, long term, long sinceMs) {}
 
     /**
-     * Parts of one duty that one member has since the same moment, or that nobody has.
+     * The shards of one duty that one member acquired at the same time, or that have no holder.
      *
-     * @param duty its name
-     * @param parts in their order
-     * @param count how many parts the duty has, as far as is known
-     * @param holder who has them; empty for nobody who is up
-     * @param sinceMs as of {@link Row}
+     * @param duty the name of the duty
+     * @param parts the numbers of the shards, ascending
+     * @param count the number of known shards of the duty
+     * @param holder their holder; empty if no member that is up holds them
+     * @param sinceMs as in {@link Row}
      */
     public record Share(String duty, List<Integer> parts, int count, Optional<NodeId> holder, long sinceMs) {
         /** @throws io.gossip.InvalidValueException when a component is null */
@@ -46,28 +46,25 @@ public final class DutyTable {
             Arguments.notNull(holder, "holder");
         }
 
-        /** @return the parts as people write them, {@code 0-5,7}; empty for a duty that is not divided */
+        /** Returns the shards as ranges, such as {@code 0-5,7}, or an empty string if the duty has only one. */
         public String partsText() {
             return count == 1 ? "" : PartLines.ranges(parts);
         }
     }
 
-    /** @return records of members that are up, as a node holds them, by member */
+    /** Returns the records of the members that are up. */
     public static Map<NodeId, DutyRecord> up(final GossipStore store) {
         final Map<NodeId, DutyRecord> up = new TreeMap<>();
-        for (final NodeValue<DutyRecord> said :
+        for (final NodeValue<DutyRecord> stored :
                 Arguments.notNull(store, "store").storeKeyValue(DutyRecord.KEY).values()) {
-            if (said.value().isPresent() && said.status().countsAsUp()) {
-                up.put(said.id(), said.value().get());
+            if (stored.value().isPresent() && stored.status().countsAsUp()) {
+                up.put(stored.id(), stored.value().get());
             }
         }
         return up;
     }
 
-    /**
-     * @param up records of members that are up
-     * @return parts in their order
-     */
+    /** Returns one row for each shard and lock in the records of the members that are up, ordered by duty and number. */
     public static List<Row> of(final Map<NodeId, DutyRecord> up) {
         final Map<DutyPart, Row> rows = new TreeMap<>();
         final Map<String, Integer> offers = new HashMap<>();
@@ -88,12 +85,7 @@ public final class DutyTable {
         return new ArrayList<>(rows.values());
     }
 
-    /**
-     * The same for people, in as few lines as say it.
-     *
-     * @param up records of members that are up
-     * @return in the order of duties, then of the first part
-     */
+    /** Groups the rows of {@link #of} for display, ordered by duty and first shard. */
     public static List<Share> shares(final Map<NodeId, DutyRecord> up) {
         final List<Row> rows = of(up);
         final Map<String, Integer> counts = new HashMap<>();
@@ -115,7 +107,7 @@ public final class DutyTable {
                 .toList();
     }
 
-    /** @return who has it; empty for nobody who is up */
+    /** Returns the holder of a shard; empty if no member that is up holds it. */
     public static Optional<NodeId> holder(final GossipStore store, final DutyPart part) {
         Arguments.notNull(store, "store");
         Arguments.notNull(part, "part");

@@ -11,42 +11,40 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 
 /**
- * Parts of duties with something said of each, as text: a line for all of which the same is said, {@code WHAT 0-5,7 NAME}. Names come last,
- * since they may hold spaces; between those of several duties there are tabs. So a member that has 64 parts by one vote, or 1,000 duties, says
- * it in one line.
+ * Encodes shards and their labels as text. Shards with the same label share a line, {@code LABEL 0-5,7 NAME}. Names come last because they
+ * may contain spaces, and tabs separate the names of several duties. Thus 64 shards or 1,000 duties that one vote granted take one line.
  */
 public final class PartLines {
     /** No name has a control character. */
     static final String SEPARATOR = "\t";
 
-    private static final int WORDS = 3;
+    private static final int FIELDS = 3;
 
     private PartLines() {}
 
     /**
-     * @param said of each part; a word of its own, without space or line feed, in which no part differs from another by chance
-     * @return lines in the order of duties and numbers, each with a line feed at its end; empty when there is no part
+     * Encodes shards as lines.
+     *
+     * @param labels the label of each shard, without spaces or line feeds
+     * @return the lines, ordered by duty and each terminated by a line feed; empty if there is no shard
      */
-    public static String write(final Map<DutyPart, String> said) {
+    public static String write(final Map<DutyPart, String> labels) {
         final Map<String, Map<String, List<Integer>>> numbers = new TreeMap<>();
-        new TreeMap<>(Arguments.notNull(said, "said"))
-                .forEach((part, what) -> numbers.computeIfAbsent(part.duty(), any -> new TreeMap<>())
-                        .computeIfAbsent(what, any -> new ArrayList<>())
+        new TreeMap<>(Arguments.notNull(labels, "labels"))
+                .forEach((part, label) -> numbers.computeIfAbsent(part.duty(), any -> new TreeMap<>())
+                        .computeIfAbsent(label, any -> new ArrayList<>())
                         .add(part.number()));
         final Map<String, StringJoiner> names = new LinkedHashMap<>();
-        numbers.forEach((duty, byWhat) -> byWhat.forEach(
-                (what, parts) -> names.computeIfAbsent(what + ' ' + ranges(parts), any -> new StringJoiner(SEPARATOR))
+        numbers.forEach((duty, byLabel) -> byLabel.forEach(
+                (label, parts) -> names.computeIfAbsent(label + ' ' + ranges(parts), any -> new StringJoiner(SEPARATOR))
                         .add(duty)));
         final StringBuilder text = new StringBuilder();
         names.forEach(
-                (what, duties) -> text.append(what).append(' ').append(duties).append('\n'));
+                (label, duties) -> text.append(label).append(' ').append(duties).append('\n'));
         return text.toString();
     }
 
-    /**
-     * @param numbers in their order
-     * @return the same, {@code 0-5,7}
-     */
+    /** Formats ascending numbers as ranges, such as {@code 0-5,7}. */
     static String ranges(final List<Integer> numbers) {
         final StringBuilder text = new StringBuilder();
         int[] run = null;
@@ -74,30 +72,32 @@ public final class PartLines {
     }
 
     /**
-     * @param line one, without its line feed
-     * @param said to which each of its parts is added
-     * @return what is said of them
-     * @throws InvalidValueException when it is no such line, or there are more than {@value DutyPart#MAX_PARTS} parts in all
+     * Decodes one line.
+     *
+     * @param line the line without its line feed
+     * @param labels receives the line's shards with their label
+     * @return the label
+     * @throws InvalidValueException if the line is malformed, or the map would exceed {@value DutyPart#MAX_PARTS} shards
      */
-    public static String read(final String line, final Map<DutyPart, String> said) {
-        Arguments.notNull(said, "said");
-        final String[] words = Arguments.notNull(line, "line").split(" ", WORDS);
-        if (words.length < WORDS) {
+    public static String read(final String line, final Map<DutyPart, String> labels) {
+        Arguments.notNull(labels, "labels");
+        final String[] fields = Arguments.notNull(line, "line").split(" ", FIELDS);
+        if (fields.length < FIELDS) {
             throw malformed(line);
         }
-        final List<Integer> numbers = numbers(words[1], line);
-        for (final String duty : names(words[2])) {
+        final List<Integer> numbers = numbers(fields[1], line);
+        for (final String duty : names(fields[2])) {
             for (final int number : numbers) {
-                if (said.size() >= DutyPart.MAX_PARTS) {
+                if (labels.size() >= DutyPart.MAX_PARTS) {
                     throw malformed(line);
                 }
-                said.put(new DutyPart(duty, number), words[0]);
+                labels.put(new DutyPart(duty, number), fields[0]);
             }
         }
-        return words[0];
+        return fields[0];
     }
 
-    /** @return the duties that the end of a line names */
+    /** Splits the last field of a line into the names of duties. */
     static String[] names(final String text) {
         return text.split(SEPARATOR, -1);
     }

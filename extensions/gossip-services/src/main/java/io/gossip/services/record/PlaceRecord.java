@@ -9,26 +9,26 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a member says where it takes a share of keys, under a key for each set of places: {@code 1000 zone=eu-1}. Readers pass over details that
- * they do not know.
+ * A member's entry in a key placement. Each placement has its own key, whose value is readable text: {@code 1000 zone=eu-1}. Readers ignore
+ * fields that they do not know.
  *
- * @param weight its share beside those of others, 1 to {@value #MAX_WEIGHT}
- * @param zone where it runs; empty when it does not say
- * @param process which process of the member has written it: durable values outlive one
+ * @param weight the member's relative share of the keys, 1 to {@value #MAX_WEIGHT}
+ * @param zone the member's zone, or empty
+ * @param process the id of the process that wrote the record, because durable values outlive a process
  */
 public record PlaceRecord(int weight, String zone, String process) {
-    /** What keys of places begin with. */
+    /** The prefix of the keys of placements. */
     public static final String PREFIX = "gossip.place:";
 
-    /** Of who takes a usual share. */
+    /** The default weight. */
     public static final int USUAL_WEIGHT = 1_000;
 
-    /** Of who takes a thousand of them. */
+    /** The maximum weight, a thousand times the default. */
     public static final int MAX_WEIGHT = 1_000_000;
 
     private static final ValueCodec<PlaceRecord> CODEC = ValueCodec.text(PlaceRecord::toText, PlaceRecord::parse);
 
-    /** @throws InvalidValueException when a component is null or out of range, or text has blanks or what cannot be seen */
+    /** @throws InvalidValueException when a component is null or out of range, or a text contains whitespace or invisible characters */
     public PlaceRecord {
         Arguments.inRange(weight, 1, MAX_WEIGHT, "weight");
         Words.checked(zone, "zone");
@@ -36,9 +36,10 @@ public record PlaceRecord(int weight, String zone, String process) {
     }
 
     /**
-     * @param name of the places
-     * @return where a member says that it has some
-     * @throws InvalidValueException when it is null, empty or longer than 100 characters, or has blanks or what cannot be seen
+     * {@return the key under which members join a placement}
+     *
+     * @param name the name of the placement
+     * @throws InvalidValueException when it is null, empty or longer than 100 characters, or contains whitespace or invisible characters
      */
     public static StoreKey<PlaceRecord> key(final String name) {
         if (Words.checked(name, "places").isEmpty()) {
@@ -47,7 +48,7 @@ public record PlaceRecord(int weight, String zone, String process) {
         return StoreKey.of(PREFIX + name, CODEC);
     }
 
-    /** @return the places whose key this is, if it is one */
+    /** Returns the name of the placement that a key belongs to, if any. */
     public static Optional<String> places(final String key) {
         return RecordFields.nameIn(Arguments.notNull(key, "key"), PREFIX);
     }
@@ -60,9 +61,9 @@ public record PlaceRecord(int weight, String zone, String process) {
     }
 
     private static PlaceRecord parse(final String text) {
-        final String[] words = text.split(" ", -1);
-        final Map<String, String> details = RecordFields.details(words, 1);
+        final String[] tokens = text.split(" ", -1);
+        final Map<String, String> details = RecordFields.details(tokens, 1);
         return new PlaceRecord(
-                Integer.parseInt(words[0]), details.getOrDefault("zone", ""), details.getOrDefault("by", ""));
+                Integer.parseInt(tokens[0]), details.getOrDefault("zone", ""), details.getOrDefault("by", ""));
     }
 }

@@ -6,27 +6,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads and writes records that consist of words and named fields, such as {@code up https 8443 zone=eu-1}. */
+/** Reads and writes records that consist of positional and named fields, such as {@code up https 8443 zone=eu-1}. */
 final class RecordFields {
     private RecordFields() {}
 
-    /** @return what follows the prefix in a key that this release could have written: members may write any other */
+    /** Returns the valid name that follows the prefix of a key, if any. Peers may write arbitrary keys. */
     static Optional<String> nameIn(final String key, final String prefix) {
         final String name = key.startsWith(prefix) ? key.substring(prefix.length()) : "";
         return name.isEmpty() || !Words.isWord(name) ? Optional.empty() : Optional.of(name);
     }
 
-    /**
-     * @param words of a record
-     * @param first where details begin
-     * @return those that have a name
-     */
-    static Map<String, String> details(final String[] words, final int first) {
+    /** Returns the {@code name=value} fields among the tokens of a record, starting at the given index. */
+    static Map<String, String> details(final String[] tokens, final int first) {
         final Map<String, String> details = new TreeMap<>();
-        for (final String word : Arrays.asList(words).subList(first, words.length)) {
-            final int equals = word.indexOf('=');
+        for (final String token : Arrays.asList(tokens).subList(first, tokens.length)) {
+            final int equals = token.indexOf('=');
             if (equals > 0) {
-                details.put(word.substring(0, equals), word.substring(equals + 1));
+                details.put(token.substring(0, equals), token.substring(equals + 1));
             }
         }
         return details;

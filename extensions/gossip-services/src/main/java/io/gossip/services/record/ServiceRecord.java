@@ -11,20 +11,20 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What a member says of one service that it offers, under a key of the service's own. Text, so that people can read it: {@code up https 8443
- * zone=eu-1 version=2.3}. Readers pass over details that they do not know.
+ * A member's offer of one service. Each service has its own key, whose value is readable text: {@code up https 8443 zone=eu-1 version=2.3}.
+ * Readers ignore fields that they do not know.
  *
- * @param isUp false while it takes no new requests, since its server is about to stop
- * @param isSecure whether by HTTPS
+ * @param isUp false while the instance is draining and accepts no new requests
+ * @param isSecure whether it uses HTTPS
  * @param port 1 to 65535
- * @param host where it is reached; empty for the member's own address
- * @param zone where it runs; empty when it does not say
- * @param version of the application; likewise
- * @param process which process of the member has written it: durable values outlive one
+ * @param host the instance's host, or empty for the member's own address
+ * @param zone the instance's zone, or empty
+ * @param version the version of the application, or empty
+ * @param process the id of the process that wrote the record, because durable values outlive a process
  */
 public record ServiceRecord(
         boolean isUp, boolean isSecure, int port, String host, String zone, String version, String process) {
-    /** What keys of services begin with. */
+    /** The prefix of the keys of services. */
     public static final String PREFIX = "gossip.service:";
 
     private static final ValueCodec<ServiceRecord> CODEC = ValueCodec.text(ServiceRecord::toText, ServiceRecord::parse);
@@ -34,7 +34,7 @@ public record ServiceRecord(
     private static final String HTTP = "http";
     private static final String HTTPS = "https";
 
-    /** @throws InvalidValueException when a component is null or out of range, or text has blanks or what cannot be seen */
+    /** @throws InvalidValueException when a component is null or out of range, or a text contains whitespace or invisible characters */
     public ServiceRecord {
         Arguments.inRange(port, 1, NodeAddress.MAX_PORT, "port");
         if (!Words.isHost(Words.checked(host, "host"))) {
@@ -46,12 +46,13 @@ public record ServiceRecord(
     }
 
     /**
-     * @param service its name; upper and lower case are the same, as in names of hosts
-     * @return where a member says that it offers it
-     * @throws InvalidValueException when it is null, empty or longer than 100 characters, or has blanks or what cannot be seen
+     * {@return the key under which members offer a service}
+     *
+     * @param service the name of the service, which is case-insensitive like a host name
+     * @throws InvalidValueException when it is null, empty or longer than 100 characters, or contains whitespace or invisible characters
      */
     public static StoreKey<ServiceRecord> key(final String service) {
-        // Twice: some letters have more than one in lower case.
+        // Checked again because conversion to lower case can lengthen a name.
         final String name = Words.checked(Words.checked(service, "service").toLowerCase(Locale.ROOT), "service");
         if (name.isEmpty()) {
             throw new InvalidValueException("must not be empty, service=''");
@@ -59,12 +60,12 @@ public record ServiceRecord(
         return StoreKey.of(PREFIX + name, CODEC);
     }
 
-    /** @return the service whose key this is, if it is one */
+    /** Returns the name of the service that a key belongs to, if any. */
     public static Optional<String> service(final String key) {
         return RecordFields.nameIn(Arguments.notNull(key, "key"), PREFIX);
     }
 
-    /** @return the same for a service that takes no new requests */
+    /** Returns this record for an instance that accepts no new requests. */
     public ServiceRecord draining() {
         return new ServiceRecord(false, isSecure, port, host, zone, version, process);
     }
@@ -83,12 +84,12 @@ public record ServiceRecord(
     }
 
     static ServiceRecord parse(final String text) {
-        final String[] words = text.split(" ", -1);
-        final Map<String, String> details = RecordFields.details(words, 3);
+        final String[] tokens = text.split(" ", -1);
+        final Map<String, String> details = RecordFields.details(tokens, 3);
         return new ServiceRecord(
-                words[0].equals(UP),
-                words[1].equals(HTTPS),
-                Integer.parseInt(words[2]),
+                tokens[0].equals(UP),
+                tokens[1].equals(HTTPS),
+                Integer.parseInt(tokens[2]),
                 details.getOrDefault("host", ""),
                 details.getOrDefault("zone", ""),
                 details.getOrDefault("version", ""),
