@@ -3,15 +3,18 @@ package io.gossip.core.report;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
+import io.gossip.spi.ModuleSupport;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class SeenMembersTest {
     private static final Optional<NodeAddress> PAGE = Optional.of(NodeAddress.parse("[::1]:8080"));
@@ -78,5 +81,23 @@ class SeenMembersTest {
                 }
             });
         }
+    }
+
+    @Test
+    void shouldNameTheNullArgument() {
+        assertRefuses("view", () -> SeenMembers.of(null));
+        assertRefuses("view", () -> SeenMembers.isMember(null, ModuleSupport.NONE, A));
+        assertRefuses("known", () -> SeenMembers.question(null));
+        assertRefuses("page", () -> SeenMembers.answer(null, SEEN, "", 100));
+        assertRefuses("seen", () -> SeenMembers.answer(PAGE, null, "", 100));
+        assertRefuses("question", () -> SeenMembers.answer(PAGE, SEEN, null, 100));
+        assertRefuses("answer", () -> SeenMembers.page(null));
+        assertRefuses("answer", () -> SeenMembers.members(null, SEEN.keySet()));
+        assertRefuses("asked", () -> SeenMembers.members("", null));
+    }
+
+    private static void assertRefuses(final String argument, final Executable call) {
+        final String message = assertThrows(InvalidValueException.class, call).getMessage();
+        assertTrue(message.contains(argument + "=null"), message);
     }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.InvalidValueException;
 import io.gossip.spi.Arguments;
 import java.io.IOException;
 import java.net.URL;
@@ -143,5 +144,11 @@ class ProcessLockTest {
         } finally {
             assertEquals(true, Thread.interrupted());
         }
+    }
+
+    @Test
+    void shouldRefuseNull() {
+        assertThrows(InvalidValueException.class, () -> ProcessLock.tryTake(null));
+        assertThrows(InvalidValueException.class, () -> ProcessLock.isTakenHere(null));
     }
 }
