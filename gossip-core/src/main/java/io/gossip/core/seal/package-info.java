@@ -1,5 +1,5 @@
 /**
- * Seals packets with keys, and drops those of unknown nodes and networks.
+ * Encrypts and authenticates packets, and drops those of unknown nodes and networks.
  *
  * <p>{@code SealedTransport} is a layer around any transport. It seals each packet with AES-256-SIV (RFC 5297) under a key that all nodes
  * share, and lengthens it by 40 bytes; {@code Envelope} draws the layout. This cipher needs no number that is used only once. So neither a
