@@ -26,6 +26,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -115,7 +117,7 @@ class SpringBootIT {
         final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         HttpResponse<String> answer = get(port, path);
         while (!expected.test(answer) && System.nanoTime() - deadlineNs < 0) {
-            Thread.sleep(100);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
             answer = get(port, path);
         }
         assertTrue(expected.test(answer), answer.body());
