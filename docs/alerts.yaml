@@ -7,13 +7,13 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: nodes of {{ $labels.cluster }} do not see the same members; give all of them a seed in common
+          summary: nodes of {{ $labels.cluster }} do not see the same members; give all of them a common seed
       - alert: GossipNoQuorum
         expr: gossip_quorum_held == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.node }} of {{ $labels.cluster }} has no quorum; its health() says who is missing"
+          summary: "{{ $labels.node }} of {{ $labels.cluster }} has no quorum; its health() names the missing members"
       - alert: GossipProblem
         expr: gossip_problem == 1
         for: 5m
@@ -24,4 +24,4 @@ groups:
         expr: rate(gossip_changes_total{kind="failed"}[10m]) > 0.01
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.node }} of {{ $labels.cluster }} takes members for dead again and again"
+          summary: "{{ $labels.node }} of {{ $labels.cluster }} repeatedly declares members dead"

@@ -72,7 +72,7 @@ spec:
             - name: gossip-keys
               mountPath: /etc/gossip
               readOnly: true
-      # Makes the key file readable for the group of the process, and for nobody else.
+      # Makes the key file readable for the group of the process, but not for other users.
       securityContext:
         fsGroup: 1000
       volumes:
