@@ -401,8 +401,9 @@ public final class GossiperBuilder {
     }
 
     /**
-     * The base rate of this node's datagrams, in bytes per second. Setting it also limits bulk transfers, to four times this rate. Default:
-     * 64,000.
+     * The base rate of this node's datagrams, in bytes per second. Setting it also limits bulk transfers, to four times this rate.
+     *
+     * <p>The default is 64,000.
      */
     public GossiperBuilder byteBudget(final long value) {
         node.byteBudget(value);

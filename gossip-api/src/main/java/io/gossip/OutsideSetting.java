@@ -46,7 +46,7 @@ enum OutsideSetting {
     REQUIRE_KEYS,
     /** {@code transport}: {@code udp}, {@code aeron}, or the name of your own. */
     TRANSPORT,
-    /** {@code transportOption}: {@code name=value} pairs, with commas. */
+    /** {@code transportOption}: a comma-separated list of {@code name=value} pairs. */
     TRANSPORT_OPTIONS,
     /** {@code durableDirectory}. */
     DURABLE_DIRECTORY,
@@ -120,8 +120,9 @@ enum OutsideSetting {
         try {
             return Path.of(value);
         } catch (final InvalidPathException e) {
-            // Its words would show the value.
-            throw new InvalidValueException("must be the path of a file");
+            // The exception's message contains the value, which may be a key. Its reason does not.
+            throw new InvalidValueException("must be the path of a file (" + e.getReason()
+                    + "); non-ASCII characters need a UTF-8 locale, such as LANG=C.UTF-8");
         }
     }
 

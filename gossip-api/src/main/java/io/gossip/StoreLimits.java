@@ -3,20 +3,25 @@ package io.gossip;
 import io.gossip.spi.Arguments;
 
 /**
- * Bounds of a store. Writes over a limit are refused with an error that names it; over the wire they are dropped and counted. Memory is
- * bounded by these, not by what strangers send.
+ * The limits of a store. A local write that exceeds a limit is refused with an error that names the limit. Received data that exceeds one is
+ * dropped and counted. These limits bound the store's memory, whatever peers send.
  *
- * @param maxKeyLength bytes of one key in UTF-8. <p>1 to 255. Writes above it are refused
- * @param maxValueLength bytes of one value, up to 16 MiB. <p>The reliable lane's {@code maxReliableLength} must hold a value and 4 KiB
- * @param maxKeysPerOwner live keys of one node. <p>1 to 1,000,000. Tombstones use the rest, and the oldest are purged when room is needed
- * @param maxOwners nodes in all. Joiners above it are refused as {@code FULL}. <p>1 to 1,000,000, this node included
- * @param maxUndeclaredOwners MANAGED only: nodes that are met before they are declared. Others are refused as {@code FULL}. <p>0 to {@code
- *     maxOwners}. They are hidden until they are declared. 0: declare nodes before they join
- * @param maxVersionJump how far a record may run ahead of what is known. <p>1 to 2^40. More: a forged one may, too. Less: more owners are
- *     asked first, which takes a round trip
- * @param maxMemory bytes outside the heap for the records of others. Above it records are refused and counted. <p>As much again for the own,
- *     whose writes are an error above it; 1 MiB to 64 GiB, taken as needed. The JVM's limit ({@code -XX:MaxDirectMemorySize}, by default the
- *     size of the heap) holds besides
+ * @param maxKeyLength the longest key, in bytes of UTF-8. <p>From 1 to 255
+ * @param maxValueLength the longest value, which can be raised to 16 MiB. <p>The transport's {@code maxReliableLength} must be at least 4 KiB
+ *     larger
+ * @param maxKeysPerOwner the number of live keys that one node may have. <p>From 1 to 1,000,000. Tombstones use the remaining slots, and the
+ *     oldest are purged when a write needs one
+ * @param maxOwners the number of nodes in the cluster. Further nodes are refused with the problem {@code cluster-full}. <p>From 1 to 1,000,000,
+ *     including this node
+ * @param maxUndeclaredOwners in MANAGED membership, the number of nodes that may join before they are declared. Further undeclared nodes are
+ *     refused with the problem {@code cluster-full}. <p>From 0 to {@code maxOwners}. Such nodes are hidden until they are declared. With 0, you
+ *     must declare nodes before they join
+ * @param maxVersionJump the number of versions by which a received record may be ahead of the local replica. A record that is further ahead is
+ *     merged only after its owner has confirmed it. <p>From 1 to 2^40. A higher value also admits larger jumps in forged records. A lower value
+ *     causes more confirmations, each of which takes a round trip
+ * @param maxMemory the off-heap memory for the replicas of other nodes' records. Records that do not fit are refused and counted. <p>From 1 MiB
+ *     to 64 GiB, allocated as needed. The node's own record has a separate limit of the same size, above which writes fail. The JVM's limit
+ *     ({@code -XX:MaxDirectMemorySize}, by default the size of the heap) applies as well
  */
 public record StoreLimits(
         int maxKeyLength,

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -197,6 +198,15 @@ class ConfiguredTest {
         properties.remove("gossip.forget-failed-after");
         write("gossip.bind=nonsense".getBytes(StandardCharsets.UTF_8));
         assertFails("gossip.bind='nonsense'", "file " + directory, "host:port");
+    }
+
+    @Test
+    void shouldGiveTheReasonAndMentionTheLocaleWhenAPathIsInvalid() {
+        final String invalid = "data\0";
+        final String reason =
+                assertThrows(InvalidPathException.class, () -> Path.of(invalid)).getReason();
+        properties.put("gossip.durable-directory", invalid);
+        assertFails("gossip.durable-directory=", reason, "UTF-8 locale");
     }
 
     @Test

@@ -19,8 +19,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "demo",
         description = {
-            "Start real agents on this machine, let them find each other and exchange values, kill one, see the others "
-                    + "notice, start it again, and say how long each took.",
+            "Start a cluster of agents on this machine, replicate a value, kill one agent and restart it. Print how "
+                    + "long each step took.",
             "All times are measured by asking the agents continuously."
         })
 final class DemoCommand implements Callable<Integer> {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Stands in the list of commands. The benchmarks are a program of their own, which the launcher of the checkout starts in its place. */
 @Command(
         name = "bench",
-        description = "Run the benchmarks, each beside its baselines. ./gossip bench --help tells more.")
+        description = "Run the benchmarks and their baselines. ./gossip bench --help lists the options.")
 final class MissingBenchCommand implements Callable<Integer> {
     @Parameters(paramLabel = "ARGUMENT", description = "Handed on to the benchmarks.")
     private List<String> arguments = List.of();

@@ -24,8 +24,8 @@ import picocli.CommandLine.ParameterException;
 @Command(
         name = "sim",
         description = {
-            "Run clusters of the real protocol code in virtual time. Measures how fast writes spread and failures are "
-                    + "found, how many live nodes are taken for dead, and how much is sent.",
+            "Run clusters of the real protocol code in virtual time. Measure the latency of writes, the time to detect "
+                    + "failures, false positives and traffic.",
             "Options with a list of values (--nodes 100,1000 --loss 0,0.2) run every combination. One seed gives one "
                     + "result, on every machine."
         })

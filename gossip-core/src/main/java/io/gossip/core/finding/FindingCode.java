@@ -32,18 +32,18 @@ public enum FindingCode {
     CLUSTER_FULL(
             "cluster-full",
             "the cluster has no room for this node",
-            "raise maxOwners there; in MANAGED membership declare this node, or raise maxUndeclaredOwners"),
+            "raise maxOwners on all nodes; in MANAGED membership declare this node, or raise maxUndeclaredOwners"),
     NOBODY_ANSWERS(
             "nobody-answers",
             "no seed answers",
-            "start a node there, open its port for UDP and TCP, or correct the seeds"),
+            "start a node at a seed's address, open its port for UDP and TCP, or correct the seeds"),
     /** {@code health()} adds it, and nobody reports it. */
     DOMAIN_INACTIVE(
             "domain-inactive",
             "the failure domain of this node is not active",
             "activate it by updateClusterDomainsActiveMap, unless it is a standby"),
     /** Follows from the view: {@code health()} adds it, and nobody reports it. */
-    NO_QUORUM("no-quorum", "too few members are up for a quorum", "start the missing ones, or others in their place"),
+    NO_QUORUM("no-quorum", "too few members are up for a quorum", "start the missing members, or replace them"),
     ONLOOKER_COUNTS(
             "onlooker-counts",
             "an onlooker, which is a read-only observer, is counted as a member",
@@ -55,12 +55,13 @@ public enum FindingCode {
     VALUES_REFUSED(
             "values-refused",
             "a peer's values exceed a store limit or the memory of this node, and are not visible here",
-            "raise the limit that is named, the same on all nodes"),
-    MEMBERS_REFUSED("members-refused", "this node's member table is full", "raise maxOwners, the same on all nodes"),
+            "raise the exceeded limit to the same value on all nodes"),
+    MEMBERS_REFUSED(
+            "members-refused", "this node's member table is full", "raise maxOwners to the same value on all nodes"),
     MEMBER_NOT_REACHED(
             "member-not-reached",
             "a node that wants to join cannot be reached",
-            "set advertise there, or open its port for UDP and TCP"),
+            "set advertise on that node, or open its port for UDP and TCP"),
     FLAPPING(
             "flapping",
             "a member has failed three times within five minutes",
@@ -68,7 +69,7 @@ public enum FindingCode {
     FALLING_BEHIND(
             "falling-behind",
             "for ten seconds, the write rate has exceeded the rate at which this node may send",
-            "write less, or raise maxByteBudget, or byteBudget where only that is set, on all nodes"),
+            "write less, or raise maxByteBudget on all nodes; if only byteBudget is set, raise that instead"),
     DATAGRAMS_LOST(
             "datagrams-lost",
             "UDP packets to some members are lost, while TCP works",
@@ -96,11 +97,11 @@ public enum FindingCode {
     OTHER_NETWORK(
             "other-network",
             "packets arrive from outside the allowedNetworks",
-            "add the network of their sender, if it belongs here"),
+            "if the sender belongs to the cluster, add its network to allowedNetworks"),
     JOINER_REFUSED(
             "joiner-refused",
             "the joinerCheck has refused a node",
-            "correct the check on all nodes, if it belongs here"),
+            "if that node belongs to the cluster, correct the check on all nodes"),
     KEY_FILE(
             "key-file",
             "the key file is invalid, is accessible to other users, or still lists plain after a day",
@@ -112,7 +113,7 @@ public enum FindingCode {
     DEFAULT_CLUSTER(
             "default-cluster",
             "no clusterId is set, so this cluster would merge with any other unnamed cluster that it meets",
-            "set clusterId, or two clusters that meet become one");
+            "give each cluster its own clusterId");
 
     /** Long enough that a condition looked at now and then stays found in between. */
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);

@@ -52,11 +52,11 @@ class SimulationExampleTest {
         final Regions regions = Regions.connect(cluster, ocean);
         cluster.await("all see all", cluster.views()::allSeeTheLive, Duration.ofMinutes(1));
 
-        regions.narrow(Bandwidth.ofKilobits(512)); // the link of the last region, each way; its queue is 500 ms long
-        regions.fill(); // somebody else's transfer keeps most of the queue full
+        regions.narrow(Bandwidth.ofKilobits(512)); // limits the last region's link both ways, with a 500 ms queue
+        regions.fill(); // competing traffic keeps most of the queue full
         cluster.run(Duration.ofSeconds(10));
         regions.relieve();
-        final long before = regions.bytes(); // what regions have sent each other
+        final long before = regions.bytes(); // the bytes sent between regions so far
         cluster.run(Duration.ofSeconds(30));
 
         assertTrue(regions.bytes() > before);
