@@ -23,6 +23,16 @@
     <tests.per.core>6</tests.per.core>
     <!-- What Agrona's buffers need of the JVM, here as in any program that uses this transport. -->
     <aeron.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</aeron.flags>
+    <!--
+      Aeron's socket pollers allocate an iterator in each duty cycle until C2 has compiled them with the iterator inlined. On a busy machine
+      that can take longer than the allocation tests run, so they are compiled early and in the foreground.
+    -->
+    <poller.flags>
+      -XX:CompileCommand=quiet
+      -XX:CompileCommand=CompileThresholdScaling,*Poller::pollTransports,0.002
+      -XX:CompileCommand=BackgroundCompilation,*Poller::pollTransports,false
+      -XX:CompileCommand=inline,java.util.ArrayList*::next
+    </poller.flags>
   </properties>
 
   <dependencies>
@@ -95,7 +105,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${test.flags} ${test.extra.flags} ${aeron.flags}</argLine>
+          <argLine>@{argLine} ${test.flags} ${test.extra.flags} ${aeron.flags} ${poller.flags}</argLine>
         </configuration>
       </plugin>
     </plugins>

@@ -30,7 +30,8 @@ import org.agrona.DirectBuffer;
  * gives for itself.
  *
  * <p>Allocation: none of its own per packet, in either direction, once a peer is known. Publications, names, and messages of
- * more than 8 KiB allocate what they need.
+ * more than 8 KiB allocate what they need. An embedded driver allocates on the calling thread: a few iterators in each duty cycle until
+ * the JIT compiler has optimized it, and about 64 bytes per second afterwards.
  */
 public final class AeronTransport implements Transport {
     private volatile NodeAddress localAddress;
