@@ -174,6 +174,11 @@ final class CongestionController {
         return backoff.isActive() || backoff.isMostlyLate();
     }
 
+    /** The rate takes seconds to recover, but one timely round trip shows that the queues have drained. */
+    boolean areRepliesDelayed() {
+        return isOverloaded() && backoff.isLastLate();
+    }
+
     boolean isSaturated() {
         return isSaturated;
     }

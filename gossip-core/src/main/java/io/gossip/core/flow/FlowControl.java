@@ -244,6 +244,11 @@ public final class FlowControl {
         return controller.isOverloaded();
     }
 
+    /** {@return whether an overload is delaying replies right now} This ends with the first timely round trip. */
+    public boolean areRepliesDelayed() {
+        return controller.areRepliesDelayed();
+    }
+
     /** {@return whether datagrams to remote peers are being paced} */
     public boolean isPacingRemotePeers() {
         return remoteBackoff.isActive();

@@ -11,6 +11,7 @@ public final class Suspicion {
     private final LongArrayList accusers = new LongArrayList(4, 0);
     private final long beganNs;
     private long startedNs;
+    private long extensionNs;
     private int postponements;
     private boolean isCondemned;
     private boolean isHeldDead;
@@ -58,7 +59,7 @@ public final class Suspicion {
 
     /** @return whether others hold the member for dead, and this would be over by now if this node had seen anything itself */
     public boolean lacksOnlyEvidence(final long nowNs) {
-        return isHeldDead && evidence == Evidence.NONE && nowNs - startedNs >= timeouts.silenceNs();
+        return isHeldDead && evidence == Evidence.NONE && nowNs - startedNs - extensionNs >= timeouts.silenceNs();
     }
 
     /** @return whether it is condemned */
@@ -85,6 +86,14 @@ public final class Suspicion {
         if (postponements < MAX_POSTPONEMENTS) {
             postponements++;
             startedNs += stallNs;
+        }
+    }
+
+    /** Allows more time for a refutation that waits in full queues. This has no effect once the member's port refuses connections. */
+    void extend(final long spanNs) {
+        if (postponements < MAX_POSTPONEMENTS) {
+            postponements++;
+            extensionNs += spanNs;
         }
     }
 
@@ -118,6 +127,9 @@ public final class Suspicion {
         final int wanted = timeouts.expectedConfirmations(witnesses);
         final boolean areAllSure = isHeldDead || (wanted > 0 && confirmations() >= wanted);
         final boolean isAgreed = isCondemned || (areAllSure && evidence != Evidence.NONE);
-        return startedNs + timeouts.durationNs(members, confirmations(), isAgreed, evidence, healthMultiplier);
+        final boolean mayBeDelayed = evidence == Evidence.NONE || evidence == Evidence.SILENT;
+        return startedNs
+                + (mayBeDelayed ? extensionNs : 0)
+                + timeouts.durationNs(members, confirmations(), isAgreed, evidence, healthMultiplier);
     }
 }
