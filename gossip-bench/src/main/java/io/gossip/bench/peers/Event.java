@@ -3,7 +3,7 @@ package io.gossip.bench.peers;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** What a node reports to the launcher, as a line {@code EVENT NODE SUBJECT TIME}. */
+/** An event that a node reports to the launcher, as a line {@code EVENT NODE SUBJECT TIME}. */
 enum Event {
     /** The node is running. The subject is the seed through which other nodes can join it. */
     STARTED,

@@ -2,7 +2,7 @@ package io.gossip.bench.peers;
 
 import java.util.Locale;
 
-/** What can be measured on a cluster, in the order of execution. */
+/** The experiments on a cluster, in the order of execution. */
 enum Experiment {
     LATENCY,
     IDLE,

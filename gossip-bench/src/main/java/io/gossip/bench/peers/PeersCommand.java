@@ -94,7 +94,7 @@ public final class PeersCommand implements Callable<Integer> {
 
     private final PeersReport report = new PeersReport();
 
-    /** What was left out or failed, for the report. */
+    /** Notes on skipped or failed measurements, for the report. */
     private final List<String> notes = new ArrayList<>();
 
     /** Creates a command whose options the parser sets. */

@@ -53,7 +53,7 @@ final class Opening {
     private AeronLanes lanes;
     private final UseGate gate = new UseGate(() -> lanes.close());
 
-    /** What has been opened so far, the latest first. */
+    /** The resources opened so far, the latest first. */
     private final Deque<Runnable> cleanups = new ArrayDeque<>();
 
     private Opening(

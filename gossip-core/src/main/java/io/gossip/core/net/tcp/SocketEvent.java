@@ -1,6 +1,6 @@
 package io.gossip.core.net.tcp;
 
-/** What the classes of this package report to a transport's counters. */
+/** The events that this package reports to a transport's counters. */
 public enum SocketEvent {
     /** An outgoing connection was started. */
     OPENED,
