@@ -79,6 +79,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <jackson-annotations.version>2.22</jackson-annotations.version>
     <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.3.0</awaitility.version>
     <jmh.version>1.37</jmh.version>
     <!-- Of the oldest Spring Boot that the starter serves; who uses a later one has its own. -->
     <micrometer.version>1.15.12</micrometer.version>
@@ -356,6 +357,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.awaitility</groupId>
+        <artifactId>awaitility</artifactId>
+        <version>${awaitility.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
