@@ -200,6 +200,9 @@ final class StateLog {
             for (final EntryEncoder record : content.further) {
                 next.append(record);
             }
+            // Windows cannot replace a file that is open.
+            isTailKnown = false;
+            close();
             next.moveToName();
             isInPlace = true;
         } finally {
@@ -207,7 +210,6 @@ final class StateLog {
                 next.close();
             }
         }
-        close();
         file = next;
         isTailKnown = true;
         rewrittenLength = next.length();

@@ -36,7 +36,7 @@ final class DurableNode implements AutoCloseable {
     }
 
     static Journal open(final Path directory, final Disk disk) {
-        return Journal.open(directory, OWNER, new SplittableRandom(5), disk);
+        return Journal.open(directory, OWNER, new SplittableRandom(5), new WindowsRulesDisk(disk));
     }
 
     /** The next life of what is in the directory, or the first one, of counter 1. */
