@@ -15,7 +15,7 @@ public final class CorePackages {
             List.of("send"),
             List.of("flow"),
             List.of("membership", "metric"),
-            List.of("wire", "finding"),
+            List.of("callback", "wire", "finding"),
             List.of("counters", "net", "probation", "report", "task"));
 
     private CorePackages() {}

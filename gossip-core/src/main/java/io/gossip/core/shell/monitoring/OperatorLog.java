@@ -5,6 +5,7 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
 import io.gossip.QuorumStatus;
+import io.gossip.core.callback.SerialExecutor;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.operator.NodeLog;
@@ -16,7 +17,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -30,7 +30,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>Guarantees: lines are written in order and by one thread at a time; no more than {@value #CAPACITY} events wait, what is beyond
  * has no line; the protocol thread neither waits for the logger nor meets what it throws.
  */
-public final class OperatorLog implements Runnable {
+public final class OperatorLog implements SerialExecutor.Work {
     static final int CAPACITY = 8_192;
 
     /**
@@ -44,10 +44,9 @@ public final class OperatorLog implements Runnable {
     private final Supplier<System.Logger> loggers;
     private final Subject subject;
     private final NanoClock clock;
-    private final Executor threads;
+    private final SerialExecutor writer;
     private final Queue<Item> items = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
-    private final AtomicBoolean isScheduled = new AtomicBoolean();
     private final ReentrantLock turn = new ReentrantLock();
     private volatile long dueNs = Long.MAX_VALUE;
     private List<Finding> seen = List.of();
@@ -76,7 +75,7 @@ public final class OperatorLog implements Runnable {
         this.subject = subject;
         this.loggers = loggers;
         this.clock = clock;
-        this.threads = threads;
+        this.writer = new SerialExecutor(threads, this);
     }
 
     /** What the log has to know of a node. */
@@ -167,7 +166,7 @@ public final class OperatorLog implements Runnable {
         if (isDue && nowNs >= beginNs) {
             seen = findings;
             seenOfModules = ofModules;
-            schedule();
+            writer.signal();
         }
     }
 
@@ -178,27 +177,16 @@ public final class OperatorLog implements Runnable {
             return;
         }
         add((log, nowNs) -> log.onEnd());
-        schedule();
+        writer.signal();
     }
 
-    private void schedule() {
-        if (isScheduled.compareAndSet(false, true)) {
-            try {
-                threads.execute(this);
-            } catch (final RuntimeException | Error e) {
-                // No thread to be had, or closed: tried again with the next cycle, or written by who closes.
-                isScheduled.set(false);
-            }
-        }
-    }
-
-    /** Writes what is there; on a thread of the callbacks. */
+    /** Writes the queued lines. If no thread is available, the next cycle or {@link #flush} tries again. */
     @Override
-    public void run() {
+    public boolean runNext() {
         turn.lock();
         try {
-            isScheduled.set(false);
             write();
+            return false;
         } finally {
             turn.unlock();
         }

@@ -1,0 +1,77 @@
+package io.gossip.core.callback;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class SerialExecutorTest {
+    private final Queue<Runnable> submitted = new ArrayDeque<>();
+    private boolean isFull;
+    private int calls;
+
+    private void submit(final Runnable task) {
+        if (isFull) {
+            throw new RejectedExecutionException("full");
+        }
+        submitted.add(task);
+    }
+
+    @Test
+    void shouldSubmitOnceForManySignalsAndIgnoreADuplicate() {
+        final SerialExecutor serial = new SerialExecutor(this::submit, () -> ++calls < 3);
+        serial.signal();
+        serial.signal();
+        assertEquals(1, submitted.size());
+        serial.resubmit();
+        submitted.remove().run();
+        submitted.remove().run();
+        assertEquals(3, calls);
+    }
+
+    @Test
+    void shouldResumeAtTheNextSignalWhenRejected() {
+        final SerialExecutor serial = new SerialExecutor(this::submit, () -> ++calls < 1);
+        isFull = true;
+        serial.signal();
+        isFull = false;
+        serial.signal();
+        submitted.remove().run();
+        assertEquals(1, calls);
+    }
+
+    @Test
+    void shouldNeitherOverlapCallsNorLoseASignalOnAPool() throws InterruptedException {
+        final ExecutorService pool = Executors.newFixedThreadPool(3);
+        final Queue<Integer> items = new ConcurrentLinkedQueue<>();
+        final AtomicInteger active = new AtomicInteger();
+        final Semaphore done = new Semaphore(0);
+        final SerialExecutor serial = new SerialExecutor(pool, () -> {
+            final boolean isAlone = active.incrementAndGet() == 1;
+            while (items.poll() != null && isAlone) {
+                done.release();
+            }
+            Thread.yield();
+            active.decrementAndGet();
+            return false;
+        });
+        try {
+            for (int i = 0; i < 500; i++) {
+                items.add(i);
+                serial.signal();
+                assertTrue(done.tryAcquire(1, TimeUnit.MINUTES), "item " + i);
+            }
+        } finally {
+            pool.shutdown();
+        }
+    }
+}
