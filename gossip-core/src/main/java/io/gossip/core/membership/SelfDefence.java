@@ -11,7 +11,7 @@ import java.util.random.RandomGenerator;
 /**
  * Answers claims about this node: refutes suspicions and deaths by a higher incarnation, and outbids another life of
  * its id, or a later version of its own, by a new generation (rule G'). Outbidding is rate-limited; where it has to be
- * repeated, somebody else uses this node's id: that is reported, and one of the two gives way ({@link Rivalry}). Protocol thread
+ * repeated, somebody else uses this node's id: that is reported, and one of the two gives way ({@link IdConflictResolver}). Protocol thread
  * only.
  */
 public final class SelfDefence implements TimedTask {
@@ -45,7 +45,7 @@ public final class SelfDefence implements TimedTask {
     private final long intervalNs;
     private final Listener listener;
     private final LongPredicate reserved;
-    private final Rivalry rivalry;
+    private final IdConflictResolver idConflicts;
     private Generation pendingClaim;
     private long earliestNs;
     private long retryNs = RETRY_NS;
@@ -75,7 +75,7 @@ public final class SelfDefence implements TimedTask {
         this.reserved = reserved;
         this.earliestNs = nowNs;
         this.windowStartNs = nowNs;
-        this.rivalry = new Rivalry(self::address, intervalNs, nowNs);
+        this.idConflicts = new IdConflictResolver(self::address, intervalNs, nowNs);
     }
 
     /** Somebody holds this about this node as a member. */
@@ -85,7 +85,7 @@ public final class SelfDefence implements TimedTask {
         if (self.isLeaving() && life.equals(own.generation())) {
             return;
         }
-        rivalry.onClaim(claim, nowNs);
+        idConflicts.onClaim(claim, nowNs);
         final int order = life.compareTo(own.generation());
         final int ahead = claim.incarnation().compareTo(own);
         if (order > 0 || (order == 0 && isFinal(claim))) {
@@ -116,21 +116,21 @@ public final class SelfDefence implements TimedTask {
     /** Somebody holds data of this node of that life and version. */
     public void onData(final Generation life, final long version, final long nowNs) {
         // What others hold is the other's then.
-        if (!rivalry.isGivingWay(nowNs) && self.isOutbidBy(life, version)) {
+        if (!idConflicts.isGivingWay(nowNs) && self.isOutbidBy(life, version)) {
             outbid(life, nowNs);
         }
     }
 
     /** @return whether another process has this node's id, and keeps it as long as it lives */
     public boolean isGivingWay(final long nowNs) {
-        return rivalry.isGivingWay(nowNs);
+        return idConflicts.isGivingWay(nowNs);
     }
 
     private void outbid(final Generation claimed, final long nowNs) {
         final boolean isBeyondBelief =
                 claimed.compareTo(self.incarnation().generation()) > 0 && !self.isOutbidBy(claimed, 0);
         // Forgers can drive the counter up step by step; above the last one there is no life to take.
-        if (isBeyondBelief || claimed.counter() == Long.MAX_VALUE || rivalry.givesWayTo(claimed, nowNs)) {
+        if (isBeyondBelief || claimed.counter() == Long.MAX_VALUE || idConflicts.givesWayTo(claimed, nowNs)) {
             return;
         }
         if (pendingClaim == null || claimed.compareTo(pendingClaim) > 0) {
@@ -181,7 +181,7 @@ public final class SelfDefence implements TimedTask {
         }
         if (++outbidsInWindow >= CONFLICT_OUTBIDS) {
             listener.onConflict(claimed);
-            rivalry.onFight(outbidsInWindow, nowNs);
+            idConflicts.onFight(outbidsInWindow, nowNs);
         }
     }
 }

@@ -7,7 +7,7 @@ import io.gossip.NodeCounter;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.ClaimOutcome;
 import io.gossip.core.membership.Member;
-import io.gossip.core.probe.Arrival;
+import io.gossip.core.probe.PendingMember;
 import io.gossip.core.probe.PingKind;
 import io.gossip.core.wire.DigestKind;
 import io.gossip.core.wire.JoinReply;
@@ -150,7 +150,7 @@ final class PacketReceiver implements MessageHandler {
         }
         onOwnWord(from, ping.generation(), ping.refutation(), ping.ownVersion(), ping.status());
         onRootHash(from, ping.rootHash());
-        parts.denials.onPing(from.senderHash());
+        parts.downReports.onPing(from.senderHash());
         final GenerationDecoder life = ping.generation();
         parts.responder.onPing(from, (int) ping.sequence(), ping.target(), life.counter(), life.nonce());
         corrections.onPing(
@@ -170,11 +170,11 @@ final class PacketReceiver implements MessageHandler {
         if (kind == PingKind.ARRIVAL && !parts.joiner.tryAck(from.senderHash(), sequence, nowNs)) {
             // First: it may make its sender a member, of whom all else is then noted.
             final GenerationDecoder life = ack.generation();
-            parts.arrivals.onAck(from, life.counter(), life.nonce(), sequence, nowNs);
+            parts.addressValidator.onAck(from, life.counter(), life.nonce(), sequence, nowNs);
         }
         onOwnWord(from, ack.generation(), ack.refutation(), ack.ownVersion(), ack.status());
         onRootHash(from, ack.rootHash());
-        parts.denials.onAck(from.senderHash(), sequence, isDenied && denied == sequence, nowNs);
+        parts.downReports.onAck(from.senderHash(), sequence, isDenied && denied == sequence, nowNs);
         switch (kind) {
             case PROBE -> parts.detector.prober().onAck(from.lane(), from.senderHash(), sequence, nowNs);
             case REQUEST -> parts.pinger.onAck(sequence, nowNs);
@@ -215,7 +215,7 @@ final class PacketReceiver implements MessageHandler {
         if (order == 0) {
             if (from.lane() == Lane.BEST_EFFORT
                     && parts.outbox.destinations().isElsewhere(member.address(), from.source())) {
-                parts.entrance.onMoved(member, from.source(), nowNs);
+                parts.joinHandler.onMoved(member, from.source(), nowNs);
             }
             onRefutation(member, refutation, from.source());
             // After that: a return makes void what was reported before.
@@ -244,7 +244,7 @@ final class PacketReceiver implements MessageHandler {
             final MemberClaim claim =
                     new MemberClaim(MemberState.ALIVE, member.id(), member.hash(), member.address(), inc, 0, false);
             if (parts.membership.apply(claim, true, false, nowNs) == ClaimOutcome.UNREACHED) {
-                parts.entrance.onHearsay(claim, nowNs);
+                parts.joinHandler.onHearsay(claim, nowNs);
             }
         }
     }
@@ -285,7 +285,7 @@ final class PacketReceiver implements MessageHandler {
         }
         final boolean isOwnWord = claim.idHash() == from.senderHash() && claim.state() == MemberState.ALIVE;
         switch (parts.membership.apply(claim, isOwnWord, isBelieved(from, claim), nowNs)) {
-            case UNREACHED -> parts.entrance.onHearsay(claim, nowNs);
+            case UNREACHED -> parts.joinHandler.onHearsay(claim, nowNs);
             case SELF -> corrections.onClaimAboutSelf(from, claim, nowNs);
             case GONE -> corrections.onGone(from, claim);
             case REFUSED -> parts.outbox.counters().incrementRelease(NodeCounter.CLAIMS_REFUSED);
@@ -300,7 +300,7 @@ final class PacketReceiver implements MessageHandler {
     private boolean isBelieved(final PacketOrigin from, final MemberClaim claim) {
         return (isAnswerToJoin
                         && parts.outbox.destinations().leadsTo(claim.address(), from.source())
-                        && parts.entrance.patienceNs(Arrival.of(claim), nowNs) == 0)
+                        && parts.joinHandler.patienceNs(PendingMember.of(claim), nowNs) == 0)
                 || (from.lane() == Lane.RELIABLE && nowNs < believesUntilNs && claim.idHash() != from.senderHash());
     }
 
@@ -323,19 +323,19 @@ final class PacketReceiver implements MessageHandler {
                         held, join.incarnation().generation().counter())) {
             parts.reaper.forget(held);
         }
-        parts.entrance.onJoin(join, hash, from.source(), nowNs);
+        parts.joinHandler.onJoin(join, hash, from.source(), nowNs);
     }
 
     /** Somebody with this node's own id: itself, by an alias of its address, or a clone. */
     private void onJoinOfOwnName(final PacketOrigin from, final JoinRequest join) {
         final Incarnation own = parts.self.incarnation();
         if (join.incarnation().equals(own)) {
-            parts.entrance.refuse(
+            parts.joinHandler.refuse(
                     from.source(), new JoinReply(join.attempt(), JoinVerdict.ACCEPTED, own, parts.self.version()));
             return;
         }
         parts.defence.onClaim(join.toClaim(parts.self.hash()), nowNs);
-        parts.entrance.refuse(
+        parts.joinHandler.refuse(
                 from.source(),
                 new JoinReply(join.attempt(), JoinVerdict.OUTBID, parts.self.incarnation(), parts.self.version()));
     }
@@ -349,7 +349,7 @@ final class PacketReceiver implements MessageHandler {
             final JoinVerdict verdict = join.clusterId().equals(memory.config.clusterId())
                     ? JoinVerdict.OTHER_VERSION
                     : JoinVerdict.OTHER_CLUSTER;
-            parts.entrance.refuse(from.source(), new JoinReply(join.attempt(), verdict, Incarnation.NONE, 0));
+            parts.joinHandler.refuse(from.source(), new JoinReply(join.attempt(), verdict, Incarnation.NONE, 0));
         }
     }
 
@@ -359,7 +359,7 @@ final class PacketReceiver implements MessageHandler {
             return;
         }
         isAnswerToJoin = true;
-        parts.entrance.onVerdict(reply, from.source(), nowNs);
+        parts.joinHandler.onVerdict(reply, from.source(), nowNs);
         if (reply.verdict() == JoinVerdict.OUTBID && !parts.defence.isGivingWay(nowNs)) {
             final boolean isOver = reply.known().refutation() == Incarnation.MAX_REFUTATION;
             parts.defence.onClaim(

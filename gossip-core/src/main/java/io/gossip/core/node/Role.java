@@ -15,7 +15,7 @@ import java.util.Set;
  * What a node does now: the protocol, or nothing but wait until it may. A new call says here what it does in both worlds.
  * Protocol thread only.
  */
-sealed interface Role extends PeerStatuses.Members permits Protocol, Bystander {
+sealed interface Role extends PeerStatuses.Members permits Protocol, OfflineRole {
     /**
      * Budgets, stalls, packets in.
      *

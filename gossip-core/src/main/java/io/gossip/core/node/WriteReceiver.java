@@ -2,7 +2,7 @@ package io.gossip.core.node;
 
 import io.gossip.Generation;
 import io.gossip.NodeCounter;
-import io.gossip.core.antientropy.MergedOwners;
+import io.gossip.core.antientropy.MergeLimiter;
 import io.gossip.core.membership.Member;
 import io.gossip.core.node.NodeReactions.Way;
 import io.gossip.core.wire.sbe.RumorIdsDecoder;
@@ -14,7 +14,7 @@ import io.gossip.store.OwnerDigest;
 /** Takes in the writes of a packet: merges chunks into the store, and pulls the writes that are missing or only named. Protocol thread only. */
 final class WriteReceiver {
     private final NodeParts parts;
-    private final MergedOwners merged;
+    private final MergeLimiter merged;
     private final OwnerDigest visible = new OwnerDigest();
     private long nowNs;
 
@@ -26,7 +26,7 @@ final class WriteReceiver {
 
     WriteReceiver(final NodeParts parts) {
         this.parts = parts;
-        this.merged = new MergedOwners(parts.store);
+        this.merged = new MergeLimiter(parts.store);
     }
 
     void beginRound(final long now) {
@@ -80,7 +80,7 @@ final class WriteReceiver {
             case REFUSED -> {
                 // A doubted chunk may be merged here, and is not passed on as a rumor then.
                 parts.reactions.way(isBroadcast ? Way.BROADCAST : Way.OTHER);
-                if (!isFromMember() || !parts.doubts.tryClear(chunk, nowNs)) {
+                if (!isFromMember() || !parts.versionJumps.tryClear(chunk, nowNs)) {
                     parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_REFUSED);
                     parts.shortages.onRefused(chunk, nowNs);
                 }

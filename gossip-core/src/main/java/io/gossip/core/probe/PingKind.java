@@ -18,7 +18,7 @@ public enum PingKind {
     PROBE(0b00, 2),
     /** Of the {@link Pinger}. */
     REQUEST(0b010, 3),
-    /** Of the {@link ArrivalCheck}. Whoever is asked answers these in another way, so their bits are the same in all releases. */
+    /** Of the {@link AddressValidator}. Whoever is asked answers these in another way, so their bits are the same in all releases. */
     ARRIVAL(0b011, 3),
     /** Of the {@link Responder}, in the stead of somebody else. */
     RELAY(0b100, 3),

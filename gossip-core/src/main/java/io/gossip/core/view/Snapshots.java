@@ -340,7 +340,7 @@ public final class Snapshots implements Supplier<ClusterView> {
                 parts.gone().failedCount(),
                 parts.domains().suspected(),
                 silentSince(last, parts),
-                denying(last, parts.denials().denying()),
+                denying(last, parts.downReports().denying()),
                 dates(last, selfStatus));
         // Nobody will ask for that view again, and it is larger than the table.
         cached = null;
@@ -366,7 +366,7 @@ public final class Snapshots implements Supplier<ClusterView> {
                 && last.selfStatus() == selfStatus
                 && last.suspected() == parts.domains().suspected()
                 && last.silentSince().isPresent() == parts.silence().isOn()
-                && areSame(last.denying().keySet(), parts.denials().denying())
+                && areSame(last.denying().keySet(), parts.downReports().denying())
                 && last.selfIncarnation().equals(parts.self().incarnation());
     }
 

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Generation;
 import io.gossip.MembershipMode;
-import io.gossip.core.antientropy.MergedOwners;
+import io.gossip.core.antientropy.MergeLimiter;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
@@ -86,7 +86,7 @@ class RepeatedChunksTest {
 
         final List<Sent> answers = say(Lane.RELIABLE);
 
-        assertEquals(MergedOwners.FREE, version(1));
+        assertEquals(MergeLimiter.FREE, version(1));
         assertEquals(List.of(Cluster.hash(1)), pulled(answers));
     }
 

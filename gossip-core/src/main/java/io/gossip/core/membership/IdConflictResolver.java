@@ -11,7 +11,7 @@ import java.util.function.Supplier;
  * changes all the time. Who has just started leaves the name to who had it; of two that had it, in clusters that met, the one
  * with the smaller address keeps it. Whoever gives way takes the name when the other is gone. Protocol thread only.
  */
-final class Rivalry {
+final class IdConflictResolver {
     /** Outbids from which on one that has just started gives way. */
     private static final int NEWCOMERS_FIGHTS = 3;
     /** The same for one that had the name. */
@@ -35,7 +35,7 @@ final class Rivalry {
      * @param intervalNs probe interval
      * @param startNs when it started
      */
-    Rivalry(final Supplier<NodeAddress> own, final long intervalNs, final long startNs) {
+    IdConflictResolver(final Supplier<NodeAddress> own, final long intervalNs, final long startNs) {
         this.own = own;
         this.intervalNs = intervalNs;
         this.newUntilNs = startNs + NEW_INTERVALS * intervalNs;

@@ -6,7 +6,7 @@ import io.gossip.core.task.TimedTask;
  * Takes members out of the count of open membership that failed so long ago that nobody expects them back. They are shown and
  * contacted as before, and count again when they return. Protocol thread only.
  */
-public final class WriteOff implements TimedTask {
+public final class FailedMemberExpiry implements TimedTask {
     private final MemberTable table;
     private final long afterNs;
     private long deadlineNs = NEVER;
@@ -16,7 +16,7 @@ public final class WriteOff implements TimedTask {
      * @param table whose members
      * @param afterNs how long a failed one counts; {@link TimedTask#NEVER} for as long as it is held
      */
-    public WriteOff(final MemberTable table, final long afterNs) {
+    public FailedMemberExpiry(final MemberTable table, final long afterNs) {
         this.table = table;
         this.afterNs = afterNs;
     }

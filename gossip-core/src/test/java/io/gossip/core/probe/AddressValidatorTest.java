@@ -17,37 +17,37 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Node 2 is no member, and somebody says where it is. */
-class ArrivalCheckTest {
+class AddressValidatorTest {
     private static final Incarnation TRUE = Cluster.inc(Cluster.FIRST_COUNTER, 0);
     private static final Incarnation FORGED = Cluster.inc(1L << 40, 0);
 
     private final Parts parts = new Parts().withMembers(1);
     private final List<Incarnation> reached = new ArrayList<>();
-    private final ArrivalCheck arrivals = new ArrivalCheck(
+    private final AddressValidator addressValidator = new AddressValidator(
             parts.probeParts(),
             parts.random,
             Cluster.intervals(),
             parts.detector().ports(),
             Parts.MAX_MEMBERS,
-            new ArrivalCheck.Listener() {
+            new AddressValidator.Listener() {
                 @Override
-                public long patienceNs(final Arrival arrival, final long nowNs) {
+                public long patienceNs(final PendingMember arrival, final long nowNs) {
                     return 0;
                 }
 
                 @Override
-                public void onReached(final Arrival arrival, final boolean isOwnWord, final long nowNs) {
+                public void onReached(final PendingMember arrival, final boolean isOwnWord, final long nowNs) {
                     assertTrue(isOwnWord);
                     reached.add(arrival.claim().incarnation());
                 }
 
                 @Override
-                public void onNotReached(final Arrival arrival, final boolean isAgain, final long nowNs) {}
+                public void onNotReached(final PendingMember arrival, final boolean isAgain, final long nowNs) {}
             });
 
     /** Somebody says that it lives in that life; it answers in the true one. */
     private void ask(final Incarnation said, final long nowNs) {
-        arrivals.ask(Arrival.of(Cluster.claim(MemberState.ALIVE, 2, said)), nowNs);
+        addressValidator.ask(PendingMember.of(Cluster.claim(MemberState.ALIVE, 2, said)), nowNs);
         final List<Heard.Ping> pings = Packets.all(parts.transport.take(), Heard.Ping.class);
         final Parts asked = new Parts(2, 2);
         for (final Heard.Ping ping : pings) {
@@ -58,7 +58,7 @@ class ArrivalCheckTest {
                 @Override
                 public void onAck(final PacketOrigin from, final AckDecoder ack) {
                     final long counter = ack.generation().counter();
-                    arrivals.onAck(from, counter, ack.generation().nonce(), (int) ack.sequence(), nowNs);
+                    addressValidator.onAck(from, counter, ack.generation().nonce(), (int) ack.sequence(), nowNs);
                 }
             });
         }
@@ -82,7 +82,7 @@ class ArrivalCheckTest {
     @Test
     void shouldNotAskAgainAtOnceForWhatIsNotSo() {
         ask(FORGED, 0);
-        arrivals.ask(Arrival.of(Cluster.claim(MemberState.ALIVE, 2, FORGED)), 1);
+        addressValidator.ask(PendingMember.of(Cluster.claim(MemberState.ALIVE, 2, FORGED)), 1);
         assertEquals(List.of(), parts.transport.take());
     }
 }

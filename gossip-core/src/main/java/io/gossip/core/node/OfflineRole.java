@@ -14,14 +14,14 @@ import java.util.Collection;
 import java.util.Set;
 
 /** All that a node does that takes no part in the network: it shows itself, alone, and is told of records from elsewhere. */
-final class Bystander implements Role, ReplicaListener {
+final class OfflineRole implements Role, ReplicaListener {
     private final NodeMemory memory;
     private final Inbox inbox;
     private final NodeReports reports;
     private final SelfStatus selfStatus;
     private final TimedTask[] tasks;
 
-    Bystander(final NodeMemory memory, final Inbox inbox, final NodeReports reports, final SelfStatus selfStatus) {
+    OfflineRole(final NodeMemory memory, final Inbox inbox, final NodeReports reports, final SelfStatus selfStatus) {
         this.memory = memory;
         this.inbox = inbox;
         this.reports = reports;

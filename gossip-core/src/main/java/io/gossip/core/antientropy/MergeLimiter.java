@@ -12,7 +12,7 @@ import io.gossip.store.OwnerStore;
  * <p>Of two owners with one place the later one is known, so a record may be changed once more for each other one that has
  * its place. Who sends cannot choose such owners: places are by a secret. Protocol thread only.
  */
-public final class MergedOwners {
+public final class MergeLimiter {
     /** As many changes as a datagram has room for are not looked at. */
     public static final int FREE = 16;
 
@@ -24,7 +24,7 @@ public final class MergedOwners {
     private long[] places;
 
     /** @param store what the packet changes */
-    public MergedOwners(final OwnerStore store) {
+    public MergeLimiter(final OwnerStore store) {
         this.store = store;
     }
 

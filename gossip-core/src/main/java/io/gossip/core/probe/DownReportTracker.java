@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  *
  * <p>Where one holds this node for DOWN, others may, too: each that is found is a reason to ask some more. Protocol thread only.
  */
-public final class Denials implements TimedTask {
+public final class DownReportTracker implements TimedTask {
     /** In a row. The last comes one suspicion after the first: by then a refutation would have helped. */
     private static final int ANSWERS = 4;
     /** Probe timeouts between two answers at least: a member that keeps this node on probation pings it only every fourth. */
@@ -66,7 +66,7 @@ public final class Denials implements TimedTask {
      * @param random draws the numbers of questions
      * @param introduction adds to a packet that this node wants to be let in
      */
-    public Denials(
+    public DownReportTracker(
             final ProbeParts parts,
             final SuspicionTimeouts timeouts,
             final long probeTimeoutNs,

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rule J where the owner can be asked: nothing is merged before it has spoken, all is when it has. */
-class DoubtsTest {
+class VersionJumpVerifierTest {
     private static final long TICK_NS = 200 * Cluster.MS;
     private static final int JUMP = 10;
     private static final int MANY = 300;
@@ -36,10 +36,10 @@ class DoubtsTest {
             .withMembers(MANY);
     private final Pulls pulls = new Pulls(parts.store.replica(), parts.outbox, TICK_NS, 1_000);
     private final Pinger pinger = new Pinger(parts.probeParts(), 400 * Cluster.MS);
-    private final Doubts doubts = doubts(parts, pinger, pulls);
+    private final VersionJumpVerifier versionJumps = versionJumps(parts, pinger, pulls);
 
-    private static Doubts doubts(final Parts parts, final Pinger pinger, final Pulls pulls) {
-        return new Doubts(
+    private static VersionJumpVerifier versionJumps(final Parts parts, final Pinger pinger, final Pulls pulls) {
+        return new VersionJumpVerifier(
                 new AntiEntropyParts(parts.store.replica(), Cluster.HASH, parts.table, parts.sampler, parts.outbox),
                 pinger,
                 pulls,
@@ -60,7 +60,7 @@ class DoubtsTest {
 
     private boolean comes(final ChunkBuffer chunk, final long nowNs) {
         assertEquals(MergeOutcome.REFUSED, parts.store.replica().merge(chunk));
-        return doubts.tryClear(chunk, nowNs);
+        return versionJumps.tryClear(chunk, nowNs);
     }
 
     private List<Heard.Ping> pings() {
@@ -94,8 +94,8 @@ class DoubtsTest {
         assertEquals(1, asked.size(), "one question");
         answer(1, asked.get(0), 41, 2);
         assertEquals(41, shown(1));
-        doubts.run(TICK_NS);
-        assertEquals(Doubts.NEVER, doubts.deadlineNs(), "nothing is left");
+        versionJumps.run(TICK_NS);
+        assertEquals(VersionJumpVerifier.NEVER, versionJumps.deadlineNs(), "nothing is left");
     }
 
     @Test
@@ -105,8 +105,8 @@ class DoubtsTest {
         assertEquals(0, shown(1));
         int asked = 0;
         for (int tick = 1; tick <= 500; tick++) {
-            if (doubts.deadlineNs() <= tick * TICK_NS) {
-                doubts.run(tick * TICK_NS);
+            if (versionJumps.deadlineNs() <= tick * TICK_NS) {
+                versionJumps.run(tick * TICK_NS);
             }
             comes(chunk(1, 1_000 + tick), tick * TICK_NS);
             for (final Heard.Ping ping : pings()) {
@@ -149,7 +149,7 @@ class DoubtsTest {
             forget(owner);
         }
         answer(1, asked.get(0), 40, 1);
-        doubts.run(TICK_NS);
+        versionJumps.run(TICK_NS);
         assertEquals(
                 List.of(Cluster.address(MANY)),
                 parts.transport.take().stream().map(Sent::destination).toList());
@@ -195,7 +195,8 @@ class DoubtsTest {
         final Parts poor = new Parts(0, 42, new SendLimits(16_000, TICK_NS)).withMembers(MANY);
         poor.outbox.at(0);
         final Pinger asking = new Pinger(poor.probeParts(), 400 * Cluster.MS);
-        final Doubts held = doubts(poor, asking, new Pulls(poor.store.replica(), poor.outbox, TICK_NS, 1_000));
+        final VersionJumpVerifier held =
+                versionJumps(poor, asking, new Pulls(poor.store.replica(), poor.outbox, TICK_NS, 1_000));
         for (int owner = 1; owner <= 100; owner++) {
             final ChunkBuffer chunk = chunk(owner, 2 << 20);
             assertEquals(MergeOutcome.REFUSED, poor.store.replica().merge(chunk));
@@ -231,6 +232,6 @@ class DoubtsTest {
         assertEquals(List.of(), pings());
         final ChunkBuffer ofNobody = chunk(MANY + 1, 1_000);
         assertEquals(MergeOutcome.NOT_HELD, parts.store.replica().merge(ofNobody));
-        assertFalse(doubts.tryClear(ofNobody, 0));
+        assertFalse(versionJumps.tryClear(ofNobody, 0));
     }
 }

@@ -11,9 +11,9 @@ import io.gossip.core.membership.ClaimOutcome;
 import io.gossip.core.membership.Gone;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.Membership;
-import io.gossip.core.probe.Arrival;
-import io.gossip.core.probe.ArrivalCheck;
+import io.gossip.core.probe.AddressValidator;
 import io.gossip.core.probe.ConnectionMonitor;
+import io.gossip.core.probe.PendingMember;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
 import io.gossip.core.wire.JoinVerdict;
@@ -26,7 +26,7 @@ import java.util.function.BooleanSupplier;
  * What becomes of who wants to come in: asked back at the address it gives, then let in and told so, or told that nobody answers
  * there. Those of whom others speak are asked, too. Protocol thread only.
  */
-public final class Entrance implements ArrivalCheck.Listener {
+public final class JoinHandler implements AddressValidator.Listener {
     private static final long NS_PER_SECOND = 1_000_000_000;
     /** From then on a member has to prove that it stays: 2 s, and twice as long after each further failure. */
     private static final int FLAPPING_FAILURES = 3;
@@ -42,7 +42,7 @@ public final class Entrance implements ArrivalCheck.Listener {
     private final Replica replica;
     private final Findings findings;
     private final BooleanSupplier quorum;
-    private ArrivalCheck arrivals;
+    private AddressValidator addressValidator;
     private ConnectionMonitor connections;
     /** Whether the last verdict on this node said so. */
     private boolean wasNotReached;
@@ -56,7 +56,7 @@ public final class Entrance implements ArrivalCheck.Listener {
      * @param findings told of whom nobody reaches
      * @param quorum whether it holds
      */
-    public Entrance(
+    public JoinHandler(
             final JoinParts parts,
             final Membership membership,
             final Gone gone,
@@ -74,8 +74,8 @@ public final class Entrance implements ArrivalCheck.Listener {
     }
 
     /** Who hears of whom this node lets in. Set once: each needs the other. */
-    public void bind(final ArrivalCheck check, final ConnectionMonitor watcher) {
-        arrivals = check;
+    public void bind(final AddressValidator check, final ConnectionMonitor watcher) {
+        addressValidator = check;
         connections = watcher;
     }
 
@@ -89,23 +89,23 @@ public final class Entrance implements ArrivalCheck.Listener {
      */
     public void onJoin(final JoinRequest join, final long hash, final NodeAddress source, final long nowNs) {
         final MemberClaim claim = join.toClaim(hash);
-        final Arrival arrival = new Arrival(claim, Optional.of(join), source);
+        final PendingMember arrival = new PendingMember(claim, Optional.of(join), source);
         if (parts.outbox().destinations().isElsewhere(join.address(), source)) {
             // It came back under its name at another place, which the name service has not told yet.
-            arrivals.ask(arrival, nowNs);
+            addressValidator.ask(arrival, nowNs);
             return;
         }
         final Optional<JoinReply> reply = doorkeeper.decide(join, claim, false, nowNs);
         if (reply.isPresent()) {
             answer(join, hash, source, reply.get(), nowNs);
         } else {
-            arrivals.ask(arrival, nowNs);
+            addressValidator.ask(arrival, nowNs);
         }
     }
 
     /** Others speak of somebody who is not present here, or not there. */
     public void onHearsay(final MemberClaim claim, final long nowNs) {
-        arrivals.ask(Arrival.of(claim), nowNs);
+        addressValidator.ask(PendingMember.of(claim), nowNs);
     }
 
     /**
@@ -113,7 +113,7 @@ public final class Entrance implements ArrivalCheck.Listener {
      * everybody. Without a quorum everybody is needed.
      */
     @Override
-    public long patienceNs(final Arrival arrival, final long nowNs) {
+    public long patienceNs(final PendingMember arrival, final long nowNs) {
         final Member held = parts.table().find(arrival.claim().idHash());
         final int failures = held == null || held.isPresent() || isNewLife(held, arrival) ? 0 : held.failures(nowNs);
         if (failures < FLAPPING_FAILURES || !quorum.getAsBoolean()) {
@@ -131,7 +131,7 @@ public final class Entrance implements ArrivalCheck.Listener {
         return patienceNs;
     }
 
-    private static boolean isNewLife(final Member held, final Arrival arrival) {
+    private static boolean isNewLife(final Member held, final PendingMember arrival) {
         return !held.incarnation()
                 .generation()
                 .equals(arrival.claim().incarnation().generation());
@@ -139,11 +139,11 @@ public final class Entrance implements ArrivalCheck.Listener {
 
     /** A member is heard from where its name does not lead, yet or any more. */
     public void onMoved(final Member member, final NodeAddress source, final long nowNs) {
-        arrivals.ask(Arrival.moved(member.toClaim(false), source), nowNs);
+        addressValidator.ask(PendingMember.moved(member.toClaim(false), source), nowNs);
     }
 
     @Override
-    public void onReached(final Arrival arrival, final boolean isOwnWord, final long nowNs) {
+    public void onReached(final PendingMember arrival, final boolean isOwnWord, final long nowNs) {
         final MemberClaim claim = arrival.claim();
         findings.end(FindingCode.MEMBER_NOT_REACHED, claim.id().toString());
         if (arrival.join().isPresent()) {
@@ -158,7 +158,7 @@ public final class Entrance implements ArrivalCheck.Listener {
     }
 
     @Override
-    public void onNotReached(final Arrival arrival, final boolean isAgain, final long nowNs) {
+    public void onNotReached(final PendingMember arrival, final boolean isAgain, final long nowNs) {
         if (arrival.join().isEmpty()) {
             return;
         }

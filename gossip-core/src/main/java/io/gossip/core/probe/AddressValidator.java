@@ -19,7 +19,7 @@ import java.util.random.RandomGenerator;
  * reliable lane, too, and by other members. What came of it is told once, and remembered for a while. Bounded: the oldest
  * question gives way. Protocol thread only.
  */
-public final class ArrivalCheck implements TimedTask {
+public final class AddressValidator implements TimedTask {
     /** Of two pings with otherwise the same number the one that goes to where somebody is seen, and not to where its name leads. */
     private static final int SEEN_BIT = 1;
 
@@ -40,17 +40,17 @@ public final class ArrivalCheck implements TimedTask {
     /** Hears what came of it, on the protocol thread. */
     public interface Listener {
         /** @return for how long it must go on answering before it is believed; 0 for not at all */
-        long patienceNs(Arrival arrival, long nowNs);
+        long patienceNs(PendingMember arrival, long nowNs);
 
         /** It lives, and answers there. */
-        void onReached(Arrival arrival, boolean isOwnWord, long nowNs);
+        void onReached(PendingMember arrival, boolean isOwnWord, long nowNs);
 
         /** Nobody answers there; again, if it was so the last time it came. */
-        void onNotReached(Arrival arrival, boolean isAgain, long nowNs);
+        void onNotReached(PendingMember arrival, boolean isAgain, long nowNs);
     }
 
     private static final class Question {
-        private Arrival arrival;
+        private PendingMember arrival;
         private int sequence;
         private int attempts;
         /** How often nobody has answered so far. */
@@ -84,7 +84,7 @@ public final class ArrivalCheck implements TimedTask {
      * @param maxMembers how many there may be, and so be asked at once at the most
      * @param listener hears what came of it
      */
-    public ArrivalCheck(
+    public AddressValidator(
             final ProbeParts parts,
             final RandomGenerator random,
             final GossipIntervals intervals,
@@ -117,7 +117,7 @@ public final class ArrivalCheck implements TimedTask {
     }
 
     /** Asks at the address given, unless that is under way, or was in vain a moment ago. */
-    public void ask(final Arrival arrival, final long nowNs) {
+    public void ask(final PendingMember arrival, final long nowNs) {
         final long hash = arrival.claim().idHash();
         Question question = questions.get(hash);
         if (question != null && !question.arrival.isSameAs(arrival)) {

@@ -12,25 +12,25 @@ import java.util.Optional;
  * @param join its own word, where that is how it came; empty when others speak of it
  * @param seenAt where it was heard from; where the claim leads when others speak of it
  */
-public record Arrival(MemberClaim claim, Optional<JoinRequest> join, NodeAddress seenAt) {
+public record PendingMember(MemberClaim claim, Optional<JoinRequest> join, NodeAddress seenAt) {
     /** @return somebody of whom others speak */
-    public static Arrival of(final MemberClaim claim) {
-        return new Arrival(claim, Optional.empty(), claim.address());
+    public static PendingMember of(final MemberClaim claim) {
+        return new PendingMember(claim, Optional.empty(), claim.address());
     }
 
     /** @return a member that is heard from where its name does not lead */
-    public static Arrival moved(final MemberClaim claim, final NodeAddress seenAt) {
-        return new Arrival(claim, Optional.empty(), seenAt);
+    public static PendingMember moved(final MemberClaim claim, final NodeAddress seenAt) {
+        return new PendingMember(claim, Optional.empty(), seenAt);
     }
 
     /** @return whether both are about the same life at the same place */
-    boolean isSameAs(final Arrival other) {
+    boolean isSameAs(final PendingMember other) {
         return claim.incarnation().generation().equals(other.claim.incarnation().generation())
                 && claim.address().equals(other.claim.address());
     }
 
     /** @return this one, or what is known of both when the other came by a join and this did not */
-    Arrival with(final Arrival other) {
-        return other.join.isPresent() || join.isEmpty() ? other : new Arrival(other.claim, join, seenAt);
+    PendingMember with(final PendingMember other) {
+        return other.join.isPresent() || join.isEmpty() ? other : new PendingMember(other.claim, join, seenAt);
     }
 }

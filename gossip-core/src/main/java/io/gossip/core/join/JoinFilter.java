@@ -12,7 +12,7 @@ import io.gossip.core.membership.Admission;
 import java.util.function.LongSupplier;
 
 /** Asks the application who may become a member, after all other bounds. What it throws is a no. Protocol thread only. */
-public final class Vetting implements Admission {
+public final class JoinFilter implements Admission {
     private final Admission bounds;
     private final JoinerCheck check;
     private final NodeCounters counters;
@@ -26,7 +26,7 @@ public final class Vetting implements Admission {
      * @param findings where people are told of them
      * @param nowNs the present
      */
-    public Vetting(
+    public JoinFilter(
             final Admission bounds,
             final JoinerCheck check,
             final NodeCounters counters,

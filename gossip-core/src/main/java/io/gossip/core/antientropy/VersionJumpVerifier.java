@@ -22,7 +22,7 @@ import java.util.Deque;
  * an owner brings about one question here, and no other for {@value #QUIET_TICKS} ticks. What is kept is bounded in bytes, and
  * what is asked by the byte budget. Protocol thread only.
  */
-public final class Doubts implements TimedTask {
+public final class VersionJumpVerifier implements TimedTask {
     /** After an owner has not borne out what was said of it. It has told how far it is, so what is true needs no question. */
     private static final int QUIET_TICKS = 50;
     /** Owners that are asked at a time; others wait for their turn. */
@@ -48,7 +48,8 @@ public final class Doubts implements TimedTask {
      * @param pulls where owners go of whom not all could be kept
      * @param tickNs unit of all pauses
      */
-    public Doubts(final AntiEntropyParts parts, final Pinger pinger, final Pulls pulls, final long tickNs) {
+    public VersionJumpVerifier(
+            final AntiEntropyParts parts, final Pinger pinger, final Pulls pulls, final long tickNs) {
         this.parts = parts;
         this.pinger = pinger;
         this.pulls = pulls;
