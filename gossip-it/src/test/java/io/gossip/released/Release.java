@@ -13,7 +13,8 @@ enum Release {
     /** Has neither key files nor settings from outside. */
     FIRST("e594c8e"),
     SECOND("3981d403"),
-    THIRD("a519a572");
+    THIRD("a519a572"),
+    FOURTH("b8b1c6f9");
 
     private final String commit;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An owner purges tombstones early, which no release does, while nodes of a release hold and relay its record. */
+/** An owner purges tombstones early, which the first three releases never do, while nodes of a release hold and relay its record. */
 @Tag("long")
 class ReleasedChurnTest {
     private static final NodeId OWNER = NodeId.of("owner");

@@ -72,6 +72,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 55_479)),
                         valuesOfEachType(),
                         Duration.ofDays(3_650));
+            case FOURTH ->
+                new StoredData(
+                        "a",
+                        1_798_469_192_691L,
+                        List.of(new NodeAddress("127.0.0.1", 49_586)),
+                        valuesOfEachType(),
+                        Duration.ofDays(3_650));
         };
     }
 
