@@ -82,6 +82,12 @@ public interface Transport extends AutoCloseable {
     int send(Lane lane, NodeAddress destination, DirectBuffer buffer, int offset, int length);
 
     /**
+     * Transmits the packets that {@link #send} has buffered. A node calls this at the end of each duty cycle. A transport that buffers
+     * packets must also transmit them in {@link #poll} and {@link #await}. The default implementation does nothing.
+     */
+    default void flush() {}
+
+    /**
      * Where a destination leads, as far as it is known; the answer changes over time. The name of a service stands for several
      * nodes, and a node's own for several addresses where it has more than one network: {@link #send} takes one of them.
      *

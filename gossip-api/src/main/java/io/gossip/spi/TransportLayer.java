@@ -119,6 +119,11 @@ public abstract class TransportLayer implements Transport {
     }
 
     @Override
+    public void flush() {
+        inner().flush();
+    }
+
+    @Override
     public long maxPollIntervalNs() {
         return inner().maxPollIntervalNs();
     }

@@ -221,6 +221,7 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
         }
         try {
             work += node.doWork(nowNs);
+            transport.flush();
         } finally {
             // Those who wait have their time, whatever becomes of the cycle.
             completeWatches(nowNs);

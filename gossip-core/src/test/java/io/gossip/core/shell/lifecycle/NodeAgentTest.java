@@ -82,6 +82,8 @@ class NodeAgentTest {
 
     /** Takes everything, and nobody answers. Throws what it is told to. */
     private static final class Silence implements Transport {
+        private int unflushed;
+        private int flushed;
         private Error onSend;
         private Error onClose;
         private Runnable onAwait = () -> {
@@ -113,7 +115,14 @@ class NodeAgentTest {
             if (onSend != null) {
                 throw onSend;
             }
+            unflushed++;
             return SENT;
+        }
+
+        @Override
+        public void flush() {
+            flushed += unflushed;
+            unflushed = 0;
         }
 
         @Override
@@ -275,5 +284,14 @@ class NodeAgentTest {
         doorbell.run();
         assertEquals(0, agent.cycle());
         assertEquals(List.of(false), hasEndedWhenTold);
+    }
+
+    @Test
+    void shouldFlushTheTransportInTheCycleThatSends() {
+        final CompletableFuture<Duration> ping = ping();
+        agent.cycle();
+        assertFalse(ping.isDone());
+        assertTrue(transport.flushed > 0);
+        assertEquals(0, transport.unflushed);
     }
 }
