@@ -1,0 +1,67 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.MessageLimits;
+import io.gossip.NodeId;
+import io.gossip.Topic;
+import io.gossip.sim.VirtualNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Publishes bursts of events on one member. Once it is repaired, the other repaired members must get them in order, and get the last. */
+final class EventWorkload implements Workload {
+    private static final Topic<Long> TOPIC = Topic.int64("swarm");
+    private static final int STEPS_PER_BURST = 100;
+
+    private final SwarmRun run;
+    private final RandomGenerator random;
+    private final VirtualNode publisher;
+    private final int burstSize;
+    private final Map<NodeId, Long> lastReceived = new HashMap<>();
+    private final List<String> violations = new ArrayList<>();
+    private long published;
+
+    EventWorkload(final SwarmRun run) {
+        this.run = run;
+        this.random = run.random("events");
+        this.publisher = run.cluster().node("n0");
+        this.burstSize =
+                Draw.oneOf(random, 0, 0, 1, 10, MessageLimits.defaults().eventSlots() + 10);
+        run.note(publisher.id() + " publishes bursts of " + burstSize + " events");
+    }
+
+    @Override
+    public void onNodeStarted(final VirtualNode node) {
+        lastReceived.put(node.id(), 0L);
+        node.messenger().subscribeWithEarlier(TOPIC, message -> {
+            final long previous = lastReceived.put(node.id(), message.value());
+            if (message.value() <= previous
+                    && run.phase() == Phase.PROGRESS
+                    && run.repaired().contains(node)) {
+                // The node would catch an error that its listener throws.
+                violations.add(node.id() + " received event " + message.value() + " after " + previous);
+            }
+        });
+    }
+
+    @Override
+    public void onStep() {
+        violations.forEach(run::fail);
+        if (run.phase().isActive() && run.isUsable(publisher) && random.nextInt(STEPS_PER_BURST) == 0) {
+            for (int i = 0; i < burstSize; i++) {
+                publisher.messenger().publish(TOPIC, ++published);
+            }
+        }
+    }
+
+    @Override
+    public Optional<String> pending() {
+        return run.repaired().stream()
+                .filter(node -> run.phase() == Phase.DRAIN && lastReceived.get(node.id()) != published)
+                .findFirst()
+                .map(node -> node.id() + " has not received event " + published);
+    }
+}

@@ -1,0 +1,99 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.NodeId;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LinkModel;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/** The access link of each member. A path has the latencies of both its ends, and the higher of their loss rates. */
+final class Links {
+    private static final Link LOCAL = new Link(0, 1_000_000, 0);
+
+    /** The one-way latency, bandwidth and loss rate of one member's link. */
+    record Link(int latencyMillis, int kilobits, double loss) {}
+
+    private final VirtualCluster cluster;
+    private final RandomGenerator random;
+    private final boolean areUnequal;
+    private final Map<NodeId, Link> healthy = new HashMap<>();
+    private final Map<NodeId, Link> degraded = new HashMap<>();
+    private LinkModel base = LinkModel.lan();
+
+    Links(final VirtualCluster cluster, final RandomGenerator random) {
+        this.cluster = cluster;
+        this.random = random;
+        this.areUnequal = random.nextInt(4) > 0;
+    }
+
+    /** Returns the link that the member has in the absence of faults. */
+    Link healthy(final VirtualNode node) {
+        return healthy.computeIfAbsent(
+                node.id(),
+                id -> areUnequal
+                        ? new Link(
+                                Draw.oneOf(random, 0, 0, 0, 3, 20, 40),
+                                Draw.oneOf(random, 10_000, 100_000, 1_000_000),
+                                0)
+                        : LOCAL);
+    }
+
+    /** Makes the member's link long, narrow or lossy, and returns it. */
+    Link degrade(final VirtualNode node) {
+        final Link usual = healthy(node);
+        final Link link =
+                switch (random.nextInt(3)) {
+                    case 0 -> new Link(Draw.oneOf(random, 30, 55, 150), usual.kilobits(), 0);
+                    case 1 -> new Link(usual.latencyMillis(), Draw.oneOf(random, 128, 480, 2_000), 0);
+                    default -> new Link(usual.latencyMillis(), usual.kilobits(), Draw.oneOf(random, 5, 20, 45) / 100.0);
+                };
+        degraded.put(node.id(), link);
+        apply();
+        return link;
+    }
+
+    /** Adds jitter, loss, duplication and reordering to all paths, and returns their model. */
+    LinkModel degradeAll() {
+        base = (random.nextBoolean() ? LinkModel.lan() : LinkModel.wan())
+                .withLoss(random.nextInt(4) * 0.15)
+                .withDuplication(random.nextInt(3) * 0.15)
+                .withReordering(random.nextInt(3) * 0.15, Duration.ofMillis(1L + random.nextInt(4_000)));
+        apply();
+        return base;
+    }
+
+    void repair() {
+        base = LinkModel.lan();
+        degraded.clear();
+        apply();
+    }
+
+    /** Configures the network. This is needed again when a member has a new address. */
+    void apply() {
+        for (final VirtualNode from : cluster.nodes()) {
+            cluster.bandwidth(
+                    from.id().value(), Bandwidth.ofKilobits(current(from).kilobits()));
+            for (final VirtualNode to : cluster.nodes()) {
+                if (!from.equals(to)) {
+                    cluster.link(from.id().value(), to.id().value(), path(current(from), current(to)));
+                }
+            }
+        }
+    }
+
+    private Link current(final VirtualNode node) {
+        return degraded.getOrDefault(node.id(), healthy(node));
+    }
+
+    private LinkModel path(final Link from, final Link to) {
+        final Duration latency = Duration.ofMillis((long) from.latencyMillis() + to.latencyMillis());
+        return base.withLatency(
+                        latency.plusNanos(base.minLatencyNs()),
+                        latency.plus(latency.dividedBy(10)).plusNanos(base.maxLatencyNs()))
+                .withLoss(Math.max(base.loss(), Math.max(from.loss(), to.loss())));
+    }
+}

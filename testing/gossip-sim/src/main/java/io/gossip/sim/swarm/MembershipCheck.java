@@ -1,0 +1,66 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.ClusterView;
+import io.gossip.GossipEvent;
+import io.gossip.NodeId;
+import io.gossip.NodeStatus;
+import io.gossip.sim.ObservedEvent;
+import io.gossip.sim.VirtualNode;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+
+/** Checks that repaired members see each other as up, that no timer is overdue, and that a generation that has left never returns. */
+record MembershipCheck(SwarmRun run) implements Workload {
+    private static final long TIMER_TOLERANCE_NS = 1_000;
+
+    /** Describes a repaired member that another one does not see as up. */
+    static Optional<String> findMissing(final SwarmRun run) {
+        for (final VirtualNode observer : run.repaired()) {
+            final ClusterView view = observer.store().view();
+            for (final VirtualNode member : run.repaired()) {
+                if (!member.equals(observer) && !isUp(view, member.id())) {
+                    return Optional.of(observer.id() + " does not see " + member.id() + " as up");
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    static boolean isUp(final ClusterView view, final NodeId id) {
+        return view.members().containsKey(id) && view.members().get(id).status() == NodeStatus.UP;
+    }
+
+    @Override
+    public void onStep() {
+        if (run.timeInPhase().toMillis() % 100 != 50) {
+            return;
+        }
+        if (run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN) {
+            findMissing(run).ifPresent(run::fail);
+        }
+        for (final VirtualNode node : run.cluster().nodes()) {
+            if (node.isLive()
+                    && node.clock().monotonicNs() - TIMER_TOLERANCE_NS
+                            > node.node().nextDeadlineNs()) {
+                run.fail("a timer of " + node.id() + " is overdue");
+            }
+        }
+    }
+
+    @Override
+    public void onEnd() {
+        for (final VirtualNode observer : run.cluster().nodes()) {
+            final Set<String> departed = new HashSet<>();
+            for (final ObservedEvent seen : observer.events()) {
+                final String subject = seen.life() + "/" + seen.event().node() + "/";
+                if (seen.event() instanceof GossipEvent.MemberLeft left) {
+                    departed.add(subject + left.incarnation().generation());
+                } else if (seen.event() instanceof GossipEvent.MemberJoined joined
+                        && departed.contains(subject + joined.incarnation().generation())) {
+                    run.fail("a generation that had left has returned on " + observer.id() + ": " + joined);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.ClusterView;
+import io.gossip.Retention;
+import io.gossip.sim.VirtualNode;
+import java.util.Optional;
+
+/** Checks one process's replica of one record: it shows only published states, in order, and either advances or reports its lag. */
+final class ReplicaCheck {
+    /** A node reports a lag of 10 s, counted from when it learns of the write, which takes a while on a weak link. */
+    private static final long REPORT_TIMEOUT_MILLIS = 20_000;
+
+    final VirtualNode reader;
+    private final SwarmRun run;
+    private final VirtualNode owner;
+    private final RecordHistory history;
+    private long highest = RecordHistory.NONE;
+    private long stalledSinceMillis;
+
+    ReplicaCheck(final SwarmRun run, final RecordWriter writer, final VirtualNode reader) {
+        this.run = run;
+        this.owner = writer.node;
+        this.history = writer.history;
+        this.reader = reader;
+        this.stalledSinceMillis = run.cluster().elapsed().toMillis();
+    }
+
+    private long sequence() {
+        return reader.store().value(owner.id(), RecordHistory.SEQUENCE).orElse(RecordHistory.NONE);
+    }
+
+    void checkVersion(final ClusterView view) {
+        final long sequence = sequence();
+        if (reader.equals(owner) && sequence != history.latest()) {
+            run.fail(this + " has lost a local write");
+        }
+        if (sequence != RecordHistory.NONE && sequence < highest && isOrdered()) {
+            run.fail(this + " has gone back from " + highest);
+        }
+        final long nowMillis = run.cluster().elapsed().toMillis();
+        if (sequence > highest
+                || sequence == history.latest()
+                || run.phase() == Phase.FAULTS
+                || !MembershipCheck.isUp(view, owner.id())) {
+            stalledSinceMillis = nowMillis;
+        }
+        highest = Math.max(highest, sequence);
+        final long stalledMillis = nowMillis - stalledSinceMillis;
+        final boolean mustAdvance = isRepaired() && (run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN);
+        if (mustAdvance && stalledMillis > run.progressTimeout(owner, reader).toMillis()) {
+            run.fail(this + " has not advanced for " + stalledMillis + " ms");
+        }
+        if (stalledMillis > REPORT_TIMEOUT_MILLIS
+                && owner.isLive()
+                && !reportsLag()
+                && reader.gossiper().health().ready()) {
+            run.fail(this + " has been behind for " + stalledMillis + " ms without reporting it");
+        }
+    }
+
+    /** A node that has forgotten an owner may learn an older state of it from another node. */
+    private boolean isOrdered() {
+        return run.settings.retention().equals(Retention.defaults()) && !run.unordered.contains(owner.id());
+    }
+
+    private boolean isRepaired() {
+        return run.repaired().contains(owner) && run.repaired().contains(reader);
+    }
+
+    private boolean reportsLag() {
+        return reader.gossiper().health().problems().stream()
+                .anyMatch(problem -> problem.code().equals("replica-behind"));
+    }
+
+    void checkContent() {
+        if (reader.isRunning()
+                && reader.store().view().members().containsKey(owner.id())
+                && !history.contains(reader.store().localNodeInfo(owner.id()))) {
+            run.fail(this + " shows a state that was never published");
+        }
+    }
+
+    Optional<String> pending() {
+        if (!isRepaired()) {
+            return Optional.empty();
+        }
+        if (sequence() != history.latest()) {
+            return Optional.of(this + " lacks the last write");
+        }
+        if (run.phase() == Phase.HEALED && reportsLag()) {
+            return Optional.of(reader.id() + " still reports a lag");
+        }
+        return reader.store().localNodeInfo(owner.id()).entries().entrySet().stream()
+                .filter(entry -> entry.getKey().startsWith(RecordWriter.EXPIRING_PREFIX)
+                        && !entry.getValue().isTombstone())
+                .findFirst()
+                .map(entry -> this + " still has " + entry.getKey());
+    }
+
+    @Override
+    public String toString() {
+        return "the replica of " + owner.id() + " on " + reader.id() + " (state " + sequence() + " of "
+                + history.latest() + ")";
+    }
+}

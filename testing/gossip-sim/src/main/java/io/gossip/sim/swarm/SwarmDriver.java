@@ -1,0 +1,131 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.spi.Lane;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Advances a run through its phases, and calls the workloads. */
+final class SwarmDriver {
+    /** Covers the backoff of joins, the damping of a flapping member, and the minute for which a duplicate id is yielded. */
+    private static final Duration REJOIN_TIMEOUT = Duration.ofMinutes(2);
+    /** Packets from before the repair are delayed by up to 4 s, and the suspicions that they carry must end. */
+    private static final Duration STABLE_TIME = Duration.ofSeconds(5);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration IDLE_WINDOW = Duration.ofSeconds(4);
+    private static final int IDLE_WINDOWS = 10;
+    private static final int IDLE_BYTES_PER_SECOND = 400;
+    private static final int ENCRYPTED_IDLE_BYTES_PER_SECOND = 600;
+
+    private final SwarmRun run;
+    private final VirtualCluster cluster;
+    private final List<Workload> workloads;
+    private final Faults faults;
+
+    SwarmDriver(final SwarmRun run, final List<Workload> workloads) {
+        this.run = run;
+        this.cluster = run.cluster();
+        this.workloads = workloads;
+        this.faults = new Faults(run, this::onNodeStarted);
+    }
+
+    private void onNodeStarted(final VirtualNode node) {
+        run.links.apply();
+        run.note("start " + node.id() + " at " + node.address() + ", " + run.links.healthy(node));
+        workloads.forEach(workload -> workload.onNodeStarted(node));
+    }
+
+    void run() {
+        cluster.nodes().forEach(this::onNodeStarted);
+        enter(Phase.FAULTS, List.of());
+        while (faults.tryStep()) {
+            advance(SwarmRun.STEP);
+        }
+
+        enter(Phase.REJOIN, faults.repairSome());
+        awaitStableMembership();
+        enter(Phase.PROGRESS, run.repaired());
+        advance(run.longestProgressTimeout().plusSeconds(5));
+
+        // A transfer that is under way finishes first, and the next one has the last write.
+        enter(Phase.DRAIN, run.repaired());
+        await(this::pending, run.longestProgressTimeout().multipliedBy(2));
+
+        enter(Phase.HEALED, faults.repairAll());
+        awaitStableMembership();
+        await(this::pending, run.longestProgressTimeout());
+        workloads.forEach(Workload::onEnd);
+        awaitEqualState();
+        checkIdleTraffic();
+        awaitEqualState();
+    }
+
+    private void enter(final Phase phase, final List<VirtualNode> repaired) {
+        run.enter(phase, repaired);
+        workloads.forEach(workload -> workload.onPhase(phase));
+    }
+
+    private void advance(final Duration span) {
+        for (long steps = span.toNanos() / SwarmRun.STEP.toNanos(); steps > 0; steps--) {
+            workloads.forEach(Workload::onStep);
+            cluster.run(SwarmRun.STEP);
+        }
+    }
+
+    private Optional<String> pending() {
+        return workloads.stream()
+                .flatMap(workload -> workload.pending().stream())
+                .findFirst();
+    }
+
+    private void await(final Supplier<Optional<String>> pending, final Duration timeout) {
+        final Duration deadline = cluster.elapsed().plus(timeout);
+        for (Optional<String> reason = pending.get(); reason.isPresent(); reason = pending.get()) {
+            if (cluster.elapsed().compareTo(deadline) >= 0) {
+                run.fail(reason.get() + " after " + timeout.toMillis() + " ms");
+            }
+            advance(POLL_INTERVAL);
+        }
+    }
+
+    private void awaitStableMembership() {
+        do {
+            await(() -> MembershipCheck.findMissing(run), REJOIN_TIMEOUT.minus(run.timeInPhase()));
+            advance(STABLE_TIME);
+        } while (MembershipCheck.findMissing(run).isPresent());
+    }
+
+    private void awaitEqualState() {
+        if (cluster.runUntil(
+                        () -> cluster.views().allSeeTheLive() && cluster.views().allHoldTheSame(), REJOIN_TIMEOUT)
+                .isEmpty()) {
+            run.fail("the members do not agree on their records and member tables");
+        }
+    }
+
+    /** Purges and the removal of failed members cause some late traffic, so only half of the windows must be idle. */
+    private void checkIdleTraffic() {
+        final long limit = (run.settings.isEncrypted() ? ENCRYPTED_IDLE_BYTES_PER_SECOND : IDLE_BYTES_PER_SECOND)
+                * IDLE_WINDOW.toSeconds()
+                * run.repaired().size();
+        final long[] windows = new long[IDLE_WINDOWS];
+        for (int i = 0; i < windows.length; i++) {
+            final long before = bytesSent();
+            cluster.run(IDLE_WINDOW);
+            windows[i] = bytesSent() - before;
+        }
+        if (Arrays.stream(windows).filter(bytes -> bytes > limit).count() > IDLE_WINDOWS / 2) {
+            run.fail("traffic is not back at idle, bytes=" + Arrays.toString(windows) + " limit=" + limit);
+        }
+    }
+
+    private long bytesSent() {
+        return cluster.totalTraffic(Lane.BEST_EFFORT).bytesSent()
+                + cluster.totalTraffic(Lane.RELIABLE).bytesSent();
+    }
+}

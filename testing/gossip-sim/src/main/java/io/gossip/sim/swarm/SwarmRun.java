@@ -1,0 +1,129 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.NodeConfig;
+import io.gossip.NodeId;
+import io.gossip.StoreLimits;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.time.RandomStreams;
+import io.gossip.spi.Arguments;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** The state of one swarm run, as its workloads see it. Not thread-safe. */
+public final class SwarmRun {
+    /** The virtual time between two calls of {@link Workload#onStep}. */
+    public static final Duration STEP = Duration.ofMillis(10);
+
+    /** A transfer needs about this many round trips to open its connection and its congestion window. */
+    private static final int STARTUP_ROUND_TRIPS = 8;
+
+    final SwarmSettings settings;
+    final Links links;
+    final List<String> schedule = new ArrayList<>();
+    final Set<NodeId> leaving = new HashSet<>();
+    /** The members whose generations may not be in the order of their starts, because of a clock step or a duplicate id. */
+    final Set<NodeId> unordered = new HashSet<>();
+
+    private final RandomStreams streams;
+    private final VirtualCluster cluster;
+    private Phase phase = Phase.FAULTS;
+    private Duration phaseStart = Duration.ZERO;
+    private List<VirtualNode> repaired = List.of();
+    private long dataLength;
+
+    SwarmRun(final long seed) {
+        streams = new RandomStreams(seed);
+        settings = SwarmSettings.draw(streams.stream("swarm/settings"));
+        cluster = settings.start(seed);
+        links = new Links(cluster, streams.stream("swarm/links"));
+        schedule.add(settings.toString());
+    }
+
+    /** {@return the cluster} Workloads must not advance its time. */
+    public VirtualCluster cluster() {
+        return cluster;
+    }
+
+    /** {@return the store limits of all members} The standard workloads leave 64 keys of each record free. */
+    public StoreLimits limits() {
+        return settings.limits();
+    }
+
+    /** {@return a new generator that depends only on the seed and the name} */
+    public RandomGenerator random(final String name) {
+        return streams.stream("swarm/" + Arguments.notNull(name, "name"));
+    }
+
+    /** {@return the current phase} */
+    public Phase phase() {
+        return phase;
+    }
+
+    /** {@return the virtual time since the current phase began} */
+    public Duration timeInPhase() {
+        return cluster.elapsed().minus(phaseStart);
+    }
+
+    /** {@return the members that run and have healthy links: none during the faults, later at least two, not always a majority} */
+    public List<VirtualNode> repaired() {
+        return repaired;
+    }
+
+    /** {@return whether application code can run on the member, which is neither stopped, frozen nor leaving} */
+    public boolean isUsable(final VirtualNode node) {
+        return Arguments.notNull(node, "node").isLive() && !leaving.contains(node.id());
+    }
+
+    /** {@return the time within which a replica must advance among repaired members: 5 s plus three transfer times} */
+    public Duration progressTimeout(final VirtualNode owner, final VirtualNode reader) {
+        final Links.Link from = links.healthy(Arguments.notNull(owner, "owner"));
+        final Links.Link to = links.healthy(Arguments.notNull(reader, "reader"));
+        final long budget =
+                settings.byteBudget() == 0 ? Long.MAX_VALUE : (long) NodeConfig.RELIABLE_SHARE * settings.byteBudget();
+        // All records share the reader's link, and all readers share the owner's.
+        final long bytesPerSecond = Math.min(
+                125L * to.kilobits(),
+                Math.min(budget, 125L * from.kilobits()) / (cluster.nodes().size() - 1));
+        final long roundTrips =
+                STARTUP_ROUND_TRIPS + dataLength / settings.network().maxReliableLength();
+        final long transferMillis =
+                1_000 * dataLength / bytesPerSecond + roundTrips * 2 * (from.latencyMillis() + to.latencyMillis());
+        return Duration.ofSeconds(5).plusMillis(3 * transferMillis);
+    }
+
+    /** Adds a line to the schedule that a failure prints. */
+    public void note(final String text) {
+        schedule.add(cluster.elapsed().toMillis() + " ms: " + Arguments.notNull(text, "text"));
+    }
+
+    /** Ends the run by throwing an {@link AssertionError} that describes the violation. */
+    public void fail(final String violation) {
+        throw new AssertionError(Arguments.notNull(violation, "violation"));
+    }
+
+    /** Adds to the size of all records together, from which transfer times are derived. */
+    void addDataLength(final long length) {
+        dataLength += length;
+    }
+
+    Duration longestProgressTimeout() {
+        return repaired.stream()
+                .flatMap(owner -> repaired.stream().map(reader -> progressTimeout(owner, reader)))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+    }
+
+    void enter(final Phase next, final List<VirtualNode> members) {
+        phase = next;
+        phaseStart = cluster.elapsed();
+        repaired = List.copyOf(members);
+        note("phase " + next + ", repaired "
+                + members.stream().map(VirtualNode::id).toList());
+    }
+}

@@ -1,0 +1,77 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.GossipIntervals;
+import io.gossip.MembershipMode;
+import io.gossip.Retention;
+import io.gossip.StoreLimits;
+import io.gossip.core.seal.SealKey;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualClusterBuilder;
+import io.gossip.sim.network.NetworkLimits;
+import io.gossip.sim.time.SeededRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** The cluster that a seed has drawn. A {@code byteBudget} of 0 stands for the default. */
+record SwarmSettings(
+        int nodes,
+        MembershipMode mode,
+        Retention retention,
+        StoreLimits limits,
+        NetworkLimits network,
+        int tickMillis,
+        int byteBudget,
+        boolean immediateSends,
+        boolean isEncrypted,
+        boolean reportsConnections) {
+    private static final List<Retention> RETENTIONS = List.of(
+            Retention.defaults(),
+            new Retention(Duration.ofSeconds(20), Duration.ofMinutes(1), Duration.ofSeconds(5)),
+            new Retention(Duration.ofSeconds(40), Duration.ofMinutes(3), Duration.ofSeconds(20)));
+
+    static SwarmSettings draw(final RandomGenerator random) {
+        return new SwarmSettings(
+                Draw.oneOf(random, 2, 3, 3, 4, 5, 5, 6, 8, 12),
+                random.nextInt(3) == 0 ? MembershipMode.MANAGED : MembershipMode.OPEN,
+                Draw.oneOf(random, RETENTIONS),
+                StoreLimits.defaults()
+                        .withMaxKeysPerOwner(Draw.oneOf(random, 200, 1_024, 1_024, 5_000))
+                        .withMaxValueLength(Draw.oneOf(random, 1 << 10, 64 << 10, 64 << 10, 200_000))
+                        .withMaxVersionJump(Draw.oneOf(random, 5_000, 1 << 20, 1 << 20))
+                        .withMaxMemory(Draw.oneOf(random, 64 << 20, 1 << 30)),
+                new NetworkLimits(
+                        Draw.oneOf(random, 576, 1_400, 1_400, 1_400, 8_900),
+                        Draw.oneOf(random, 256 << 10, 2 << 20, 2 << 20),
+                        Draw.oneOf(random, 64, 256, 256),
+                        4 << 20),
+                Draw.oneOf(random, 100, 200, 200),
+                Draw.oneOf(random, 0, 0, 0, 0, 500_000),
+                random.nextInt(8) > 0,
+                random.nextInt(4) == 0,
+                random.nextInt(4) > 0);
+    }
+
+    VirtualCluster start(final long seed) {
+        final VirtualClusterBuilder builder = VirtualCluster.builder()
+                .nodes(nodes)
+                .seed(seed)
+                .membershipMode(mode)
+                .storeLimits(limits)
+                .networkLimits(network)
+                .intervals(GossipIntervals.lan().withTick(Duration.ofMillis(tickMillis)))
+                .givesSigns(reportsConnections)
+                .configure(config -> {
+                    config.retention(retention).immediateSends(immediateSends);
+                    if (byteBudget > 0) {
+                        config.byteBudget(byteBudget);
+                    }
+                });
+        if (isEncrypted) {
+            final byte[] key = new byte[SealKey.SECRET_LENGTH];
+            new SeededRandom(seed).nextBytes(key);
+            builder.keys(new SealKey(key).text());
+        }
+        return builder.start();
+    }
+}
