@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -62,6 +63,8 @@ public final class GossiperBuilder {
     private boolean isByteBudgetFixed;
     private NodeOperations operations = NodeOperations.none();
     private final EmptySettings emptySettings = new EmptySettings();
+    private String[] memberNames = {};
+    private String[] voterNames = {};
     private boolean areKeysRequired;
     private boolean hasNodeId;
     private boolean isConfigured;
@@ -163,10 +166,12 @@ public final class GossiperBuilder {
      * Declares the members by node id and selects MANAGED membership. {@code shop-[0-2]} expands to three ids. Include this node
      * unless it is an {@link #onlooker}.
      *
-     * <p>The seeds say where they are. An argument may be a comma-separated list. Replaces an earlier call.
+     * <p>The seeds say where they are. An argument may be a comma-separated list; see {@link NodeId#namedFor} for ids that contain
+     * a comma. Replaces an earlier call.
      */
     public GossiperBuilder members(final String... names) {
         operations = operations.withMembers(MemberNames.parse(names));
+        memberNames = names.clone();
         return this;
     }
 
@@ -625,6 +630,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder voters(final String... names) {
         operations = operations.withVoters(MemberNames.parse(names));
+        voterNames = names.clone();
         return this;
     }
 
@@ -699,7 +705,13 @@ public final class GossiperBuilder {
                     "no node id: call nodeId(…), or configured(), which takes the host name, nodeId=null");
         }
         final NodeConfig config = node.membershipMode(modeToUse()).build();
-        SettingConflicts.refuse(config, operations);
+        if (MemberNames.hasComma(memberNames)) {
+            operations = operations.withMembers(resolveCommas(config.nodeId(), memberNames));
+        }
+        if (MemberNames.hasComma(voterNames)) {
+            operations = operations.withVoters(resolveCommas(config.nodeId(), voterNames));
+        }
+        SettingConflicts.refuse(config, operations, MemberNames.hasComma(memberNames));
         SettingConflicts.refuseTransport(transport, agentMode, operations());
         if (areKeysRequired && !hasKeys()) {
             throw new InvalidValueException("keys are required and none is set, requireKeys=true: name a key file by"
@@ -718,6 +730,19 @@ public final class GossiperBuilder {
                 durableDirectory,
                 countersFile,
                 isJmx);
+    }
+
+    /** The node id may be set after the members, so the meaning of a comma is settled only when the node is built. */
+    private static Set<NodeId> resolveCommas(final NodeId self, final String[] names) {
+        final Set<NodeId> ids = MemberNames.parseFor(self, names);
+        for (final String name : MemberNames.ambiguous(ids, names)) {
+            System.getLogger("io.gossip")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "setting in doubt, an argument is read as several ids, member='" + Checks.shown(name)
+                                    + "': " + MemberNames.COMMA_HINT);
+        }
+        return ids;
     }
 
     NodeOperations operations() {

@@ -58,11 +58,26 @@ public final class NodeId implements Comparable<NodeId> {
     /**
      * {@return all of them in their order}
      *
+     * <p>A comma separates ids, unless it is escaped as {@code \,} or the argument is a distinguished name such as {@code CN=a,O=shop}.
+     *
      * @param names ids, patterns such as {@code shop-[0-2]}, which stands for three, and comma-separated lists of those
      * @throws InvalidValueException when there is none, one is null or no id, or a pattern is malformed
      */
     public static Set<NodeId> named(final String... names) {
         return Collections.unmodifiableSet(MemberNames.parse(names));
+    }
+
+    /**
+     * As {@link #named}, for the settings of one node. If that node's id contains a comma, each argument is one id, except for a single
+     * list of other nodes.
+     *
+     * @param self the id of the node that is configured
+     * @param names ids, patterns and lists, as for {@link #named}
+     * @return the ids in ascending order
+     * @throws InvalidValueException if there is no id, or an argument is null or malformed
+     */
+    public static Set<NodeId> namedFor(final NodeId self, final String... names) {
+        return Collections.unmodifiableSet(MemberNames.parseFor(Arguments.notNull(self, "self"), names));
     }
 
     /**

@@ -77,7 +77,7 @@ enum OutsideSetting {
             case BIND -> builder.bind(value);
             case ADVERTISE -> builder.advertise(value);
             case SEEDS -> builder.seeds(CommaList.split(value).toArray(new String[0]));
-            case MEMBERS -> builder.members(value);
+            case MEMBERS -> builder.members(MemberNames.split(value).toArray(new String[0]));
             case ONLOOKER -> builder.onlooker(truth(value));
             case EXPECTED_MEMBERS -> builder.expectedMembers(number(value));
             case FORGET_FAILED_AFTER -> builder.forgetFailedAfter(TimeText.parse(value));
@@ -85,7 +85,7 @@ enum OutsideSetting {
             case KEYS -> builder.keyFile(path(value));
             case TOLERATED_PAUSE -> builder.toleratedPause(TimeText.parse(value));
             case HTTP -> builder.http(value);
-            case VOTERS -> builder.voters(value);
+            case VOTERS -> builder.voters(MemberNames.split(value).toArray(new String[0]));
             case DUTY_TIME -> builder.dutyTime(TimeText.parse(value));
             case ZONE -> builder.zone(value);
             case REQUIRE_KEYS -> builder.requireKeys(truth(value));

@@ -10,7 +10,7 @@ final class SettingConflicts {
     private SettingConflicts() {}
 
     /** @throws InvalidValueException that names the settings, and what to change */
-    static void refuse(final NodeConfig config, final NodeOperations operations) {
+    static void refuse(final NodeConfig config, final NodeOperations operations, final boolean hasCommaInMembers) {
         if (operations.maxByteBudget().orElse(Long.MAX_VALUE) < config.byteBudget()) {
             throw new InvalidValueException("must be at least byteBudget, maxByteBudget="
                     + operations.maxByteBudget().getAsLong() + " byteBudget=" + config.byteBudget()
@@ -37,7 +37,12 @@ final class SettingConflicts {
             throw new InvalidValueException(
                     "this node is none of the members: name it among them, give it one of their ids, or make it an"
                             + " onlooker(), nodeId="
-                            + config.nodeId() + " members=" + members);
+                            + config.nodeId() + " members=" + members
+                            + (hasCommaInMembers
+                                            || MemberNames.hasComma(
+                                                    config.nodeId().value())
+                                    ? "; " + MemberNames.COMMA_HINT
+                                    : ""));
         }
     }
 

@@ -59,8 +59,9 @@ public final class Duties implements AutoCloseable {
      */
     public static Duties of(final Gossiper node, final String... voters) {
         final ModuleSupport support = Arguments.notNull(node, "node").moduleSupport();
-        final Set<NodeId> named =
-                Arguments.notNull(voters, "voters").length == 0 ? support.voters() : NodeId.named(voters);
+        final Set<NodeId> named = Arguments.notNull(voters, "voters").length == 0
+                ? support.voters()
+                : NodeId.namedFor(node.nodeId(), voters);
         final Duration dutyTime = support.dutyTime().orElse(DEFAULT_TIME);
         if (support instanceof ModuleNode virtual) {
             return open(virtual, Optional.empty(), Waiter.inVirtualTime(node), dutyTime, named);
@@ -92,7 +93,11 @@ public final class Duties implements AutoCloseable {
     public static Duties of(final ModuleNode node, final Duration dutyTime, final String... voters) {
         Arguments.inRange(dutyTime, MIN_TIME, DutyTimes.LONGEST, "dutyTime");
         return open(
-                Arguments.notNull(node, "node"), Optional.empty(), Waiter.UNSUPPORTED, dutyTime, NodeId.named(voters));
+                Arguments.notNull(node, "node"),
+                Optional.empty(),
+                Waiter.UNSUPPORTED,
+                dutyTime,
+                NodeId.namedFor(node.store().nodeId(), voters));
     }
 
     private static Duties open(
