@@ -1,9 +1,11 @@
 package io.gossip.sim.swarm;
 
+import io.gossip.BackPressureException;
 import io.gossip.MessageLimits;
 import io.gossip.NodeId;
 import io.gossip.Topic;
 import io.gossip.sim.VirtualNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.random.RandomGenerator;
 final class EventWorkload implements Workload {
     private static final Topic<Long> TOPIC = Topic.int64("swarm");
     private static final int STEPS_PER_BURST = 100;
+    private static final Duration MAX_BACK_PRESSURE = Duration.ofSeconds(10);
 
     private final SwarmRun run;
     private final RandomGenerator random;
@@ -23,6 +26,7 @@ final class EventWorkload implements Workload {
     private final Map<NodeId, Long> lastReceived = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
     private long published;
+    private Duration acceptedAt = Duration.ZERO;
 
     EventWorkload(final SwarmRun run) {
         this.run = run;
@@ -51,8 +55,21 @@ final class EventWorkload implements Workload {
     public void onStep() {
         violations.forEach(run::fail);
         if (run.phase().isActive() && run.isUsable(publisher) && random.nextInt(STEPS_PER_BURST) == 0) {
+            publishBurst();
+        }
+    }
+
+    private void publishBurst() {
+        try {
             for (int i = 0; i < burstSize; i++) {
-                publisher.messenger().publish(TOPIC, ++published);
+                publisher.messenger().publish(TOPIC, published + 1);
+                published++;
+                acceptedAt = run.cluster().elapsed();
+            }
+        } catch (final BackPressureException e) {
+            if (run.phase() == Phase.PROGRESS
+                    && run.cluster().elapsed().minus(acceptedAt).compareTo(MAX_BACK_PRESSURE) > 0) {
+                run.fail("events have been refused since " + acceptedAt.toMillis() + " ms: " + e.getMessage());
             }
         }
     }

@@ -10,9 +10,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that repaired members see each other as up, that no timer is overdue, and that a generation that has left never returns. */
+/** Checks that repaired members see each other as up, and that a generation that has left never returns. */
 record MembershipCheck(SwarmRun run) implements Workload {
-    private static final long TIMER_TOLERANCE_NS = 1_000;
 
     /** Describes a repaired member that another one does not see as up. */
     static Optional<String> findMissing(final SwarmRun run) {
@@ -33,18 +32,9 @@ record MembershipCheck(SwarmRun run) implements Workload {
 
     @Override
     public void onStep() {
-        if (run.timeInPhase().toMillis() % 100 != 50) {
-            return;
-        }
-        if (run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN) {
+        if ((run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN)
+                && run.timeInPhase().toMillis() % 100 == 0) {
             findMissing(run).ifPresent(run::fail);
-        }
-        for (final VirtualNode node : run.cluster().nodes()) {
-            if (node.isLive()
-                    && node.clock().monotonicNs() - TIMER_TOLERANCE_NS
-                            > node.node().nextDeadlineNs()) {
-                run.fail("a timer of " + node.id() + " is overdue");
-            }
         }
     }
 

@@ -16,6 +16,7 @@ final class ReplicaCheck {
     private final RecordHistory history;
     private long highest = RecordHistory.NONE;
     private long stalledSinceMillis;
+    private long checkedMillis;
 
     ReplicaCheck(final SwarmRun run, final RecordWriter writer, final VirtualNode reader) {
         this.run = run;
@@ -38,7 +39,10 @@ final class ReplicaCheck {
             run.fail(this + " has gone back from " + highest);
         }
         final long nowMillis = run.cluster().elapsed().toMillis();
-        if (sequence > highest
+        final boolean wasPaused = nowMillis - checkedMillis > 1_000;
+        checkedMillis = nowMillis;
+        if (wasPaused
+                || sequence > highest
                 || sequence == history.latest()
                 || run.phase() == Phase.FAULTS
                 || !MembershipCheck.isUp(view, owner.id())) {

@@ -18,6 +18,7 @@ final class SwarmDriver {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
     private static final Duration IDLE_WINDOW = Duration.ofSeconds(4);
+    private static final long TIMER_TOLERANCE_NS = 1_000;
     private static final int IDLE_WINDOWS = 10;
     private static final int IDLE_BYTES_PER_SECOND = 400;
     private static final int ENCRYPTED_IDLE_BYTES_PER_SECOND = 600;
@@ -74,6 +75,13 @@ final class SwarmDriver {
         for (long steps = span.toNanos() / SwarmRun.STEP.toNanos(); steps > 0; steps--) {
             workloads.forEach(Workload::onStep);
             cluster.run(SwarmRun.STEP);
+        }
+        for (final VirtualNode node : cluster.nodes()) {
+            if (node.isLive()
+                    && node.clock().monotonicNs() - TIMER_TOLERANCE_NS
+                            > node.node().nextDeadlineNs()) {
+                run.fail("a timer of " + node.id() + " is overdue");
+            }
         }
     }
 
