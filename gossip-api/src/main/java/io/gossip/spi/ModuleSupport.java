@@ -78,4 +78,17 @@ public interface ModuleSupport {
     default String zone() {
         return "";
     }
+
+    /**
+     * Returns whether this node has declared a member dead although the fault may be in its own network. A failure is confirmed if the
+     * member's port refused connections, or if the member was silent while this node reached most of the cluster.
+     *
+     * @param member the id of any node
+     * @return false if the member is up, has left or is unknown
+     * @throws io.gossip.InvalidValueException if it is null
+     */
+    default boolean isFailureUnconfirmed(final NodeId member) {
+        Arguments.notNull(member, "member");
+        return false;
+    }
 }

@@ -87,7 +87,7 @@ final class ServiceResolver extends NameResolver {
         if (subscription == null) {
             return;
         }
-        final List<Instance> live = services.instances(service);
+        final List<Instance> live = services.liveInstances(service);
         final List<Instance> candidates = live.isEmpty() ? services.candidates(service) : live;
         if (!hasLiveInstance && !live.isEmpty() && hasConnectionFailed) {
             // The reconnect backoff has grown during the outage, up to two minutes. New connections start without it.

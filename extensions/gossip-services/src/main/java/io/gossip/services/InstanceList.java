@@ -1,11 +1,11 @@
 package io.gossip.services;
 
 import io.gossip.ClusterView;
-import io.gossip.GossipStore;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeValueVisitor;
+import io.gossip.QuorumStatus;
 import io.gossip.StoreKey;
 import io.gossip.services.record.ServiceOffer;
 import io.gossip.services.record.ServiceRecord;
@@ -19,21 +19,48 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * The instances of one service at one moment, in the order of node ids. Drained instances are in neither list.
+ * The instances of one service at one moment, in the order of node ids. Drained instances are in no list.
  *
  * @param live the instances whose members are up
+ * @param listed the live instances or, if there are none and this node is cut off, the last ones whose failure is unconfirmed
  * @param candidates the live instances or, if there are none, those that failed last
  */
-record InstanceList(List<Instance> live, List<Instance> candidates) {
+record InstanceList(List<Instance> live, List<Instance> listed, List<Instance> candidates) {
     /** Failures within this time of the last one count as one event, which is often a network fault of this node. */
     private static final Duration SAME_OUTAGE = Duration.ofSeconds(30);
 
     /** @param open the number of open requests for each instance */
-    static InstanceList read(final GossipStore store, final String service, final Map<Instance, Integer> open) {
-        final Collector collector = new Collector(store.view(), service, open);
-        store.forEachValue(collector.key, collector);
+    static InstanceList read(final ServiceNode node, final String service, final Map<Instance, Integer> open) {
+        final ClusterView view = node.store().view();
+        final Collector collector = new Collector(view, service, open);
+        node.store().forEachValue(collector.key, collector);
         final List<Instance> live = collector.live();
-        return new InstanceList(live, live.isEmpty() ? collector.lastFailed() : live);
+        if (!live.isEmpty()) {
+            return new InstanceList(live, live, live);
+        }
+        final List<Instance> failed = collector.lastFailed();
+        final List<Instance> unconfirmed = failed.stream()
+                .filter(instance -> node.support().isFailureUnconfirmed(instance.node()))
+                .toList();
+        return new InstanceList(live, unconfirmed.isEmpty() || isCutOff(view) ? unconfirmed : live, failed);
+    }
+
+    /**
+     * The quorum alone does not tell: it still counts suspected members, and it returns once an isolated node has stopped counting its
+     * failed peers.
+     */
+    private static boolean isCutOff(final ClusterView view) {
+        int responsive = 0;
+        int suspected = 0;
+        for (final ClusterView.Member member : view.members().values()) {
+            if (member.suspected()) {
+                suspected += member.quorumMember() ? 1 : 0;
+            } else if (member.status().countsAsUp() && !member.id().equals(view.self())) {
+                responsive++;
+            }
+        }
+        final QuorumStatus quorum = view.quorum();
+        return responsive == 0 || !quorum.inQuorum() || quorum.up() - suspected < quorum.needed();
     }
 
     private record Failure(Instance instance, Instant at) {}

@@ -5,6 +5,7 @@ import io.gossip.Gossiper;
 import io.gossip.Messenger;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
+import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.name.ZoneRecord;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,11 @@ record RealServiceNode(Gossiper node) implements ServiceNode {
     @Override
     public Messenger messenger() {
         return node.messenger();
+    }
+
+    @Override
+    public ModuleSupport support() {
+        return node.moduleSupport();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.gossip.GossipStore;
 import io.gossip.Messenger;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
+import io.gossip.spi.ModuleSupport;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
@@ -13,6 +14,8 @@ interface ServiceNode {
     GossipStore store();
 
     Messenger messenger();
+
+    ModuleSupport support();
 
     RandomGenerator random();
 

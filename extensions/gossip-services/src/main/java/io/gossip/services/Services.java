@@ -228,7 +228,7 @@ public final class Services {
         node.store().removeSelf(key);
     }
 
-    /** {@return the names of all services that have a live instance, in lower case; a new, sorted set} */
+    /** {@return the names of all services that have {@link #instances}, in lower case; a new, sorted set} */
     public Set<String> names() {
         final Set<String> names = new TreeSet<>();
         node.store().storeKeys().forEach(key -> ServiceRecord.service(key)
@@ -238,18 +238,30 @@ public final class Services {
     }
 
     /**
+     * Returns the {@link #liveInstances} of a service. If there are none and this node is cut off from the cluster, it cannot tell
+     * whether they have failed, and returns the last known ones. An instance that is known to be dead or drained is never returned.
+     *
+     * @param service the name of the service
+     * @return the instances in the order of their node ids
+     * @throws InvalidValueException if the name is not valid
+     */
+    public List<Instance> instances(final String service) {
+        return read(service).listed();
+    }
+
+    /**
      * Returns the live instances of a service: those that are offered, are not drained, and whose members this node considers up.
      *
      * @param service the name of the service
      * @return the instances in the order of their node ids; empty if none is alive
      * @throws InvalidValueException if the name is not valid
      */
-    public List<Instance> instances(final String service) {
+    public List<Instance> liveInstances(final String service) {
         return read(service).live();
     }
 
     /**
-     * Returns the instances that are worth calling, for load balancers. These are the live {@link #instances} or, if there are none, the
+     * Returns the instances that are worth calling, for load balancers. These are the {@link #liveInstances} or, if there are none, the
      * instances that failed last (within 30 seconds of each other). A failure detector can be wrong, so an old address is better than none.
      * A drained instance is never a candidate.
      *
@@ -262,7 +274,7 @@ public final class Services {
     }
 
     private InstanceList read(final String service) {
-        return InstanceList.read(node.store(), service, open);
+        return InstanceList.read(node, service, open);
     }
 
     /**
@@ -279,8 +291,8 @@ public final class Services {
     }
 
     /**
-     * Calls a listener with the live {@link #instances} of a service, now and after each change. The list is empty when the last instance
-     * has drained or failed.
+     * Calls a listener with the {@link #instances} of a service, now and after each change. The list is empty when the last instance
+     * has drained or is known to have failed.
      *
      * @param service the name of the service
      * @param listener called serially, on the executor of the node's listeners
@@ -295,7 +307,7 @@ public final class Services {
 
     /**
      * Calls a listener with the {@link #candidates} of a service, now and after each change. It is also called, with an unchanged list,
-     * when the last live instances fail and when they recover.
+     * when the {@link #instances} or {@link #liveInstances} change.
      *
      * @param service the name of the service
      * @param listener called serially, on the executor of the node's listeners

@@ -47,7 +47,8 @@ public final class MemberSnapshot {
      * @return the first one of a member
      */
     public static MemberSnapshot first(final MemberClaim claim, final MemberState state, final int turn) {
-        final Standing standing = Standing.of(state, NodeStatus.INVALID, Standing.UNHEARD, false, PeerLink.UNKNOWN);
+        final Standing standing =
+                Standing.of(state, NodeStatus.INVALID, Standing.UNHEARD, false, false, PeerLink.UNKNOWN);
         return new MemberSnapshot(claim.id(), claim.incarnation(), claim.address(), standing, turn);
     }
 
@@ -64,12 +65,14 @@ public final class MemberSnapshot {
 
     /** @return the same, with what it says of its own status in messages of that schema version */
     MemberSnapshot reporting(final NodeStatus status, final int schemaVersion) {
-        return standing(Standing.of(state(), status, schemaVersion, standing.isWrittenOff(), link()));
+        return standing(
+                Standing.of(state(), status, schemaVersion, standing.isWrittenOff(), isFailureUnconfirmed(), link()));
     }
 
     /** @return the same, reached in another way */
     public MemberSnapshot linkedBy(final PeerLink other) {
-        return standing(Standing.of(state(), reportedStatus(), schemaVersion(), standing.isWrittenOff(), other));
+        return standing(Standing.of(
+                state(), reportedStatus(), schemaVersion(), standing.isWrittenOff(), isFailureUnconfirmed(), other));
     }
 
     private MemberSnapshot standing(final Standing next) {
@@ -87,6 +90,7 @@ public final class MemberSnapshot {
                 isArrival ? NodeStatus.INVALID : reportedStatus(),
                 isArrival ? Standing.UNHEARD : schemaVersion(),
                 standing.isWrittenOff() && !next.isPresence(),
+                isFailureUnconfirmed() && next == MemberState.DEAD,
                 where.equals(address) ? link() : PeerLink.UNKNOWN);
         return new MemberSnapshot(id, inc, where, nextStanding, isTurn ? nextTurn : turn)
                 .at(heardMs, isPresenceSame ? sinceMs : NOT_YET);
@@ -153,7 +157,16 @@ public final class MemberSnapshot {
 
     /** @return the same, which does not count until it is back */
     MemberSnapshot writtenOff() {
-        return standing(Standing.of(state(), reportedStatus(), schemaVersion(), true, link()));
+        return standing(Standing.of(state(), reportedStatus(), schemaVersion(), true, isFailureUnconfirmed(), link()));
+    }
+
+    /** Returns whether the member was declared dead although the fault may be in this node's own network. */
+    public boolean isFailureUnconfirmed() {
+        return standing.isFailureUnconfirmed();
+    }
+
+    MemberSnapshot withUnconfirmedFailure() {
+        return standing(Standing.of(state(), reportedStatus(), schemaVersion(), standing.isWrittenOff(), true, link()));
     }
 
     /** @return when it was heard of last, in epoch milliseconds, for display */
