@@ -8,15 +8,15 @@ public final class CorePackages {
     public static final List<List<String>> ORDER = List.of(
             List.of("shell"),
             List.of("node"),
-            List.of("messenger", "operator"),
+            List.of("messenger", "monitoring"),
             List.of("antientropy", "join", "view"),
             List.of("probe", "seal"),
             List.of("spread"),
             List.of("send"),
             List.of("flow"),
-            List.of("membership", "metric"),
+            List.of("membership"),
             List.of("callback", "wire", "finding"),
-            List.of("counters", "net", "probation", "report", "task"));
+            List.of("counters", "net", "probation", "task"));
 
     private CorePackages() {}
 }

@@ -133,46 +133,9 @@ enum GossipModule {
         return exports;
     }
 
-    /** Packages that only modules of this project see, as {@code package to modules}. */
-    Set<String> exportsToFriends() {
-        return switch (this) {
-            case API ->
-                Set.of(
-                        "io.gossip.spi.address to io.gossip.cli,io.gossip.core,io.gossip.transport.aeron,io.gossip.transport.udp",
-                        "io.gossip.spi.file to io.gossip.core,io.gossip.store,io.gossip.transport.aeron",
-                        "io.gossip.spi.name to io.gossip.core,io.gossip.http,io.gossip.services");
-            case STORE ->
-                Set.of(
-                        "io.gossip.store.file to io.gossip.transport.aeron",
-                        "io.gossip.store.journal to io.gossip.core");
-            case CORE ->
-                Set.of(
-                        "io.gossip.core.metric to io.gossip.http,io.gossip.micrometer",
-                        "io.gossip.core.net.address to io.gossip.transport.aeron,io.gossip.transport.udp",
-                        "io.gossip.core.net.queue to io.gossip.transport.aeron,io.gossip.transport.udp",
-                        "io.gossip.core.net.tcp to io.gossip.transport.aeron,io.gossip.transport.udp",
-                        "io.gossip.core.report to io.gossip.cli,io.gossip.http",
-                        "io.gossip.core.seal to io.gossip.sim",
-                        "io.gossip.core.shell to io.gossip.sim",
-                        "io.gossip.core.shell.counters to io.gossip.cli");
-            case DUTIES -> Set.of("io.gossip.duties.record to io.gossip.cli");
-            case CLI -> Set.of("io.gossip.cli.agent to java.logging");
-            default -> Set.of();
-        };
-    }
-
     /** Names of the modules that this one may require, besides those of the JDK's base and of gossip. */
     Set<String> libraries() {
         return libraries;
-    }
-
-    /** Packages that are open to one library each, for its reflection, as {@code package to module}. */
-    Set<String> opens() {
-        return switch (this) {
-            case CLI -> Set.of("io.gossip.cli.command to info.picocli");
-            case TESTKIT -> Set.of("io.gossip.testkit.transport to org.junit.platform.commons");
-            default -> Set.of();
-        };
     }
 
     /** Whether users' code depends on it. */

@@ -1,9 +1,9 @@
 package io.gossip.docs;
 
 import io.gossip.GossipStore;
-import io.gossip.core.metric.Metric;
-import io.gossip.core.metric.ModuleMetrics;
-import io.gossip.core.metric.NodeMetrics;
+import io.gossip.core.monitoring.export.Metric;
+import io.gossip.core.monitoring.export.ModuleMetrics;
+import io.gossip.core.monitoring.export.NodeMetrics;
 import io.gossip.spi.ModuleReporter;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.gossip.http;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
-import io.gossip.core.report.SeenMembers;
+import io.gossip.core.monitoring.export.SeenMembers;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

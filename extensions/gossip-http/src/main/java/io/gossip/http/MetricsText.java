@@ -1,11 +1,11 @@
 package io.gossip.http;
 
 import io.gossip.Gossiper;
-import io.gossip.core.metric.Metric;
-import io.gossip.core.metric.ModuleMetrics;
-import io.gossip.core.metric.NodeMetrics;
-import io.gossip.core.metric.Sample;
-import io.gossip.core.metric.Sampler;
+import io.gossip.core.monitoring.export.Metric;
+import io.gossip.core.monitoring.export.ModuleMetrics;
+import io.gossip.core.monitoring.export.NodeMetrics;
+import io.gossip.core.monitoring.export.Sample;
+import io.gossip.core.monitoring.export.Sampler;
 import io.gossip.spi.ModuleReporter;
 import org.agrona.concurrent.NanoClock;
 

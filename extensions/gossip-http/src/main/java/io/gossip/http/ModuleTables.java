@@ -2,7 +2,7 @@ package io.gossip.http;
 
 import io.gossip.GossipStore;
 import io.gossip.NodeId;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import io.gossip.spi.ModuleReporter;
 import io.gossip.spi.PlainText;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.gossip.LifecycleException;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeId;
 import io.gossip.Question;
-import io.gossip.core.report.SeenMembers;
+import io.gossip.core.monitoring.export.SeenMembers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -16,7 +16,7 @@ import io.gossip.NodeUpdate;
 import io.gossip.PeerLink;
 import io.gossip.QuorumStatus;
 import io.gossip.StoreKey;
-import io.gossip.core.report.SeenMembers;
+import io.gossip.core.monitoring.export.SeenMembers;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;

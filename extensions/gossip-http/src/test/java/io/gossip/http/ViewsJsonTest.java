@@ -11,7 +11,7 @@ import io.gossip.GossiperBuilder;
 import io.gossip.Messenger;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
-import io.gossip.core.report.SeenMembers;
+import io.gossip.core.monitoring.export.SeenMembers;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

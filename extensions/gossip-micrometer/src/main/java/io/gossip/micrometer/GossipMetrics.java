@@ -2,12 +2,12 @@ package io.gossip.micrometer;
 
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
-import io.gossip.core.metric.Metric;
-import io.gossip.core.metric.Metric.Series;
-import io.gossip.core.metric.ModuleMetrics;
-import io.gossip.core.metric.NodeMetrics;
-import io.gossip.core.metric.Sample;
-import io.gossip.core.metric.Sampler;
+import io.gossip.core.monitoring.export.Metric;
+import io.gossip.core.monitoring.export.Metric.Series;
+import io.gossip.core.monitoring.export.ModuleMetrics;
+import io.gossip.core.monitoring.export.NodeMetrics;
+import io.gossip.core.monitoring.export.Sample;
+import io.gossip.core.monitoring.export.Sampler;
 import io.gossip.spi.Arguments;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.FunctionTimer;

@@ -1,7 +1,7 @@
 package io.gossip.micrometer;
 
 import io.gossip.Gossiper;
-import io.gossip.core.metric.Sampler;
+import io.gossip.core.monitoring.export.Sampler;
 import io.gossip.spi.ModuleReporter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;

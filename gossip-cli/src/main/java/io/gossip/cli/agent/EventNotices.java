@@ -5,7 +5,7 @@ import io.gossip.GossipEvent;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.QuorumStatus;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.Optional;
 
 /** Puts events into words. Pure. */

@@ -2,7 +2,7 @@ package io.gossip.cli.agent;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.List;
 import java.util.Optional;
 

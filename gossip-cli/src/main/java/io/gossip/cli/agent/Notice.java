@@ -1,6 +1,6 @@
 package io.gossip.cli.agent;
 
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 
 /**
  * Something that happened, for people and for programs.

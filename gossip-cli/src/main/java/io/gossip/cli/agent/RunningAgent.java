@@ -10,7 +10,7 @@ import io.gossip.NodeAddress;
 import io.gossip.cli.control.ControlServer;
 import io.gossip.cli.control.RunDirectory;
 import io.gossip.cli.hook.Occasion;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import io.gossip.duties.Duties;
 import java.time.Duration;
 import java.util.Collection;

@@ -4,7 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.cli.control.AgentFinder;
 import io.gossip.cli.control.CountersFinder;
 import io.gossip.cli.query.AgentProxy;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import io.gossip.core.shell.counters.CountersReading;
 import java.io.PrintWriter;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.cli.control.ControlException;
 import io.gossip.cli.query.AnswerRow;
 import io.gossip.cli.report.Printable;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.cli.query.ValueRow;
 import io.gossip.cli.report.DurationText;
 import io.gossip.cli.report.Table;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import io.gossip.duties.record.DutyRecord;
 import io.gossip.duties.record.DutyTable;
 import io.gossip.duties.record.DutyTable.Row;

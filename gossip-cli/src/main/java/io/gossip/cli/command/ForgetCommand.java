@@ -7,7 +7,7 @@ import io.gossip.cli.query.AgentProxy;
 import io.gossip.cli.query.ForgetRow;
 import io.gossip.cli.query.MemberRow;
 import io.gossip.cli.report.Printable;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

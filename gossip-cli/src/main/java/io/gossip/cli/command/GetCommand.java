@@ -8,7 +8,7 @@ import io.gossip.cli.query.EntryRow;
 import io.gossip.cli.query.ValueRow;
 import io.gossip.cli.report.Printable;
 import io.gossip.cli.report.Table;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -4,7 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.cli.query.KeyRow;
 import io.gossip.cli.report.DurationText;
 import io.gossip.cli.report.Table;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;

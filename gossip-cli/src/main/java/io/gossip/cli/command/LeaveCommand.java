@@ -1,7 +1,7 @@
 package io.gossip.cli.command;
 
 import io.gossip.cli.control.ControlException;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -2,7 +2,7 @@ package io.gossip.cli.command;
 
 import io.gossip.cli.query.EventRow;
 import io.gossip.cli.report.Printable;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import io.gossip.cli.query.MemberRow;
 import io.gossip.cli.report.DurationText;
 import io.gossip.cli.report.Printable;
 import io.gossip.cli.report.Table;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import io.gossip.duties.record.DutyRecord;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.gossip.cli.command;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.gossip.cli.command;
 
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -2,7 +2,7 @@ package io.gossip.cli.command;
 
 import io.gossip.cli.control.ControlException;
 import io.gossip.cli.query.AgentProxy;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -4,7 +4,7 @@ import io.gossip.NodeCounter;
 import io.gossip.NodeStatus;
 import io.gossip.cli.report.DurationText;
 import io.gossip.cli.report.Table;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import io.gossip.core.shell.counters.CountersFile;
 import io.gossip.core.shell.counters.CountersReading;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.gossip.cli.demo;
 
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -3,7 +3,7 @@ package io.gossip.cli.query;
 import io.gossip.QuorumStatus;
 import io.gossip.cli.control.FieldReader;
 import io.gossip.cli.control.FieldWriter;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 
 /**
  * What came of forgetting a node: how the quorum stands without it.

@@ -1,6 +1,6 @@
 package io.gossip.cli.simulation;
 
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import io.gossip.sim.experiment.ExperimentResult;
 import io.gossip.sim.experiment.ExperimentSettings;
 import io.gossip.sim.experiment.Spread;

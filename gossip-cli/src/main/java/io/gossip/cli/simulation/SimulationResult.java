@@ -1,6 +1,6 @@
 package io.gossip.cli.simulation;
 
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.util.List;
 
 /**

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gossip.core.report.Json;
+import io.gossip.core.monitoring.export.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

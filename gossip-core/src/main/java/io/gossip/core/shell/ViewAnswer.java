@@ -4,7 +4,7 @@ import io.gossip.Answerer;
 import io.gossip.Asked;
 import io.gossip.Gossiper;
 import io.gossip.Question;
-import io.gossip.core.report.SeenMembers;
+import io.gossip.core.monitoring.export.SeenMembers;
 
 /** Tells pages of other members how this one sees them. No lambda, which would make each start longer. Any thread. */
 final class ViewAnswer implements Answerer<String, String> {

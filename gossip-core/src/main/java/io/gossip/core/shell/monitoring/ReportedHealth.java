@@ -2,7 +2,7 @@ package io.gossip.core.shell.monitoring;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeHealth.Problem;
-import io.gossip.core.operator.Condition;
+import io.gossip.core.monitoring.health.Condition;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.PlainText;
 import java.util.ArrayList;

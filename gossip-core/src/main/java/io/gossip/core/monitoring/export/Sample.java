@@ -1,0 +1,101 @@
+package io.gossip.core.monitoring.export;
+
+import io.gossip.ClusterView;
+import io.gossip.Gossiper;
+import io.gossip.NodeCounter;
+import io.gossip.NodeHealth;
+import io.gossip.spi.ModuleReporter;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** What a node said of itself at one moment, for the metrics. Immutable; it does not hold the node. */
+public final class Sample {
+    private final Map<String, Long> counters;
+    private final NodeHealth health;
+    private final double up;
+    private final double suspected;
+    private final double down;
+    private final List<ModuleReporter.Gauge> moduleGauges;
+    private final long probesAnswered;
+    private final long probesHelped;
+
+    /**
+     * @param node asked now
+     * @param before the one before of the same node, null for the first: what only rises never falls behind it
+     */
+    Sample(final Gossiper node, final Sample before) {
+        counters = node.counters();
+        health = node.health();
+        final Collection<ClusterView.Member> members = members(node);
+        suspected = count(members, true, true);
+        up = count(members, true, false);
+        down = members.isEmpty() ? Double.NaN : members.size() - up - suspected;
+        moduleGauges = ModuleMetrics.read(node);
+        // A probe under way passes for one that was answered, until it was not.
+        final long begun = count(NodeCounter.PROBES);
+        final long indirect = count(NodeCounter.PROBES_INDIRECT);
+        final long failed = count(NodeCounter.PROBES_FAILED);
+        probesAnswered = Math.max(before == null ? 0 : before.probesAnswered, begun - indirect);
+        probesHelped = Math.max(before == null ? 0 : before.probesHelped, indirect - failed);
+    }
+
+    /** @return nobody, not even the node itself, while its quorum provider fails: its log tells of that */
+    private static Collection<ClusterView.Member> members(final Gossiper node) {
+        try {
+            final ClusterView view = node.view();
+            return view.members().values().stream()
+                    .filter(member -> SeenMembers.isMember(view, node.moduleSupport(), member.id()))
+                    .toList();
+        } catch (final RuntimeException e) {
+            return List.of();
+        }
+    }
+
+    private static double count(
+            final Collection<ClusterView.Member> members, final boolean isUp, final boolean isSuspected) {
+        return members.isEmpty()
+                ? Double.NaN
+                : members.stream()
+                        .filter(member -> member.status().countsAsUp() == isUp && member.suspected() == isSuspected)
+                        .count();
+    }
+
+    /** @return its value; 0 where the node does not know it, now or at all */
+    long count(final NodeCounter counter) {
+        return counters.getOrDefault(counter.label(), 0L);
+    }
+
+    double up() {
+        return up;
+    }
+
+    double suspected() {
+        return suspected;
+    }
+
+    double down() {
+        return down;
+    }
+
+    /** {@return the gauges of the extensions on the class path} */
+    public List<ModuleReporter.Gauge> moduleGauges() {
+        return moduleGauges;
+    }
+
+    double probesAnswered() {
+        return probesAnswered;
+    }
+
+    double probesHelped() {
+        return probesHelped;
+    }
+
+    boolean isReady() {
+        return health.ready();
+    }
+
+    boolean hasProblem(final String code) {
+        return health.problems().stream().anyMatch(problem -> problem.code().equals(code));
+    }
+}
