@@ -5,7 +5,7 @@ import io.gossip.Gossiper;
 import io.gossip.NodeHealth;
 import io.gossip.QuorumStatus;
 import io.gossip.core.monitoring.export.Json;
-import io.gossip.core.monitoring.export.SeenMembers;
+import io.gossip.core.monitoring.export.PeerViewReport;
 import io.gossip.spi.PlainText;
 import java.util.Map;
 import org.agrona.concurrent.EpochClock;
@@ -46,7 +46,7 @@ final class ClusterJson {
         json.put(
                 "members",
                 view.members().values().stream()
-                        .filter(member -> SeenMembers.isMember(view, node.moduleSupport(), member.id()))
+                        .filter(member -> PeerViewReport.isMember(view, node.moduleSupport(), member.id()))
                         .map(member -> member(member, said.of(member.id()))
                                 .put("services", tables.rows("services", member.id())))
                         .toList());

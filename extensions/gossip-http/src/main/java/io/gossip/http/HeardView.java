@@ -2,7 +2,7 @@ package io.gossip.http;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
-import io.gossip.core.monitoring.export.SeenMembers;
+import io.gossip.core.monitoring.export.PeerViewReport;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -32,8 +32,8 @@ record HeardView(Optional<NodeAddress> page, boolean isWhole, Map<NodeId, String
      */
     static Optional<HeardView> of(final String answer, final Map<NodeId, String> asked) {
         final boolean isWhole = asked.size() <= MAX_MEMBERS;
-        return SeenMembers.members(answer, asked.keySet())
-                .map(seen -> new HeardView(SeenMembers.page(answer), isWhole, kept(seen, asked, isWhole)));
+        return PeerViewReport.members(answer, asked.keySet())
+                .map(seen -> new HeardView(PeerViewReport.page(answer), isWhole, kept(seen, asked, isWhole)));
     }
 
     private static Map<NodeId, String> kept(

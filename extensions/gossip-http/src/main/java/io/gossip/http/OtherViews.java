@@ -6,7 +6,7 @@ import io.gossip.LifecycleException;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeId;
 import io.gossip.Question;
-import io.gossip.core.monitoring.export.SeenMembers;
+import io.gossip.core.monitoring.export.PeerViewReport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +21,7 @@ import org.agrona.concurrent.NanoClock;
 final class OtherViews {
     static final int AT_ONCE = 50;
 
-    private static final Question<String, String> QUESTION = Question.utf8(SeenMembers.QUESTION);
+    private static final Question<String, String> QUESTION = Question.utf8(PeerViewReport.QUESTION);
     private static final Duration LIMIT = Duration.ofSeconds(3);
     private static final long SPACING_NS = Duration.ofSeconds(10).toNanos();
     /** The same when this node sees a member otherwise than when it asked last. */
@@ -67,7 +67,7 @@ final class OtherViews {
         ask(own, nowNs);
         final Map<NodeId, HeardView> heard = new HashMap<>();
         others.forEach((id, other) -> other.heard
-                .filter(any -> !own.getOrDefault(id, SeenMembers.DOWN).equals(SeenMembers.DOWN))
+                .filter(any -> !own.getOrDefault(id, PeerViewReport.DOWN).equals(PeerViewReport.DOWN))
                 .ifPresent(view -> heard.put(id, view)));
         return heard;
     }
@@ -103,7 +103,7 @@ final class OtherViews {
             if (free > 0
                     && isDue
                     && !id.equals(node.nodeId())
-                    && !one.getValue().equals(SeenMembers.DOWN)) {
+                    && !one.getValue().equals(PeerViewReport.DOWN)) {
                 free--;
                 final Other other = known == null ? new Other() : known;
                 others.put(id, other);
@@ -116,7 +116,7 @@ final class OtherViews {
     private void ask(final NodeId id, final Other other, final Map<NodeId, String> own, final long nowNs) {
         other.askedNs = nowNs;
         try {
-            other.answer = node.messenger().ask(id, QUESTION, SeenMembers.question(own.keySet()), LIMIT);
+            other.answer = node.messenger().ask(id, QUESTION, PeerViewReport.question(own.keySet()), LIMIT);
             other.asked = own;
         } catch (final LifecycleException | LimitExceededException e) {
             // This node is closed, or its messages may have next to no length.

@@ -4,7 +4,7 @@ import io.gossip.ClusterView;
 import io.gossip.Gossiper;
 import io.gossip.NodeId;
 import io.gossip.core.monitoring.export.Json;
-import io.gossip.core.monitoring.export.SeenMembers;
+import io.gossip.core.monitoring.export.PeerViewReport;
 import io.gossip.spi.PlainText;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,8 +30,8 @@ final class ViewsJson {
     /** @param isFromHere whether the browser is on this machine, and so reaches pages that only this machine does */
     String text(final boolean isFromHere) {
         final ClusterView view = node.view();
-        final Map<NodeId, String> own = new TreeMap<>(SeenMembers.of(view));
-        own.keySet().removeIf(id -> !SeenMembers.isMember(view, node.moduleSupport(), id));
+        final Map<NodeId, String> own = new TreeMap<>(PeerViewReport.of(view));
+        own.keySet().removeIf(id -> !PeerViewReport.isMember(view, node.moduleSupport(), id));
         final Map<NodeId, HeardView> heard = new TreeMap<>(others.read(own));
         final boolean isWhole = own.size() <= HeardView.MAX_MEMBERS;
         final Collection<NodeId> rows = new TreeSet<>(isWhole ? own.keySet() : List.of());
@@ -49,7 +49,7 @@ final class ViewsJson {
             rows.add(view.self());
         }
         final long silent = own.entrySet().stream()
-                .filter(one -> !one.getValue().equals(SeenMembers.DOWN)
+                .filter(one -> !one.getValue().equals(PeerViewReport.DOWN)
                         && !one.getKey().equals(view.self())
                         && !heard.containsKey(one.getKey()))
                 .count();

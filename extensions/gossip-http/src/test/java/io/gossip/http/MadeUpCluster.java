@@ -16,7 +16,7 @@ import io.gossip.NodeUpdate;
 import io.gossip.PeerLink;
 import io.gossip.QuorumStatus;
 import io.gossip.StoreKey;
-import io.gossip.core.monitoring.export.SeenMembers;
+import io.gossip.core.monitoring.export.PeerViewReport;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -119,13 +119,13 @@ final class MadeUpCluster {
     private static Messenger othersOf(final Gossiper node) {
         return (Messenger) Proxy.newProxyInstance(
                 Messenger.class.getClassLoader(), new Class<?>[] {Messenger.class}, (proxy, method, arguments) -> {
-                    final Map<NodeId, String> seen = new TreeMap<>(SeenMembers.of(node.view()));
+                    final Map<NodeId, String> seen = new TreeMap<>(PeerViewReport.of(node.view()));
                     if (arguments[0].equals(id(2))) {
-                        seen.put(id(3), SeenMembers.SUSPECTED);
+                        seen.put(id(3), PeerViewReport.SUSPECTED);
                     }
                     return arguments[0].equals(id(4))
                             ? CompletableFuture.failedFuture(new IllegalStateException("an older release"))
-                            : CompletableFuture.completedFuture(SeenMembers.answer(
+                            : CompletableFuture.completedFuture(PeerViewReport.answer(
                                     Optional.of(NodeAddress.parse("0.0.0.0:8080")),
                                     seen,
                                     (String) arguments[2],

@@ -11,7 +11,7 @@ import io.gossip.GossiperBuilder;
 import io.gossip.Messenger;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
-import io.gossip.core.monitoring.export.SeenMembers;
+import io.gossip.core.monitoring.export.PeerViewReport;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -86,7 +86,7 @@ class ViewsJsonTest {
         final OtherViews others = new OtherViews(cluster(3), () -> nowNs);
         final Map<NodeId, String> own = new TreeMap<>();
         for (int i = 0; i < 3; i++) {
-            own.put(NodeId.of("shop-" + i), SeenMembers.UP);
+            own.put(NodeId.of("shop-" + i), PeerViewReport.UP);
         }
         others.read(own);
         answer(1, "\nsame");
@@ -95,7 +95,7 @@ class ViewsJsonTest {
         others.read(own);
         assertEquals(2, questions);
         final Map<NodeId, String> next = new TreeMap<>(own);
-        next.put(NodeId.of("shop-2"), SeenMembers.DOWN);
+        next.put(NodeId.of("shop-2"), PeerViewReport.DOWN);
         others.read(next);
         assertEquals(3, questions, "the one that is left");
     }

@@ -49,7 +49,7 @@ final class Envelope {
     /** Of the tag. */
     static final int TAG_OFFSET = KEY_OFFSET + Integer.BYTES;
     /** Of what is encrypted. */
-    static final int TEXT_OFFSET = TAG_OFFSET + Siv.TAG_LENGTH;
+    static final int TEXT_OFFSET = TAG_OFFSET + AesSiv.TAG_LENGTH;
     /** Of what follows run and number. */
     static final int EXTRAS_OFFSET = TEXT_OFFSET + 2 * Long.BYTES;
     /** Bytes of a packet's own header that are not in the text: magic, version, flags, checksum. */

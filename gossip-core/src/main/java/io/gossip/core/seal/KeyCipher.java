@@ -6,7 +6,7 @@ import io.gossip.spi.Lane;
 public final class KeyCipher {
     final int id;
     private final SealKey key;
-    private final Siv siv;
+    private final AesSiv siv;
     private final Header ofPackets;
     private final Header ofMessages;
 
@@ -15,9 +15,9 @@ public final class KeyCipher {
      */
     private static final class Header {
         private final byte[] bytes;
-        private final Siv.Binding binding;
+        private final AesSiv.Binding binding;
 
-        Header(final byte[] bytes, final Siv siv) {
+        Header(final byte[] bytes, final AesSiv siv) {
             this.bytes = bytes;
             this.binding = siv.bind(bytes);
         }

@@ -156,7 +156,7 @@ public final class KeyRing {
     }
 
     /** @return the newest key that both have; the oldest when there is none, or it is not known */
-    Held commonWith(final PeerRun peer) {
+    Held commonWith(final PeerSession peer) {
         for (int i = 0; i < held.size(); i++) {
             if (peer.holds(held.get(i).id())) {
                 return held.get(i);

@@ -32,7 +32,7 @@ public record KeySet(List<KeyCipher> keys, boolean isPlain, Set<Integer> revoked
      * @throws io.gossip.GossipException when this JVM's are no good
      */
     public static KeySet checked(final KeyList list) {
-        Siv.selfTest();
+        AesSiv.selfTest();
         return of(list, KeyCipher::new);
     }
 }

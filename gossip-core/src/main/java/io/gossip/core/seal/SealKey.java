@@ -85,8 +85,8 @@ public final class SealKey {
     }
 
     /** @return a cipher under this key, for one thread */
-    Siv cipher() {
-        return new Siv(Hkdf.derive(secret, "gossip siv", SIV_KEY_LENGTH));
+    AesSiv cipher() {
+        return new AesSiv(Hkdf.derive(secret, "gossip siv", SIV_KEY_LENGTH));
     }
 
     private static int checksum(final byte[] secret) {

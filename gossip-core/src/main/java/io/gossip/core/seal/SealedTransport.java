@@ -34,17 +34,17 @@ public final class SealedTransport extends TransportLayer {
     private final SealSettings settings;
     private final NodeCounters counters;
     private final StrangeKeys strange;
-    private final SealRules rules;
-    private final Questions questions;
-    private final Peers peers;
+    private final ReplayRules rules;
+    private final ChallengeNonces questions;
+    private final SessionTable peers;
     private final Sealer sealer;
-    private final Unproven unproven = new Unproven();
+    private final PendingPackets unproven = new PendingPackets();
     private final Envelope envelope = new Envelope();
-    private final Room packets;
-    private final Room messages = new Room(0);
+    private final ScratchBuffer packets;
+    private final ScratchBuffer messages = new ScratchBuffer(0);
     private final CRC32C checksum = new CRC32C();
     /** What there was no room for in a poll. */
-    private final Deque<Unproven.Packet> waiting = new ArrayDeque<>();
+    private final Deque<PendingPackets.Packet> waiting = new ArrayDeque<>();
 
     private final PacketHandler incoming = this::onPacket;
     private PacketHandler handler;
@@ -76,7 +76,7 @@ public final class SealedTransport extends TransportLayer {
             final LongSupplier entropy,
             final NodeCounters counters,
             final StrangeKeys strange) {
-        this(transport, ring, settings, clock, entropy, counters, strange, new SealRules());
+        this(transport, ring, settings, clock, entropy, counters, strange, new ReplayRules());
     }
 
     SealedTransport(
@@ -87,7 +87,7 @@ public final class SealedTransport extends TransportLayer {
             final LongSupplier entropy,
             final NodeCounters counters,
             final StrangeKeys strange,
-            final SealRules rules) {
+            final ReplayRules rules) {
         super(transport);
         this.clock = clock;
         this.ring = ring;
@@ -95,10 +95,10 @@ public final class SealedTransport extends TransportLayer {
         this.counters = counters;
         this.strange = strange;
         this.rules = rules;
-        this.questions = new Questions(entropy);
-        this.peers = new Peers(settings.maxPeers(), transport);
+        this.questions = new ChallengeNonces(entropy);
+        this.peers = new SessionTable(settings.maxPeers(), transport);
         this.sealer = new Sealer(transport, ring, peers, questions, settings, counters, strange, entropy);
-        this.packets = new Room(transport.maxPacketLength());
+        this.packets = new ScratchBuffer(transport.maxPacketLength());
         this.toldVersion = ring.version();
         this.lives = counters.value(NodeCounter.OUTBIDS);
         this.heardNs = clock.nanoTime();
@@ -199,7 +199,7 @@ public final class SealedTransport extends TransportLayer {
         heardNs = nowNs;
         sealer.beginRun();
         questions.forget();
-        peers.forEach(PeerRun::doubt);
+        peers.forEach(PeerSession::doubt);
     }
 
     /** The machine was suspended, and the clock stood still meanwhile. Before the next poll. */
@@ -284,13 +284,13 @@ public final class SealedTransport extends TransportLayer {
             }
             return;
         }
-        final long askedNs = envelope.hasAnswer() ? questions.askedNs(envelope.answer()) : Questions.NEVER;
-        final boolean isAnswer = askedNs != Questions.NEVER;
+        final long askedNs = envelope.hasAnswer() ? questions.askedNs(envelope.answer()) : ChallengeNonces.NEVER;
+        final boolean isAnswer = askedNs != ChallengeNonces.NEVER;
         if (!isAnswer && rules.isForAnother(envelope, sealer, questions)) {
             onMisdirected(lane, source, key);
             return;
         }
-        final PeerRun peer = isAnswer ? proven(key, askedNs) : peers.findOrNull(envelope.run);
+        final PeerSession peer = isAnswer ? proven(key, askedNs) : peers.findOrNull(envelope.run);
         if (peer == null || !peer.isBelieved(nowNs, settings.freshNs())) {
             hold(lane, source, key, text, begin, end);
             return;
@@ -316,21 +316,21 @@ public final class SealedTransport extends TransportLayer {
     }
 
     /** @return the sender's run, which has answered what was asked then */
-    private PeerRun proven(final KeyRing.Held key, final long askedNs) {
-        final PeerRun known = peers.findOrNull(envelope.run);
-        final PeerRun peer = known == null ? peers.add(envelope.run) : known;
+    private PeerSession proven(final KeyRing.Held key, final long askedNs) {
+        final PeerSession known = peers.findOrNull(envelope.run);
+        final PeerSession peer = known == null ? peers.add(envelope.run) : known;
         peer.prove(askedNs, key, envelope.number, settings.freshNs());
         return peer;
     }
 
-    private boolean isNew(final PeerRun peer, final Lane lane, final KeyRing.Held key, final long number) {
+    private boolean isNew(final PeerSession peer, final Lane lane, final KeyRing.Held key, final long number) {
         return !rules.isOver(peer, lane, number) && peer.tryAdd(lane, key, number);
     }
 
     /** Somebody has copied it. Or this node has just taken the place of another, which the sender does not know yet: then it is told. */
     private void onMisdirected(final Lane lane, final NodeAddress source, final KeyRing.Held key) {
         counters.incrementRelease(NodeCounter.PACKETS_SEEN_BEFORE);
-        final PeerRun peer = peers.findOrNull(envelope.run);
+        final PeerSession peer = peers.findOrNull(envelope.run);
         if (peer == null || !peer.knowsThisNode()) {
             askBack(lane, source, key);
         }
@@ -359,7 +359,7 @@ public final class SealedTransport extends TransportLayer {
     }
 
     private void learn(
-            final PeerRun peer,
+            final PeerSession peer,
             final Lane lane,
             final NodeAddress source,
             final KeyRing.Held key,
@@ -384,10 +384,10 @@ public final class SealedTransport extends TransportLayer {
     }
 
     /** What came before the proof: no more than the numbers that may still be under way. */
-    private void handOnHeld(final PeerRun peer) {
-        final List<Unproven.Packet> held = unproven.take(peer.run);
+    private void handOnHeld(final PeerSession peer) {
+        final List<PendingPackets.Packet> held = unproven.take(peer.run);
         for (int i = 0; i < held.size(); i++) {
-            final Unproven.Packet packet = held.get(i);
+            final PendingPackets.Packet packet = held.get(i);
             if (isNew(peer, packet.lane(), packet.key(), packet.number())) {
                 handOn(
                         packet.lane(),
@@ -428,14 +428,14 @@ public final class SealedTransport extends TransportLayer {
         } else {
             final byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
-            waiting.add(new Unproven.Packet(lane, source, key, 0, NioBuffer.wrapping(bytes)));
+            waiting.add(new PendingPackets.Packet(lane, source, key, 0, NioBuffer.wrapping(bytes)));
         }
     }
 
     private void handOnWaiting() {
         while (room > 0 && !waiting.isEmpty()) {
             room--;
-            final Unproven.Packet next = waiting.remove();
+            final PendingPackets.Packet next = waiting.remove();
             handler.onPacket(
                     next.lane(), next.source(), next.bytes(), 0, next.bytes().capacity());
         }
@@ -447,7 +447,7 @@ public final class SealedTransport extends TransportLayer {
      * @return what becomes of each key, newest first; on the thread that drives this
      */
     public List<KeyUse> keyUses(final NodeId self, final Map<NodeId, NodeAddress> others) {
-        return KeyCensus.take(ring, peers, self, others, nowNs);
+        return KeyUsage.take(ring, peers, self, others, nowNs);
     }
 
     /** @return bytes of packets that wait for a proof */

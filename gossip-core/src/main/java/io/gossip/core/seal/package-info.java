@@ -26,7 +26,7 @@
  *   <li><b>F7</b> A peer is where its last answer came from, and where it says it is. Other packets move nothing: somebody may have copied
  *       them.
  *   <li><b>F8</b> Nothing else happens before a proof. Questions to unknown addresses are at most 1.4 times as long as what they answer,
- *       and {@code UnknownBudget} bounds them.
+ *       and {@code HandshakeRateLimiter} bounds them.
  * </ul>
  *
  * <h2>Keys</h2>

@@ -43,7 +43,7 @@ public final class CoreGossiperProvider implements GossiperProvider {
                         SystemEpochClock.INSTANCE,
                         new SuspendWatch(SystemEpochClock.INSTANCE, SuspendWatch.UPTIME),
                         CoreGossiperProvider::randomness));
-        ViewAnswer.give(node, operations.messageLimits().maxLength());
+        PeerViewResponder.give(node, operations.messageLimits().maxLength());
         if (operations.http().isPresent()) {
             node.answerHttp(operations.http().get());
         }

@@ -65,7 +65,7 @@ class HostileSealTest {
             if (i % 100 == 0) {
                 wire.pass(Wire.SECOND_NS);
             }
-            assertTrue(b.transport.heldBytes() <= Unproven.MAX_BYTES, "seed=" + SEED + " try=" + i);
+            assertTrue(b.transport.heldBytes() <= PendingPackets.MAX_BYTES, "seed=" + SEED + " try=" + i);
         }
         a.send(b, "still here");
         wire.settle();

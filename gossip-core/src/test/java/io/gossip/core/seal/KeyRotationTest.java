@@ -146,7 +146,7 @@ class KeyRotationTest {
         a.send(c, "news");
         final KeyCipher stolen = new KeyCipher(KeyListTest.key(1));
         final long run = Wire.opened(a.below.take().get(0), stolen).run;
-        for (int number = 20; number < 20 + Unproven.MAX_PACKETS; number++) {
+        for (int number = 20; number < 20 + PendingPackets.MAX_PACKETS; number++) {
             final byte[] forged = Wire.sealed(stolen, Lane.BEST_EFFORT, run, number, "forged");
             b.below.arrive(new Sent(Lane.BEST_EFFORT, c.address, b.address, forged));
         }

@@ -100,7 +100,7 @@ final class RecordedRun {
             // So much that all before is over.
             final End from = any();
             final End to = any();
-            for (int i = 0; i < SeenNumbers.SPAN / 2; i++) {
+            for (int i = 0; i < ReplayWindow.SPAN / 2; i++) {
                 say(from, to);
             }
         } else if (what < 993) {
@@ -173,7 +173,7 @@ final class RecordedRun {
                 highest = Math.max(highest, other.envelope.number);
             }
         }
-        return highest - word.envelope.number >= SeenNumbers.SPAN;
+        return highest - word.envelope.number >= ReplayWindow.SPAN;
     }
 
     private void fail(final Word word, final String what) {

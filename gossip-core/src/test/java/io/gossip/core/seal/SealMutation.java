@@ -5,26 +5,26 @@ import io.gossip.spi.Lane;
 /** Rules against recorded packets switched off one at a time: each must make {@link RecordedRun} find something. */
 enum SealMutation {
     /** Nothing is switched off. */
-    NONE(new SealRules()),
+    NONE(new ReplayRules()),
 
     /** The reliable lane looks back without limit. */
-    OLD_MESSAGES(new SealRules() {
+    OLD_MESSAGES(new ReplayRules() {
         @Override
-        boolean isOver(final PeerRun peer, final Lane lane, final long number) {
+        boolean isOver(final PeerSession peer, final Lane lane, final long number) {
             return lane == Lane.BEST_EFFORT && super.isOver(peer, lane, number);
         }
     }),
 
     /** Packets are for whoever gets them, as those of the first releases are. */
-    ANY_RECEIVER(new SealRules() {
+    ANY_RECEIVER(new ReplayRules() {
         @Override
-        boolean isForAnother(final Envelope envelope, final Sealer own, final Questions asked) {
+        boolean isForAnother(final Envelope envelope, final Sealer own, final ChallengeNonces asked) {
             return false;
         }
     }),
 
     /** What came under a key outlasts it. */
-    ENDED_KEYS(new SealRules() {
+    ENDED_KEYS(new ReplayRules() {
         @Override
         boolean hasEnded(final KeyRing.Held key, final KeyRing ring) {
             return false;
@@ -32,7 +32,7 @@ enum SealMutation {
     }),
 
     /** A sender is wherever a packet of it comes from. */
-    ANY_PLACE(new SealRules() {
+    ANY_PLACE(new ReplayRules() {
         @Override
         boolean showsPlace(final boolean isAnswer) {
             return true;
@@ -40,9 +40,9 @@ enum SealMutation {
     });
 
     @SuppressWarnings("ImmutableEnumChecker")
-    final SealRules rules;
+    final ReplayRules rules;
 
-    SealMutation(final SealRules rules) {
+    SealMutation(final ReplayRules rules) {
         this.rules = rules;
     }
 }

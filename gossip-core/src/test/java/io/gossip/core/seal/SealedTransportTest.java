@@ -181,7 +181,7 @@ class SealedTransportTest {
         meet();
         a.send(b, "late");
         final Sent late = a.below.take().get(0);
-        for (int i = 0; i < SeenNumbers.SPAN; i++) {
+        for (int i = 0; i < ReplayWindow.SPAN; i++) {
             a.send(b, "news");
         }
         wire.settle();
@@ -232,7 +232,7 @@ class SealedTransportTest {
     @Test
     void shouldNotTakeWhatItsFormerLifeHadF6() {
         wire.meet(a, b);
-        for (int i = 0; i < SeenNumbers.SPAN; i++) {
+        for (int i = 0; i < ReplayWindow.SPAN; i++) {
             a.send(b, "news " + i);
         }
         final List<Sent> had = a.below.take();
@@ -458,12 +458,12 @@ class SealedTransportTest {
             if (i % 100 == 99) {
                 b.poll();
                 b.below.take();
-                assertTrue(b.transport.heldBytes() <= Unproven.MAX_BYTES);
+                assertTrue(b.transport.heldBytes() <= PendingPackets.MAX_BYTES);
             }
         }
         assertEquals(
                 IntStream.range(0, 1_000).mapToObj(i -> "news " + 1_000 * i).toList(), b.take());
-        assertTrue(b.transport.heldBytes() <= Unproven.MAX_RUNS * Unproven.MAX_PACKETS * 40);
+        assertTrue(b.transport.heldBytes() <= PendingPackets.MAX_RUNS * PendingPackets.MAX_PACKETS * 40);
     }
 
     private static byte[] invented(final KeyCipher key, final long run) {

@@ -32,7 +32,7 @@ final class Wire {
     long nowNs = 7 * SECOND_NS;
     private final Random entropy;
     private final SealSettings settings;
-    private final SealRules rules;
+    private final ReplayRules rules;
     private final Map<NodeAddress, End> ends = new LinkedHashMap<>();
 
     Wire() {
@@ -40,10 +40,10 @@ final class Wire {
     }
 
     Wire(final SealSettings settings, final long seed) {
-        this(settings, seed, new SealRules());
+        this(settings, seed, new ReplayRules());
     }
 
-    Wire(final SealSettings settings, final long seed, final SealRules rules) {
+    Wire(final SealSettings settings, final long seed, final ReplayRules rules) {
         this.settings = settings;
         this.rules = rules;
         this.entropy = new Random(seed);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.core.fixture.DurableChild;
 import io.gossip.core.fixture.MarshallableChild;
-import io.gossip.core.monitoring.export.SeenMembers;
+import io.gossip.core.monitoring.export.PeerViewReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,8 @@ final class ConsoleTest {
         assertFalse(classes.contains("javax.crypto"), "ciphers were loaded, without a key");
         assertFalse(classes.contains("javax.management"), "JMX was loaded");
         assertFalse(classes.contains("org.HdrHistogram"), "HdrHistogram was loaded before there was a duration");
-        assertFalse(classes.contains(SeenMembers.class.getPackageName()), "nobody has asked how this node sees others");
+        assertFalse(
+                classes.contains(PeerViewReport.class.getPackageName()), "nobody has asked how this node sees others");
     }
 
     /** Chronicle, which these values write themselves to, has something to say about texts. */

@@ -90,7 +90,7 @@ public final class EnvelopeTarget implements FuzzTarget {
         stranger.send(lane, here, NioBuffer.wrapping(packet), 0, packet.length);
         time.run((head & LATER) == 0 ? Duration.ofMillis(1) : Duration.ofSeconds(20));
         transport.poll(this::onPacket, POLLED);
-        if (transport.heldBytes() > Unproven.MAX_BYTES) {
+        if (transport.heldBytes() > PendingPackets.MAX_BYTES) {
             throw new AssertionError("holds too much, bytes=" + transport.heldBytes());
         }
     }

@@ -45,7 +45,7 @@ public final class Sample {
         try {
             final ClusterView view = node.view();
             return view.members().values().stream()
-                    .filter(member -> SeenMembers.isMember(view, node.moduleSupport(), member.id()))
+                    .filter(member -> PeerViewReport.isMember(view, node.moduleSupport(), member.id()))
                     .toList();
         } catch (final RuntimeException e) {
             return List.of();

@@ -10,15 +10,15 @@ import java.lang.System.Logger.Level;
 
 /**
  * What a node writes to the log, for people who were not there: that it began and ended, who came and went, the quorum, what is wrong.
- * Told of everything in order by one thread, which may be another than the node's, and asked to {@link #look} in between.
+ * Told of everything in order by one thread, which may be another than the node's, and asked to {@link #logDue} in between.
  */
 public final class NodeLog {
-    private final Subject subject;
+    private final LogContext subject;
     private final Logger logger;
-    private final EventLines events;
-    private final FindingLines findings;
-    private final ModuleProblemLines moduleProblems;
-    private final Readiness readiness;
+    private final EventLogger events;
+    private final FindingLogger findings;
+    private final ModuleProblemLogger moduleProblems;
+    private final ReadinessLogger readiness;
     private boolean isRunning;
     private boolean hasLeft;
 
@@ -26,13 +26,13 @@ public final class NodeLog {
      * @param subject the node
      * @param logger where its lines go
      */
-    public NodeLog(final Subject subject, final Logger logger) {
+    public NodeLog(final LogContext subject, final Logger logger) {
         this.subject = subject;
         this.logger = logger;
-        this.events = new EventLines(subject, logger);
-        this.findings = new FindingLines(subject, logger);
-        this.moduleProblems = new ModuleProblemLines(subject, logger);
-        this.readiness = new Readiness(subject, logger);
+        this.events = new EventLogger(subject, logger);
+        this.findings = new FindingLogger(subject, logger);
+        this.moduleProblems = new ModuleProblemLogger(subject, logger);
+        this.readiness = new ReadinessLogger(subject, logger);
     }
 
     /** A run has begun. */
@@ -94,12 +94,12 @@ public final class NodeLog {
      *
      * @param nowNs the present, monotonic
      */
-    public void look(final long nowNs) {
+    public void logDue(final long nowNs) {
         if (isWriting()) {
-            events.look(nowNs);
-            findings.look(nowNs);
-            moduleProblems.look(nowNs);
-            readiness.look(nowNs);
+            events.logDue(nowNs);
+            findings.logDue(nowNs);
+            moduleProblems.logDue(nowNs);
+            readiness.logDue(nowNs);
         }
     }
 
@@ -108,7 +108,7 @@ public final class NodeLog {
         return isRunning && !hasLeft && logger.isLoggable(Level.ERROR);
     }
 
-    /** @return when {@link #look} is due; {@link Long#MAX_VALUE} when nothing is */
+    /** @return when {@link #logDue} is due; {@link Long#MAX_VALUE} when nothing is */
     public long dueNs() {
         return isWriting()
                 ? Math.min(

@@ -3,7 +3,7 @@ package io.gossip.core.shell.lifecycle;
 import io.gossip.AgentMode;
 import io.gossip.GossiperConfiguration;
 import io.gossip.NodeHealth;
-import io.gossip.core.monitoring.health.Condition;
+import io.gossip.core.monitoring.health.HealthEvaluator;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.spi.PlainText;
 import java.util.List;
@@ -39,7 +39,7 @@ public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecyc
     /** {@return how a node that runs does} */
     public static NodeHealth of(final GossiperConfiguration configuration, final NodeMemory memory) {
         try {
-            return new Condition(
+            return new HealthEvaluator(
                             memory.view(),
                             configuration.node().membershipMode(),
                             configuration.node().expectedMembers(),
@@ -70,6 +70,6 @@ public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecyc
     }
 
     private static NodeHealth notReady(final boolean isLive, final String sentence) {
-        return new NodeHealth(isLive, false, Condition.NOT_READY + sentence + '.', List.of());
+        return new NodeHealth(isLive, false, HealthEvaluator.NOT_READY + sentence + '.', List.of());
     }
 }

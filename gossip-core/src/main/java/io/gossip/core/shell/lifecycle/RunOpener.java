@@ -13,9 +13,9 @@ import io.gossip.core.node.Gate;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.events.EventDispatch;
+import io.gossip.core.shell.monitoring.AsyncNodeLog;
 import io.gossip.core.shell.monitoring.CountedFailures;
 import io.gossip.core.shell.monitoring.Monitor;
-import io.gossip.core.shell.monitoring.OperatorLog;
 import io.gossip.core.shell.seeds.SeedFeed;
 import io.gossip.core.shell.storage.Foundation;
 import io.gossip.core.shell.storage.JournalAgent;
@@ -38,7 +38,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
     private final Optional<JournalAgent> journal;
     private final Monitor monitor;
     private final EventDispatch events;
-    private final OperatorLog log;
+    private final AsyncNodeLog log;
     private final CountedFailures failures;
     private final TransportOpener transports;
     private final AdvertisedAddress address;
@@ -54,7 +54,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
             final SeedFeed seeds,
             final Monitor monitor,
             final EventDispatch events,
-            final OperatorLog log,
+            final AsyncNodeLog log,
             final CountedFailures failures,
             final Optional<IdleStrategy> idleStrategy) {
         this.configuration = configuration;

@@ -2,7 +2,7 @@ package io.gossip.core.shell.lifecycle;
 
 import io.gossip.GossipException;
 import io.gossip.Gossiper;
-import io.gossip.core.shell.monitoring.FarewellLogger;
+import io.gossip.core.shell.monitoring.ShutdownLogger;
 import io.gossip.core.shell.storage.JournalAgent;
 import java.time.Duration;
 import java.util.Optional;
@@ -53,7 +53,7 @@ public final class ShutdownLeave implements Runnable {
     /** The JVM waits for this alone, so nothing of the application's runs here: it may hang, or call {@code System.exit}, which is the same by now. */
     @Override
     public void run() {
-        FarewellLogger.onJvmEnding();
+        ShutdownLogger.onJvmEnding();
         final Thread leaving = new Thread(this::leave, "gossip-" + node.nodeId() + "-farewell");
         leaving.setDaemon(true);
         try {

@@ -2,7 +2,7 @@ package io.gossip.core.shell.monitoring;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeHealth.Problem;
-import io.gossip.core.monitoring.health.Condition;
+import io.gossip.core.monitoring.health.HealthEvaluator;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.PlainText;
 import java.util.ArrayList;
@@ -69,7 +69,7 @@ public final class ReportedHealth implements Supplier<NodeHealth> {
         all.addAll(reported);
         final Iterator<String> delays = readinessDelays.values().iterator();
         if (health.ready() && delays.hasNext()) {
-            return new NodeHealth(health.live(), false, Condition.NOT_READY + delays.next() + '.', all);
+            return new NodeHealth(health.live(), false, HealthEvaluator.NOT_READY + delays.next() + '.', all);
         }
         if (all.size() == health.problems().size()) {
             return health;

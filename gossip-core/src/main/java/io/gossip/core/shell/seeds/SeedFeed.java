@@ -4,7 +4,7 @@ import io.gossip.NodeAddress;
 import io.gossip.SeedSource;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
-import io.gossip.core.monitoring.health.Survey;
+import io.gossip.core.monitoring.health.HealthMonitor;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.address.OwnAddress;
@@ -197,9 +197,10 @@ public final class SeedFeed implements Upkeep {
 
     /** Name services list addresses of pods that are gone, and others get those: their cluster is only another one by its id. */
     private void warnOfStrangers(final GossipNode node, final long nowNs) {
-        final Finding nameless = Survey.namelessOrNull(node.config(), own.isOnLoopback());
-        if (nameless != null) {
-            memory.openFindings().report(nameless, nowNs);
+        final Finding defaultClusterFinding =
+                HealthMonitor.defaultClusterFindingOrNull(node.config(), own.isOnLoopback());
+        if (defaultClusterFinding != null) {
+            memory.openFindings().report(defaultClusterFinding, nowNs);
         }
     }
 

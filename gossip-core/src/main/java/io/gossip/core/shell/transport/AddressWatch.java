@@ -4,7 +4,7 @@ import io.gossip.NodeAddress;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.address.OwnAddress;
-import io.gossip.core.shell.monitoring.OperatorLog;
+import io.gossip.core.shell.monitoring.AsyncNodeLog;
 import io.gossip.core.shell.seeds.SeedFeed;
 import io.gossip.core.shell.system.Upkeep;
 import io.gossip.core.task.TimedTask;
@@ -29,7 +29,7 @@ final class AddressWatch implements Upkeep {
     private final TransportGate gate;
     private final NodeMemory memory;
     private final SeedFeed seeds;
-    private final OperatorLog log;
+    private final AsyncNodeLog log;
     private long nextNs;
     /** Where the way led over the address that others are told, the last time. */
     private Optional<NodeAddress> witness = Optional.empty();
@@ -47,7 +47,7 @@ final class AddressWatch implements Upkeep {
             final TransportGate gate,
             final NodeMemory memory,
             final SeedFeed seeds,
-            final OperatorLog log,
+            final AsyncNodeLog log,
             final long nowNs) {
         this.own = own;
         this.gate = gate;

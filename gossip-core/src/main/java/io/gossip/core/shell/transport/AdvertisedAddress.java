@@ -4,7 +4,7 @@ import io.gossip.GossipException;
 import io.gossip.NodeAddress;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.address.OwnAddress;
-import io.gossip.core.shell.monitoring.OperatorLog;
+import io.gossip.core.shell.monitoring.AsyncNodeLog;
 import io.gossip.core.shell.seeds.SeedFeed;
 import io.gossip.core.shell.system.Upkeep;
 import io.gossip.spi.TransportConfiguration;
@@ -47,7 +47,7 @@ public final class AdvertisedAddress implements UnaryOperator<TransportConfigura
     }
 
     /** @return what looks after it from now on, while a run goes on */
-    public Upkeep watch(final TransportGate gate, final NodeMemory memory, final OperatorLog log, final long nowNs) {
+    public Upkeep watch(final TransportGate gate, final NodeMemory memory, final AsyncNodeLog log, final long nowNs) {
         return new AddressWatch(own, gate, memory, seeds, log, nowNs);
     }
 

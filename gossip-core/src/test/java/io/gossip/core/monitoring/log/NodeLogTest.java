@@ -44,7 +44,7 @@ class NodeLogTest {
     private final NodeLog log = new NodeLog(node, lines);
     private long nowNs = -100 * SECOND_NS;
 
-    private static final class Node implements Subject {
+    private static final class Node implements LogContext {
         private final Map<NodeId, NodeAddress> addresses = new HashMap<>();
         private QuorumStatus quorum = tally(1, 1);
         private NodeHealth health = new NodeHealth(true, true, "Ready.", List.of());
@@ -124,7 +124,7 @@ class NodeLogTest {
         for (final GossipEvent event : events) {
             log.onEvent(event, nowNs);
         }
-        log.look(nowNs);
+        log.logDue(nowNs);
         return lines.take();
     }
 

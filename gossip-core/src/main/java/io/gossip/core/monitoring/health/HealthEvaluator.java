@@ -1,0 +1,134 @@
+package io.gossip.core.monitoring.health;
+
+import io.gossip.ClusterView;
+import io.gossip.MembershipMode;
+import io.gossip.NodeHealth;
+import io.gossip.NodeHealth.Problem;
+import io.gossip.NodeId;
+import io.gossip.NodeStatus;
+import io.gossip.QuorumStatus;
+import io.gossip.core.finding.Finding;
+import io.gossip.core.finding.FindingCode;
+import io.gossip.spi.PlainText;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * How a node that runs does, put into words. Names and addresses come from other nodes and are made fit to be seen here. Pure.
+ *
+ * @param view membership and quorum
+ * @param mode who says who belongs to the cluster
+ * @param expectedMembers least number of members that the quorum is taken of in open membership
+ * @param inactiveDomain this node's failure domain where that keeps it from taking part
+ * @param findings what is wrong, the worst first
+ */
+public record HealthEvaluator(
+        ClusterView view,
+        MembershipMode mode,
+        int expectedMembers,
+        Optional<String> inactiveDomain,
+        List<Finding> findings) {
+    /** Before the sentence of a node that is not ready. */
+    public static final String NOT_READY = "Not ready: ";
+
+    private static final int MAX_NAMES = 5;
+
+    /** @return the same for people and probes; of a node that is live */
+    public NodeHealth toHealth() {
+        final boolean isReady = view.selfStatus() == NodeStatus.UP;
+        final List<Finding> all = new ArrayList<>(findings);
+        if (!isReady || !view.quorum().inQuorum()) {
+            all.add(notUp());
+        }
+        all.sort(Comparator.comparing(this::rank).thenComparing(finding -> finding.code() == FindingCode.NO_QUORUM));
+        return new NodeHealth(
+                true,
+                isReady,
+                isReady ? (all.isEmpty() ? "Ready." : "Ready, but " + sentence(all)) : NOT_READY + sentence(all),
+                all.stream().map(HealthEvaluator::problem).toList());
+    }
+
+    /** Where nobody is declared, hidden nodes are why there is no quorum, and not beside the point. */
+    private FindingCode rank(final Finding finding) {
+        final boolean isCause =
+                finding.code() == FindingCode.HIDDEN && view.quorum().members() <= 1;
+        return isCause ? FindingCode.NO_QUORUM : finding.code();
+    }
+
+    private static Problem problem(final Finding finding) {
+        return new Problem(finding.code().text(), PlainText.of(finding.fact()), PlainText.of(finding.remedy()));
+    }
+
+    /** The worst, with how often there is the like. */
+    private static String sentence(final List<Finding> all) {
+        final Finding worst = all.get(0);
+        final long others = all.stream()
+                .filter(finding -> finding.code() == worst.code())
+                .skip(1)
+                .count();
+        final String end = worst.remedy().endsWith("?") ? "" : ".";
+        return PlainText.of(
+                worst.fact() + (others == 0 ? "" : " (and " + others + " more like it)") + "; " + worst.remedy() + end);
+    }
+
+    private Finding notUp() {
+        final QuorumStatus quorum = view.quorum();
+        if (view.selfStatus() == NodeStatus.DOWN) {
+            return noQuorum("this node is leaving the others", "start it again when it has stopped");
+        }
+        if (inactiveDomain.isPresent()) {
+            return new Finding(
+                    FindingCode.DOMAIN_INACTIVE,
+                    "",
+                    "the failure domain of this node is not active, clusterDomain='" + inactiveDomain.get() + "'");
+        }
+        if (quorum.inQuorum()) {
+            return noQuorum(
+                    "the quorum holds, and this node is still " + view.selfStatus(),
+                    "wait a moment, or check whether the application has set that status");
+        }
+        if (mode == MembershipMode.MANAGED && quorum.members() == 0) {
+            return noQuorum(
+                    "no member is declared",
+                    "declare all members by members(…), GOSSIP_MEMBERS or updateCluster, or set membershipMode to OPEN, in which all nodes that join are members");
+        }
+        return noQuorum(numbers(quorum), remedy(quorum));
+    }
+
+    private static Finding noQuorum(final String fact, final String remedy) {
+        return new Finding(FindingCode.NO_QUORUM, "", fact, remedy);
+    }
+
+    private static String numbers(final QuorumStatus quorum) {
+        return quorum.up() + " of " + quorum.members() + " members up, " + quorum.needed() + " needed"
+                + (quorum.missing().isEmpty()
+                        ? ""
+                        : ", missing "
+                                + names(quorum.missing().keySet().stream().toList()));
+    }
+
+    /** @return the first names, and how many more there are */
+    private static String names(final List<NodeId> missing) {
+        final String shown =
+                missing.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(", "));
+        return missing.size() <= MAX_NAMES ? shown : shown + " and " + (missing.size() - MAX_NAMES) + " more";
+    }
+
+    private String remedy(final QuorumStatus quorum) {
+        final boolean areAllKnown = quorum.missing().size() >= quorum.members() - quorum.up();
+        if (mode == MembershipMode.MANAGED) {
+            return "start the missing nodes, or declare the members anew by updateCluster";
+        }
+        if (!areAllKnown) {
+            return "start the others and give them a seed in common, or lower expectedMembers";
+        }
+        // Of the forgotten none counts any more, but the quorum is never taken of fewer than are expected.
+        final boolean wouldForgettingHelp = expectedMembers / 2 < Math.max(1, quorum.up());
+        return wouldForgettingHelp
+                ? "start the missing nodes, or forget those that are gone for good"
+                : "start the missing nodes, or replace them; lower expectedMembers if the cluster is to stay smaller";
+    }
+}
