@@ -80,7 +80,7 @@ class UsageTest {
         agent --id a --set =x                 | key=''
         agent --id a --cluster=               | clusterId=''
         agent --id a --keys gossip1:AAAA      | a key in place of the file that it is in
-        agent --id a --keys /no/such/file     | no such file, gossip keygen FILE makes one, keyFile=/no/such/file
+        agent --id a --keys /no/such/file     | no such file: create it with gossip keygen FILE, keyFile=/no/such/file
         agent --id a --on-event=              | no command, onEvent=''
         agent --id a --answer t=              | no command, answer to t=''
         agent --id a --answer topic           | topic

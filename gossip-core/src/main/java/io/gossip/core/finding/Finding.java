@@ -3,16 +3,20 @@ package io.gossip.core.finding;
 import io.gossip.spi.Arguments;
 
 /**
- * One thing that is wrong, or may surprise. Immutable.
+ * A problem that a node has detected. Immutable.
  *
- * @param code what kind it is
- * @param subject whom or what it is about, for instance a node id or an address; empty for this node as a whole. Other people's
- *     text, as it came
- * @param fact what is so, as it can follow the words <i>Not ready:</i>, with names, addresses and numbers; no full stop at its end
- * @param remedy what to do about it, which names the setting to change: {@code set advertise to ...}; lower case, no full stop
+ * @param code the kind of problem
+ * @param subject what the problem concerns, such as a node id or an address, or empty for the whole node. It may contain unescaped
+ *     text from peers
+ * @param fact a description with names, addresses and numbers, which can follow <i>Not ready:</i>; without a final full stop
+ * @param remedy the corrective action, such as {@code set advertise to ...}; in lower case and without a final full stop
  */
 public record Finding(FindingCode code, String subject, String fact, String remedy) {
-    /** @throws io.gossip.InvalidValueException when a component is null */
+    /**
+     * Validates the components.
+     *
+     * @throws io.gossip.InvalidValueException if a component is null
+     */
     public Finding {
         Arguments.notNull(code, "code");
         Arguments.notNull(subject, "subject");
@@ -20,14 +24,14 @@ public record Finding(FindingCode code, String subject, String fact, String reme
         Arguments.notNull(remedy, "remedy");
     }
 
-    /** One for which the remedy of its code will do. */
+    /** Creates a finding with the default remedy of its code. */
     public Finding(final FindingCode code, final String subject, final String fact) {
         this(code, subject, fact, Arguments.notNull(code, "code").remedy());
     }
 
     /**
-     * {@return whether it is about several nodes or addresses at once, and the only one of its kind, so that its subject may change
-     * while it stands}
+     * {@return whether one finding with this code covers all affected nodes or addresses, so that its subject may change while it is
+     * active}
      */
     public boolean isCollective() {
         return switch (code) {

@@ -6,22 +6,22 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The one list of what is wrong, which {@code health()}, the log and the command read. A finding stands until it is ended, or was
- * not found again for a while. Of each kind there are {@value #MAX_PER_CODE} at the most, the oldest give way: strangers can
- * make some kinds. Written by the protocol thread, read by any.
+ * The active problems of a node, which {@code health()}, the log and the command read. A finding is active until it is ended or
+ * expires. Unknown peers can cause some findings, so only the latest {@value #MAX_PER_CODE} per code are kept. The protocol thread
+ * writes the list, and any thread may call {@link #shown}.
  */
-@SuppressWarnings("exports") // What writes it is within this module; others read findings.
+@SuppressWarnings("exports") // Other modules only read findings.
 public final class Findings implements TimedTask {
     /** Enough to see a pattern. */
     static final int MAX_PER_CODE = 8;
 
-    private final List<Entry> open = new ArrayList<>();
+    private final List<Entry> active = new ArrayList<>();
     private volatile List<Finding> shown = List.of();
 
-    /** Nothing is wrong yet. */
+    /** Creates an empty list. */
     public Findings() {}
 
-    /** One that stands. */
+    /** An active finding with its expiry time. */
     private static final class Entry {
         private final Finding finding;
         private long untilNs;
@@ -32,86 +32,86 @@ public final class Findings implements TimedTask {
         }
     }
 
-    /** {@return what stands now, the worst first; never changed, another list after each change} */
+    /** {@return an immutable snapshot of the active findings, most severe first} The same object is returned until they change. */
     public List<Finding> shown() {
         return shown;
     }
 
-    /** {@return whether there is one of that kind} */
+    /** {@return whether a finding with this code is active} */
     public boolean has(final FindingCode code) {
-        return open.stream().anyMatch(entry -> entry.finding.code() == code);
+        return active.stream().anyMatch(entry -> entry.finding.code() == code);
     }
 
-    /** {@return whether there is one of that kind about that subject} */
+    /** {@return whether a finding with this code and subject is active} */
     public boolean has(final FindingCode code, final String subject) {
         return indexOf(code, subject) >= 0;
     }
 
-    /** Notes what was found, or that it is still so. */
+    /** Adds a finding, or updates and renews the one with the same code and subject. */
     public void report(final Finding finding, final long nowNs) {
         final long untilNs = nowNs + finding.code().lastsNs();
         final int known = indexOf(finding.code(), finding.subject());
-        if (known >= 0 && open.get(known).finding.equals(finding)) {
-            open.get(known).untilNs = untilNs;
+        if (known >= 0 && active.get(known).finding.equals(finding)) {
+            active.get(known).untilNs = untilNs;
             return;
         }
         if (known >= 0) {
-            open.set(known, new Entry(finding, untilNs));
+            active.set(known, new Entry(finding, untilNs));
         } else {
-            makeRoom(finding.code());
-            open.add(new Entry(finding, untilNs));
+            evictIfFull(finding.code());
+            active.add(new Entry(finding, untilNs));
         }
-        show();
+        publish();
     }
 
-    /** Notes what was found in place of all that was of its kind: there is one at a time. */
+    /** Reports a finding in place of the others with its code. */
     public void replace(final Finding finding, final long nowNs) {
         if (indexOf(finding.code(), finding.subject()) < 0) {
-            open.removeIf(entry -> entry.finding.code() == finding.code());
+            active.removeIf(entry -> entry.finding.code() == finding.code());
         }
         report(finding, nowNs);
     }
 
-    private void makeRoom(final FindingCode code) {
+    private void evictIfFull(final FindingCode code) {
         int count = 0;
         int oldest = -1;
-        for (int i = 0; i < open.size(); i++) {
-            if (open.get(i).finding.code() == code) {
+        for (int i = 0; i < active.size(); i++) {
+            if (active.get(i).finding.code() == code) {
                 count++;
                 oldest = oldest < 0 ? i : oldest;
             }
         }
         if (count == MAX_PER_CODE) {
-            open.remove(oldest);
+            active.remove(oldest);
         }
     }
 
-    /** It is not so any more. */
+    /** Removes the finding with this code and subject, if there is one. */
     public void end(final FindingCode code, final String subject) {
         final int known = indexOf(code, subject);
         if (known >= 0) {
-            open.remove(known);
-            show();
+            active.remove(known);
+            publish();
         }
     }
 
-    /** Nothing of that kind is so any more. */
+    /** Removes all findings with this code. */
     public void end(final FindingCode code) {
-        // Asked all the time, while there is nothing as a rule.
-        if (!open.isEmpty() && open.removeIf(entry -> entry.finding.code() == code)) {
-            show();
+        // Avoid allocating the lambda in the common case of an empty list.
+        if (!active.isEmpty() && active.removeIf(entry -> entry.finding.code() == code)) {
+            publish();
         }
     }
 
-    /** Forgets all, for a node that has stopped. */
+    /** Removes all findings when the node stops. */
     public void clear() {
-        open.clear();
-        show();
+        active.clear();
+        publish();
     }
 
     private int indexOf(final FindingCode code, final String subject) {
-        for (int i = 0; i < open.size(); i++) {
-            final Finding finding = open.get(i).finding;
+        for (int i = 0; i < active.size(); i++) {
+            final Finding finding = active.get(i).finding;
             if (finding.code() == code && finding.subject().equals(subject)) {
                 return i;
             }
@@ -119,8 +119,8 @@ public final class Findings implements TimedTask {
         return -1;
     }
 
-    private void show() {
-        shown = open.stream()
+    private void publish() {
+        shown = active.stream()
                 .map(entry -> entry.finding)
                 .sorted(Comparator.comparing(Finding::code))
                 .toList();
@@ -129,16 +129,16 @@ public final class Findings implements TimedTask {
     @Override
     public long deadlineNs() {
         long earliest = NEVER;
-        for (int i = 0; i < open.size(); i++) {
-            earliest = Math.min(earliest, open.get(i).untilNs);
+        for (int i = 0; i < active.size(); i++) {
+            earliest = Math.min(earliest, active.get(i).untilNs);
         }
         return earliest;
     }
 
     @Override
     public void run(final long nowNs) {
-        if (!open.isEmpty() && open.removeIf(entry -> entry.untilNs <= nowNs)) {
-            show();
+        if (!active.isEmpty() && active.removeIf(entry -> entry.untilNs <= nowNs)) {
+            publish();
         }
     }
 }

@@ -82,7 +82,7 @@ final class WriteReceiver {
                 parts.reactions.way(isBroadcast ? Way.BROADCAST : Way.OTHER);
                 if (!isFromMember() || !parts.versionJumps.tryClear(chunk, nowNs)) {
                     parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_REFUSED);
-                    parts.capacityCheck.onRefused(chunk, nowNs);
+                    parts.shortages.onRefused(chunk, nowNs);
                 }
             }
             case NOT_HELD -> parts.outbox.counters().incrementRelease(NodeCounter.CHUNKS_NOT_HELD);

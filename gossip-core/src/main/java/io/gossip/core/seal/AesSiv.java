@@ -12,40 +12,42 @@ import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AES-SIV (RFC 5297), composed of the JDK's AES: encryption and authentication by a tag that is also the nonce. Needs no number that is
- * used once: equal texts under equal associated data look equal, and that is all that can be seen. One thread.
+ * Authenticated encryption with AES-SIV (RFC 5297), built on the JDK's AES. The tag also serves as the initialisation vector, so no
+ * nonce is needed. The ciphertext reveals only the length, and whether plaintext and associated data repeat. Not thread-safe.
  *
- * <p>Both ciphers are initialised once and allocate nothing after that: CMAC is the last block of AES in CBC mode, whose {@code doFinal}
- * goes back to its first state, and the key stream is AES in ECB mode over an array of counters. They work on arrays of the heap; the JDK
- * copies others.
+ * <p>Both ciphers are initialised once and do not allocate afterwards. CMAC is the last block of AES-CBC, which {@code doFinal}
+ * resets. The key stream is AES-ECB over an array of counters. Both use heap arrays, because the JDK copies other buffers.
  */
 final class AesSiv {
     /** Length of the tag. */
     static final int TAG_LENGTH = 16;
 
     private static final int BLOCK = 16;
-    /** Bytes that go through a cipher at once: more than a datagram, and small beside the caches. */
+    /** Bytes per call of a cipher: more than a datagram, but small enough for the CPU cache. */
     private static final int PIECE = 2_048;
 
-    /** Up to that length a text goes through the chain in one call: the second one costs more than a copy. */
+    /** A text up to this length is copied and authenticated in one call, which is cheaper than two calls. */
     private static final int SHORT = 256;
 
     private static final int LONG_TEST = 300;
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    /** Of the lower half of the first counter, so that adding never carries (RFC 5297, 2.5). */
+    /** Masks the lower half of the initial counter, so that incrementing it never carries (RFC 5297, 2.5). */
     private static final long COUNTER_MASK = 0x7FFF_FFFF_7FFF_FFFFL;
 
     private static final long DOUBLING_REMAINDER = 0x87;
     private static final byte PADDING = (byte) 0x80;
 
-    private final Cipher chain;
-    private final Cipher stream;
-    /** What goes through a cipher: the end of a text, or all of a short one, as CMAC has it; or counters. */
+    private final Cipher cbc;
+    private final Cipher ecb;
+    /** Cipher input: the final blocks for CMAC, or the counters. */
     private final byte[] in = new byte[PIECE];
-    /** What comes out: the JDK copies when that is the same array. Other providers hold a block back, and give it out with the next bytes. */
+    /**
+     * Cipher output. It is a separate array because the JDK copies overlapping input. The extra block is for providers that buffer
+     * one.
+     */
     private final byte[] out = new byte[PIECE + BLOCK];
-    /** The subkey of CMAC for texts of whole blocks; that for others is its double. */
+    /** The CMAC subkey K1, for texts of whole blocks. K2 is obtained by doubling it. */
     private final long subkeyHigh;
 
     private final long subkeyLow;
@@ -54,7 +56,7 @@ final class AesSiv {
 
     private long low;
 
-    /** The associated data's part of a tag, which is the same for all texts. */
+    /** The precomputed S2V state after the associated data. */
     static final class Binding {
         private final long high;
         private final long low;
@@ -65,15 +67,14 @@ final class AesSiv {
         }
     }
 
-    /** @param key 32, 48 or 64 bytes: the first half authenticates, the second encrypts */
+    /** Creates a cipher from a key of 32, 48 or 64 bytes. The first half authenticates, and the second encrypts. */
     AesSiv(final byte[] key) {
         try {
             final int half = key.length / 2;
-            chain = Cipher.getInstance("AES/CBC/NoPadding");
-            chain.init(
-                    Cipher.ENCRYPT_MODE, new SecretKeySpec(key, 0, half, "AES"), new IvParameterSpec(new byte[BLOCK]));
-            stream = Cipher.getInstance("AES/ECB/NoPadding");
-            stream.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, half, half, "AES"));
+            cbc = Cipher.getInstance("AES/CBC/NoPadding");
+            cbc.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, 0, half, "AES"), new IvParameterSpec(new byte[BLOCK]));
+            ecb = Cipher.getInstance("AES/ECB/NoPadding");
+            ecb.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, half, half, "AES"));
         } catch (final GeneralSecurityException e) {
             throw failed(e);
         }
@@ -83,10 +84,9 @@ final class AesSiv {
     }
 
     /**
-     * Whether the ciphers of this JVM do what the standard says: security providers can be replaced. The first call of a process takes
-     * some 0.2 s.
+     * Runs known-answer tests, because security providers can be replaced. The first call in a process takes about 0.2 s.
      *
-     * @throws GossipException when they do not
+     * @throws GossipException if a result is wrong
      */
     static void selfTest() {
         final HexFormat hex = HexFormat.of();
@@ -105,12 +105,13 @@ final class AesSiv {
         final boolean isLongSealed = hex.formatHex(longText, LONG_TEST - BLOCK, LONG_TEST + TAG_LENGTH)
                 .equals("428f0614f0c402e08ef96c51ff85612f" + "0327af060cfa57a277626d9bf9a4de03");
         if (!isSealed || !isOpened || !isLongSealed) {
-            throw new GossipException("AES of this JVM gives wrong results: look into its java.security, provider="
-                    + siv.chain.getProvider().getName());
+            throw new GossipException(
+                    "this JVM's AES gives wrong results: check the providers in java.security, provider="
+                            + siv.cbc.getProvider().getName());
         }
     }
 
-    /** @param associated what is authenticated and not encrypted, in its order */
+    /** Precomputes the state for associated data, which is authenticated but not encrypted. The order of the parts matters. */
     Binding bind(final byte[]... associated) {
         mac(new byte[BLOCK], 0, BLOCK, 0, 0);
         long boundHigh = high;
@@ -127,10 +128,10 @@ final class AesSiv {
     /**
      * Encrypts in place.
      *
-     * @param binding to the associated data
-     * @param bytes holds the text at the offset, and has room for the tag elsewhere
-     * @param length bytes of the text, from 0
-     * @param tagOffset where the tag is put
+     * @param binding the state for the associated data
+     * @param bytes holds the plaintext, and space for the tag outside it
+     * @param length the length of the plaintext, which may be 0
+     * @param tagOffset where the tag is written
      */
     void seal(final Binding binding, final byte[] bytes, final int offset, final int length, final int tagOffset) {
         authenticate(binding, bytes, offset, length);
@@ -140,9 +141,9 @@ final class AesSiv {
     }
 
     /**
-     * Decrypts in place; arguments as for {@link #seal}.
+     * Decrypts in place and compares the tag in constant time. The arguments are those of {@link #seal}.
      *
-     * @return whether the tag is right; if not, there are zeros in place of the text, and no time tells where the tags differ
+     * @return whether the tag is valid; if it is not, the text is zeroed
      */
     boolean tryOpen(
             final Binding binding, final byte[] bytes, final int offset, final int length, final int tagOffset) {
@@ -157,7 +158,7 @@ final class AesSiv {
         return false;
     }
 
-    /** S2V of the RFC, but for the associated data, which is bound already. */
+    /** Computes the last step of S2V. The binding holds the steps for the associated data. */
     private void authenticate(final Binding binding, final byte[] bytes, final int offset, final int length) {
         if (length >= BLOCK) {
             mac(bytes, offset, length, binding.high, binding.low);
@@ -169,12 +170,12 @@ final class AesSiv {
         macTail(BLOCK);
     }
 
-    /** CMAC of a text whose last 16 bytes, if it has as many, are exclusive-ored with two words before. */
+    /** Computes the CMAC of a text after XORing its last 16 bytes, if it has that many, with the two given words. */
     private void mac(final byte[] bytes, final int offset, final int length, final long endHigh, final long endLow) {
         final int before = length <= SHORT ? 0 : (length / BLOCK - 1) * BLOCK;
         try {
             for (int at = 0; at < before; at += PIECE) {
-                chain.update(bytes, offset + at, Math.min(PIECE, before - at), out, 0);
+                cbc.update(bytes, offset + at, Math.min(PIECE, before - at), out, 0);
             }
         } catch (final GeneralSecurityException e) {
             throw failed(e);
@@ -187,7 +188,7 @@ final class AesSiv {
         macTail(left);
     }
 
-    /** The end of CMAC, with what is left of the text in the array. */
+    /** Finishes the CMAC over the bytes that remain in the input array. */
     private void macTail(final int left) {
         if (left > 0 && left % BLOCK == 0) {
             xorTail(left - BLOCK, subkeyHigh, subkeyLow);
@@ -212,7 +213,7 @@ final class AesSiv {
 
     private void encryptTail(final int length) {
         try {
-            final int end = chain.doFinal(in, 0, length, out, 0);
+            final int end = cbc.doFinal(in, 0, length, out, 0);
             high = (long) LONGS.get(out, end - BLOCK);
             low = (long) LONGS.get(out, end - Long.BYTES);
         } catch (final GeneralSecurityException e) {
@@ -230,9 +231,9 @@ final class AesSiv {
                 LONGS.set(in, index + Long.BYTES, counter++);
             }
             try {
-                final int given = stream.update(in, 0, streamLength, out, 0);
+                final int given = ecb.update(in, 0, streamLength, out, 0);
                 if (given < streamLength) {
-                    stream.doFinal(out, given);
+                    ecb.doFinal(out, given);
                 }
             } catch (final GeneralSecurityException e) {
                 throw failed(e);
@@ -248,7 +249,8 @@ final class AesSiv {
             }
             return;
         }
-        // Before the others, which it overlaps: eight bytes at once are sooner done than up to seven one by one.
+        // Compute the last word first, because it overlaps the previous one. This is faster than a loop over the
+        // remaining bytes.
         final int last = length - Long.BYTES;
         final long lastWord = (long) LONGS.get(bytes, offset + last) ^ (long) LONGS.get(out, last);
         for (int index = 0; index < last; index += Long.BYTES) {
@@ -257,7 +259,7 @@ final class AesSiv {
         LONGS.set(bytes, offset + last, lastWord);
     }
 
-    /** Multiplication by x in GF(2^128), as CMAC and S2V have it. */
+    /** Returns the upper half of the product with x in GF(2^128), the RFC's {@code dbl}. */
     private static long doubledHigh(final long high, final long low) {
         return high << 1 | low >>> (Long.SIZE - 1);
     }
@@ -266,8 +268,8 @@ final class AesSiv {
         return low << 1 ^ (high >> (Long.SIZE - 1) & DOUBLING_REMAINDER);
     }
 
-    /** Nothing that was passed in can bring it about. */
+    /** Wraps a failure of the provider. No packet can cause one. */
     private static GossipException failed(final GeneralSecurityException cause) {
-        return new GossipException("no security provider of this JVM does AES as it should", cause);
+        return new GossipException("no security provider of this JVM has a working AES implementation", cause);
     }
 }

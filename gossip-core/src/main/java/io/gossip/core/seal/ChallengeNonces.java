@@ -4,65 +4,66 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The numbers that others have to send back to show that what they send is not recorded. All are asked the same for a few seconds, so what
- * an answer shows is that its sender was there after the question was first asked. Drawn anew each time, from a source that is not in this
- * process: a generator's state is copied with the memory of a virtual machine, and with it yesterday's questions, to which there are
- * recorded answers.
+ * Issues the nonces that a peer must echo to prove that its session is not a replay. A nonce is issued to all peers for ten seconds;
+ * the current and the previous one are accepted. A response proves that the peer was alive after the nonce was first issued.
+ *
+ * <p>Each nonce comes from an entropy source outside the process. The state of an in-process generator would be restored with a
+ * snapshot of a virtual machine, and would repeat nonces for which an attacker has recorded responses.
  */
 final class ChallengeNonces {
-    /** Not a time. */
+    /** The issue time of an unknown nonce. */
     static final long NEVER = Long.MIN_VALUE;
 
     private static final long EPOCH_NS = TimeUnit.SECONDS.toNanos(10);
-    /** Questions whose answers are late, and prove nothing any more. */
+    /** Number of expired nonces that are remembered, to distinguish a late response from a misdirected packet. */
     private static final int MAX_LATE = 8;
 
     private final LongSupplier entropy;
-    private long present;
-    private long presentNs = NEVER;
-    private long former;
-    private long formerNs = NEVER;
+    private long current;
+    private long currentNs = NEVER;
+    private long previous;
+    private long previousNs = NEVER;
     private final long[] late = new long[MAX_LATE];
     private int lateCount;
 
-    /** @param entropy nobody can guess what it gives */
+    /** Creates an issuer that draws its nonces from an unpredictable source. */
     ChallengeNonces(final LongSupplier entropy) {
         this.entropy = entropy;
     }
 
-    /** @return what to ask now */
-    long ask(final long nowNs) {
-        if (presentNs == NEVER || nowNs - presentNs >= EPOCH_NS) {
-            late[lateCount++ % MAX_LATE] = former;
-            former = present;
-            formerNs = presentNs;
-            present = entropy.getAsLong();
-            presentNs = nowNs;
+    /** Returns the nonce for a challenge that is sent now. */
+    long issue(final long nowNs) {
+        if (currentNs == NEVER || nowNs - currentNs >= EPOCH_NS) {
+            late[lateCount++ % MAX_LATE] = previous;
+            previous = current;
+            previousNs = currentNs;
+            current = entropy.getAsLong();
+            currentNs = nowNs;
         }
-        return present;
+        return current;
     }
 
-    /** @return when the question was first asked that this answers, or {@link #NEVER} */
-    long askedNs(final long answer) {
-        if (presentNs != NEVER && answer == present) {
-            return presentNs;
+    /** Returns when the nonce was first issued, or {@link #NEVER} if it is neither the current nor the previous one. */
+    long issuedNs(final long nonce) {
+        if (currentNs != NEVER && nonce == current) {
+            return currentNs;
         }
-        return formerNs != NEVER && answer == former ? formerNs : NEVER;
+        return previousNs != NEVER && nonce == previous ? previousNs : NEVER;
     }
 
-    /** @return whether this node asked that some time ago */
-    boolean isLate(final long answer) {
+    /** Returns whether this node issued the nonce and it has recently expired. */
+    boolean isLate(final long nonce) {
         for (int i = 0; i < Math.min(lateCount, MAX_LATE); i++) {
-            if (late[i] == answer) {
+            if (late[i] == nonce) {
                 return true;
             }
         }
         return false;
     }
 
-    /** No answer to what was asked so far counts any more. */
+    /** Invalidates all nonces issued so far. */
     void forget() {
-        presentNs = NEVER;
-        formerNs = NEVER;
+        currentNs = NEVER;
+        previousNs = NEVER;
     }
 }

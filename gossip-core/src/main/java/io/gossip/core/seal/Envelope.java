@@ -9,8 +9,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * What is around a sealed packet, little endian: a header that everybody can read and nobody can change, the tag, and the text, in which
- * the packet follows after what the two ends have to say to each other.
+ * Encodes and decodes the envelope of an encrypted packet. It consists of an authenticated cleartext header, the tag, and the
+ * ciphertext, which holds the session fields followed by the packet. All numbers are little-endian.
  *
  * <pre>
  *   0                   1                   2                   3
@@ -22,14 +22,14 @@ import java.nio.charset.StandardCharsets;
  *  +---------------------------------------------------------------+
  *  |                        tag, 16 bytes                        ...
  *  +===============================================================+
- *  |                run: random, of the sender                     |
+ *  |               session id of the sender (random)               |
  *  |                                                               |
  *  +---------------------------------------------------------------+
- *  |   which of these follow (4 bits), number of the packet in     |
- *  |   its run (60 bits)                                           |
+ *  |      optional fields present (4 bits), sequence number in     |
+ *  |                     the session (60 bits)                     |
  *  +---------------------------------------------------------------+
- *  |                          question (u64)                     ...
- *  |      answer to a question, or run of the receiver (u64)     ...
+ *  |                          challenge: nonce (u64)             ...
+ *  |      response: nonce, or session id of the receiver (u64)   ...
  *  |          keys: count (u8), id (u32) each, newest first      ...
  *  |        address: length (u8), host in UTF-8, port (u16)      ...
  *  +---------------------------------------------------------------+
@@ -37,50 +37,50 @@ import java.nio.charset.StandardCharsets;
  *  |     nothing where there are no messages                     ...
  * </pre>
  *
- * One object is written and read over and over. One thread.
+ * <p>An instance is reused for many packets. Not thread-safe.
  */
 final class Envelope {
     /** Header flag of sealed packets. */
     static final int SEALED_FLAG = PacketDescriptor.AUTHENTICATED_FLAG;
-    /** Header flag of those on the reliable lane. */
+    /** Header flag of packets on the reliable lane. */
     static final int RELIABLE_FLAG = 2;
-    /** Of the id of the key, u32. */
+    /** Offset of the key id, a u32. */
     static final int KEY_OFFSET = PacketDescriptor.CRC_OFFSET;
-    /** Of the tag. */
+    /** Offset of the authentication tag. */
     static final int TAG_OFFSET = KEY_OFFSET + Integer.BYTES;
-    /** Of what is encrypted. */
+    /** Offset of the ciphertext. */
     static final int TEXT_OFFSET = TAG_OFFSET + AesSiv.TAG_LENGTH;
-    /** Of what follows run and number. */
+    /** Offset of the optional fields, which follow the session id and the sequence number. */
     static final int EXTRAS_OFFSET = TEXT_OFFSET + 2 * Long.BYTES;
-    /** Bytes of a packet's own header that are not in the text: magic, version, flags, checksum. */
+    /** Length of the part of the packet's own header that is not transmitted: magic, version, flags and checksum. */
     static final int OMITTED = PacketDescriptor.CLUSTER_HASH_OFFSET;
-    /** By so much a packet without extras grows. */
+    /** Bytes that an envelope without optional fields adds to a packet. */
     static final int OVERHEAD = EXTRAS_OFFSET - OMITTED;
-    /** By so much one grows that says for whom it is. */
-    static final int NAMED_OVERHEAD = OVERHEAD + Long.BYTES;
+    /** Bytes that an envelope adds if it identifies the receiver. */
+    static final int ADDRESSED_OVERHEAD = OVERHEAD + Long.BYTES;
 
     private static final ByteOrder ORDER = PacketDescriptor.BYTE_ORDER;
-    private static final int QUESTION = 1;
-    private static final int ANSWER = 2;
+    private static final int CHALLENGE = 1;
+    private static final int RESPONSE = 2;
     private static final int KEYS = 4;
     private static final int ADDRESS = 8;
     private static final int FLAG_BITS = 4;
 
-    /** Run of the sender. */
-    long run;
-    /** Number of the packet in it, 60 bits. */
+    /** The sender's session. */
+    long sessionId;
+    /** The packet's sequence number in that session, 60 bits. */
     long number;
 
     private int flags;
-    private long question;
-    private long answer;
+    private long challenge;
+    private long response;
     private int keyCount;
     private final int[] keys = new int[KeyList.MAX_KEYS];
     private byte[] host = new byte[0];
     private int port;
     private int length;
 
-    /** @return the first 8 bytes of all packets of a lane under a key */
+    /** Returns the 8-byte header that all packets with this lane and key share. */
     static byte[] header(final Lane lane, final int keyId) {
         final ByteBuffer header = ByteBuffer.allocate(TAG_OFFSET).order(ORDER);
         header.putShort(PacketDescriptor.MAGIC_OFFSET, (short) PacketDescriptor.MAGIC);
@@ -93,41 +93,41 @@ final class Envelope {
         return (byte) (SEALED_FLAG | (lane == Lane.RELIABLE ? RELIABLE_FLAG : 0));
     }
 
-    /** Begins an envelope without extras. */
-    void begin(final long ofRun, final long withNumber) {
-        run = ofRun;
-        number = withNumber;
+    /** Starts an envelope without optional fields. */
+    void begin(final long senderSessionId, final long sequenceNumber) {
+        sessionId = senderSessionId;
+        number = sequenceNumber;
         flags = 0;
         length = 0;
     }
 
-    void ask(final long value) {
-        add(QUESTION, Long.BYTES);
-        question = value;
+    void addChallenge(final long value) {
+        add(CHALLENGE, Long.BYTES);
+        challenge = value;
     }
 
     /**
-     * Says for whom the packet is, by a number that is the receiver's alone. What the receiver does not know as its own is not for it; nodes
-     * of earlier releases pass over what they have not asked.
+     * Binds the packet to its receiver, which drops it unless it recognises the value. The first release with encryption ignores a
+     * value that is not its nonce.
      *
-     * @param value its question, or else its run
+     * @param value the nonce of the receiver's challenge, or else the receiver's session id
      */
-    void answer(final long value) {
-        add(ANSWER, Long.BYTES);
-        answer = value;
+    void addResponse(final long value) {
+        add(RESPONSE, Long.BYTES);
+        response = value;
     }
 
-    /** Tells which keys the sender can use. */
-    void tellKeys(final KeyRing ring) {
+    /** Adds the ids of the keys that the sender can use. */
+    void addKeys(final KeyRing ring) {
         keyCount = ring.copyIds(keys);
         add(KEYS, Byte.BYTES + keyCount * Integer.BYTES);
     }
 
-    /** Tells where the sender is, if its host is not so long that hardly anything else fits. */
-    void tellAddress(final byte[] utf8Host, final int itsPort) {
+    /** Adds the sender's advertised address, unless the host name is too long. */
+    void addAddress(final byte[] utf8Host, final int senderPort) {
         if (utf8Host.length <= NodeAddress.MAX_HOST_LENGTH) {
             host = utf8Host;
-            port = itsPort;
+            port = senderPort;
             add(ADDRESS, Byte.BYTES + host.length + Short.BYTES);
         }
     }
@@ -137,20 +137,20 @@ final class Envelope {
         length += bytes;
     }
 
-    boolean hasQuestion() {
-        return (flags & QUESTION) != 0;
+    boolean hasChallenge() {
+        return (flags & CHALLENGE) != 0;
     }
 
-    long question() {
-        return question;
+    long challenge() {
+        return challenge;
     }
 
-    boolean hasAnswer() {
-        return (flags & ANSWER) != 0;
+    boolean hasResponse() {
+        return (flags & RESPONSE) != 0;
     }
 
-    long answer() {
-        return answer;
+    long response() {
+        return response;
     }
 
     boolean hasKeys() {
@@ -169,27 +169,27 @@ final class Envelope {
         return (flags & ADDRESS) != 0;
     }
 
-    /** @return where the sender says it is, or null when that is no address */
+    /** Returns the sender's advertised address, or null if it is absent or invalid. */
     NodeAddress addressOrNull() {
         return hasAddress() ? NodeAddress.fromUtf8OrNull(host, port) : null;
     }
 
-    /** @return bytes of the extras */
+    /** Returns the length of the optional fields in bytes. */
     int extrasLength() {
         return length;
     }
 
-    /** @return where the packet goes on, behind the extras */
+    /** Writes the session fields and returns the offset of the payload. */
     int write(final NioBuffer to) {
-        to.putLong(TEXT_OFFSET, run, ORDER);
+        to.putLong(TEXT_OFFSET, sessionId, ORDER);
         to.putLong(TEXT_OFFSET + Long.BYTES, number << FLAG_BITS | flags, ORDER);
         int index = EXTRAS_OFFSET;
-        if (hasQuestion()) {
-            to.putLong(index, question, ORDER);
+        if (hasChallenge()) {
+            to.putLong(index, challenge, ORDER);
             index += Long.BYTES;
         }
-        if (hasAnswer()) {
-            to.putLong(index, answer, ORDER);
+        if (hasResponse()) {
+            to.putLong(index, response, ORDER);
             index += Long.BYTES;
         }
         if (hasKeys()) {
@@ -209,29 +209,29 @@ final class Envelope {
     }
 
     /**
-     * Reads what {@link #write} wrote, or anything else.
+     * Reads the session fields. Accepts any bytes without throwing.
      *
-     * @param end where the text ends, at least {@link #EXTRAS_OFFSET}
-     * @return where the packet goes on, at most the end; -1 when the extras do not fit, which only the holder of a key can bring about
+     * @param end the end of the decrypted text, at least {@link #EXTRAS_OFFSET}
+     * @return the offset of the payload, at most {@code end}; or -1 if the optional fields are truncated
      */
     int read(final NioBuffer from, final int end) {
-        run = from.getLong(TEXT_OFFSET, ORDER);
+        sessionId = from.getLong(TEXT_OFFSET, ORDER);
         final long numberAndFlags = from.getLong(TEXT_OFFSET + Long.BYTES, ORDER);
         number = numberAndFlags >>> FLAG_BITS;
         flags = (int) numberAndFlags & (1 << FLAG_BITS) - 1;
         int index = EXTRAS_OFFSET;
-        if (hasQuestion()) {
+        if (hasChallenge()) {
             if (end - index < Long.BYTES) {
                 return -1;
             }
-            question = from.getLong(index, ORDER);
+            challenge = from.getLong(index, ORDER);
             index += Long.BYTES;
         }
-        if (hasAnswer()) {
+        if (hasResponse()) {
             if (end - index < Long.BYTES) {
                 return -1;
             }
-            answer = from.getLong(index, ORDER);
+            response = from.getLong(index, ORDER);
             index += Long.BYTES;
         }
         if (hasKeys()) {
@@ -240,7 +240,7 @@ final class Envelope {
         return index >= 0 && hasAddress() ? readAddress(from, index, end) : index;
     }
 
-    /** More than there can be are passed over: a later release may have them. */
+    /** Skips ids beyond the local limit, because a later release may allow more keys. */
     private int readKeys(final NioBuffer from, final int index, final int end) {
         final int count = index < end ? from.getByte(index) & 0xFF : 0;
         final int next = index + Byte.BYTES + count * Integer.BYTES;

@@ -8,41 +8,45 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * What may be sent to addresses where nobody is known. Half of it is kept for those that take little: a half of that for addresses, and all of it
- * for whole networks. So a flood from one address keeps nobody out who comes from another, and a flood from all addresses of a network nobody
- * from elsewhere. Addresses share some buckets: nobody can tell which, and each time it is others. One thread.
+ * Limits the rate of challenges to unknown addresses, so that replayed packets cannot use this node for a reflection attack.
+ *
+ * <p>Half of the budget is reserved for light users. A network within its share may use the whole reserve, and an address within its
+ * share may use half of it. A flood from one address or network therefore does not lock out the others. Addresses are mapped to
+ * token buckets by a secret hash that changes every second. Not thread-safe.
  */
 final class HandshakeRateLimiter {
     private static final int BUCKET_BITS = 6;
-    /** What a bucket may take before it is one of many takers. */
-    private static final int SHARE = 16;
+    /** The share of one address or network is the total rate divided by this number. */
+    private static final int SHARE_DIVISOR = 16;
 
-    private static final int KEPT = 2;
-    /** Newcomers try again after as long. */
-    private static final long SHUFFLE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final int RESERVE_DIVISOR = 2;
+    /** Matches the retry interval of a joining node, so that a retry is hashed differently. */
+    private static final long REHASH_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int IPV4_PREFIX = 3;
     private static final int IPV6_PREFIX = 6;
 
-    private final TokenBucket all;
-    private final TokenBucket[] ofNetworks;
-    private final TokenBucket[] ofAddresses;
-    private final long kept;
+    private final TokenBucket total;
+    private final TokenBucket[] networkBuckets;
+    private final TokenBucket[] addressBuckets;
+    private final long reserve;
     private final LongSupplier entropy;
     private long factor;
     private long factorEndNs;
 
     /**
-     * @param bytesPerSecond to all together; as much is saved up
-     * @param entropy numbers that nobody can guess
+     * Creates a limiter.
+     *
+     * @param bytesPerSecond the total rate, which is also the burst size
+     * @param entropy an unpredictable source for the hash
      */
     HandshakeRateLimiter(final long bytesPerSecond, final LongSupplier entropy) {
-        this.all = new TokenBucket(bytesPerSecond, bytesPerSecond);
-        this.kept = bytesPerSecond / KEPT;
+        this.total = new TokenBucket(bytesPerSecond, bytesPerSecond);
+        this.reserve = bytesPerSecond / RESERVE_DIVISOR;
         this.entropy = entropy;
-        final long share = Math.max(1, bytesPerSecond / SHARE);
-        this.ofNetworks = buckets(share);
-        this.ofAddresses = buckets(share);
+        final long share = Math.max(1, bytesPerSecond / SHARE_DIVISOR);
+        this.networkBuckets = buckets(share);
+        this.addressBuckets = buckets(share);
     }
 
     private static TokenBucket[] buckets(final long share) {
@@ -53,30 +57,30 @@ final class HandshakeRateLimiter {
         return buckets;
     }
 
-    /** @return whether something may be sent there now */
+    /** Returns whether a challenge may be sent to the destination now. */
     boolean allows(final NodeAddress destination, final long nowNs) {
-        all.refill(nowNs);
+        total.refill(nowNs);
         if (factor == 0 || nowNs >= factorEndNs) {
             factor = entropy.getAsLong() | 1;
-            factorEndNs = nowNs + SHUFFLE_NS;
+            factorEndNs = nowNs + REHASH_INTERVAL_NS;
         }
         final byte[] address = bytesOf(destination);
         if (networkOf(address, nowNs).tokens() > 0) {
-            return all.tokens() > 0;
+            return total.tokens() > 0;
         }
-        return all.tokens()
-                > (bucketOf(ofAddresses, address, address.length, nowNs).tokens() > 0 ? kept / 2 : kept);
+        return total.tokens()
+                > (bucketOf(addressBuckets, address, address.length, nowNs).tokens() > 0 ? reserve / 2 : reserve);
     }
 
-    /** So much was sent there. */
+    /** Charges the bytes that were sent to the destination. */
     void charge(final NodeAddress destination, final int bytes, final long nowNs) {
-        all.charge(bytes);
+        total.charge(bytes);
         final byte[] address = bytesOf(destination);
         charge(networkOf(address, nowNs), bytes);
-        charge(bucketOf(ofAddresses, address, address.length, nowNs), bytes);
+        charge(bucketOf(addressBuckets, address, address.length, nowNs), bytes);
     }
 
-    /** It makes no debts: others of the same bucket would pay them. */
+    /** Does not charge an empty bucket, because the debt would penalise other addresses that hash to it. */
     private static void charge(final TokenBucket bucket, final int bytes) {
         if (bucket.tokens() > 0) {
             bucket.charge(bytes);
@@ -88,10 +92,10 @@ final class HandshakeRateLimiter {
         return literal == null ? address.host().getBytes(StandardCharsets.UTF_8) : literal;
     }
 
-    /** The first 24 bits of an IPv4 address, the first 48 of others. */
+    /** Returns the bucket of the address's /24 network for IPv4, or of its /48 network otherwise. */
     private TokenBucket networkOf(final byte[] address, final long nowNs) {
         final int prefix = Math.min(address.length, address.length == 4 ? IPV4_PREFIX : IPV6_PREFIX);
-        return bucketOf(ofNetworks, address, prefix, nowNs);
+        return bucketOf(networkBuckets, address, prefix, nowNs);
     }
 
     private TokenBucket bucketOf(

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Makes keys for several purposes out of one: HKDF with SHA-256 and no salt (RFC 5869). */
+/** Derives independent keys from one secret, using HKDF with SHA-256 and no salt (RFC 5869). */
 final class Hkdf {
     private static final String HMAC = "HmacSHA256";
     private static final int HASH_LENGTH = 32;
@@ -15,9 +15,11 @@ final class Hkdf {
     private Hkdf() {}
 
     /**
-     * @param secret random bytes
-     * @param purpose what the result is for; each has one of its own
-     * @param length bytes of the result, 1 to 8,160
+     * Derives a key.
+     *
+     * @param secret the input keying material
+     * @param purpose the RFC's {@code info} string, which must differ for each use
+     * @param length the length of the result, 1 to 8,160 bytes
      */
     static byte[] derive(final byte[] secret, final String purpose, final int length) {
         try {
@@ -36,7 +38,7 @@ final class Hkdf {
             Arrays.fill(block, (byte) 0);
             return derived;
         } catch (final GeneralSecurityException e) {
-            throw new GossipException("no security provider of this JVM has it, algorithm=" + HMAC, e);
+            throw new GossipException("no security provider of this JVM supports the algorithm, algorithm=" + HMAC, e);
         }
     }
 }

@@ -2,17 +2,15 @@ package io.gossip.core.seal;
 
 import io.gossip.spi.Lane;
 
-/** A key, ready to seal and open packets. One thread; nodes that run on one may share it. */
+/** Encrypts and decrypts packets with one key. Not thread-safe, but nodes that run on the same thread may share an instance. */
 public final class KeyCipher {
     final int id;
     private final SealKey key;
     private final AesSiv siv;
-    private final Header ofPackets;
-    private final Header ofMessages;
+    private final Header bestEffortHeader;
+    private final Header reliableHeader;
 
-    /**
-     * The first bytes of all packets of a lane, which are associated data: a packet of one lane does not open as one of the other.
-     */
+    /** The header of a lane's packets. It is authenticated as associated data, so a packet cannot be replayed on the other lane. */
     private static final class Header {
         private final byte[] bytes;
         private final AesSiv.Binding binding;
@@ -23,34 +21,43 @@ public final class KeyCipher {
         }
     }
 
-    /** Takes some microseconds, the first one of a process 0.2 s. */
+    /** Initialises the cipher. This takes microseconds, or about 0.2 s for the first cipher of a process. */
     public KeyCipher(final SealKey key) {
         this.id = key.id();
         this.key = key;
         this.siv = key.cipher();
-        this.ofPackets = new Header(Envelope.header(Lane.BEST_EFFORT, id), siv);
-        this.ofMessages = new Header(Envelope.header(Lane.RELIABLE, id), siv);
+        this.bestEffortHeader = new Header(Envelope.header(Lane.BEST_EFFORT, id), siv);
+        this.reliableHeader = new Header(Envelope.header(Lane.RELIABLE, id), siv);
     }
 
-    /** @return whether both are of one key, and not of two that have one id by chance */
+    /** Compares the secrets, because different keys can have the same id. */
     boolean isSameKey(final KeyCipher other) {
         return key.equals(other.key);
     }
 
-    private Header of(final Lane lane) {
-        return lane == Lane.BEST_EFFORT ? ofPackets : ofMessages;
+    private Header headerOf(final Lane lane) {
+        return lane == Lane.BEST_EFFORT ? bestEffortHeader : reliableHeader;
     }
 
-    /** Seals the text that an envelope holds, in place, and writes header and tag before it. */
+    /** Encrypts the text of an envelope in place, and writes the header and the tag before it. */
     void seal(final Lane lane, final byte[] packet, final int length) {
-        System.arraycopy(of(lane).bytes, 0, packet, 0, Envelope.TAG_OFFSET);
-        siv.seal(of(lane).binding, packet, Envelope.TEXT_OFFSET, length - Envelope.TEXT_OFFSET, Envelope.TAG_OFFSET);
+        System.arraycopy(headerOf(lane).bytes, 0, packet, 0, Envelope.TAG_OFFSET);
+        siv.seal(
+                headerOf(lane).binding,
+                packet,
+                Envelope.TEXT_OFFSET,
+                length - Envelope.TEXT_OFFSET,
+                Envelope.TAG_OFFSET);
     }
 
-    /** @return whether the packet was sealed under this key for that lane; if not, nothing is left of it */
+    /** Decrypts in place and returns whether the packet is authentic for this key and lane. If it is not, the text is zeroed. */
     boolean tryOpen(final Lane lane, final byte[] packet, final int length) {
         return siv.tryOpen(
-                of(lane).binding, packet, Envelope.TEXT_OFFSET, length - Envelope.TEXT_OFFSET, Envelope.TAG_OFFSET);
+                headerOf(lane).binding,
+                packet,
+                Envelope.TEXT_OFFSET,
+                length - Envelope.TEXT_OFFSET,
+                Envelope.TAG_OFFSET);
     }
 
     @Override

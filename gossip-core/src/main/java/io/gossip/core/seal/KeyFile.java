@@ -13,42 +13,43 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 import java.util.Set;
 
-/** A file that lists the keys of a node. Blocks; any thread. */
+/** Reads a node's key file and checks its permissions. Thread-safe; the methods block on I/O. */
 public record KeyFile(Path path) {
-    /** This process, in the eyes of Linux. */
+    /** On Linux, the owner of this path is the user of this process. */
     private static final Path SELF = Path.of("/proc/self");
 
-    /** @return the one that lists a node's keys, if one does */
+    /** Returns the configured key file, if any. */
     public static Optional<KeyFile> of(final NodeAccess access) {
         return access.keyFile().map(KeyFile::new);
     }
 
     /**
-     * @return what it lists now
-     * @throws InvalidValueException when it cannot be read, has no key in it, or a line is wrong; the message names file and line, and shows
-     *     nothing of it
+     * Reads the current keys.
+     *
+     * @throws InvalidValueException if the file is unreadable, has no key or has an invalid line. The message names the file and the
+     *     line number, but never the contents
      */
     public KeyList read() {
         try {
             return KeyList.parse(TextFile.read(path));
         } catch (final NoSuchFileException e) {
-            throw new InvalidValueException("no such file, gossip keygen FILE makes one, keyFile=" + this, e);
+            throw new InvalidValueException("no such file: create it with gossip keygen FILE, keyFile=" + this, e);
         } catch (final AccessDeniedException e) {
             throw new InvalidValueException("this process may not read the file: " + remedy() + ", keyFile=" + this, e);
         } catch (final IOException e) {
-            throw new InvalidValueException("cannot be read: " + e.getMessage() + ", keyFile=" + this, e);
+            throw new InvalidValueException("the file cannot be read: " + e.getMessage() + ", keyFile=" + this, e);
         } catch (final InvalidValueException e) {
             throw new InvalidValueException(e.getMessage() + ", keyFile=" + this);
         }
     }
 
-    /** Its path, on one line whatever is in it. */
+    /** Returns the path with control characters escaped. */
     @Override
     public String toString() {
         return PlainText.of(path.toString());
     }
 
-    /** @return what others can do with the file who should not; empty when there is nothing */
+    /** Describes permissions that expose the keys to other users, or returns empty if there are none. */
     public Optional<String> exposure() {
         try {
             final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
@@ -59,28 +60,28 @@ public record KeyFile(Path path) {
                 return Optional.of("every user of this machine can read the keys");
             }
             return permissions.contains(PosixFilePermission.GROUP_WRITE)
-                    ? Optional.of("the whole group of the file can change the keys")
+                    ? Optional.of("every user in the file's group can change the keys")
                     : Optional.empty();
         } catch (final IOException | UnsupportedOperationException e) {
-            // Gone meanwhile, or a system that does not say.
+            // The file was deleted, or the file system has no POSIX permissions.
             return Optional.empty();
         }
     }
 
-    /** @return what to do so that others can do nothing with it, and this process still reads it */
+    /** Returns instructions that protect the file and keep it readable for this process. */
     public String remedy() {
         return isOwn()
                 ? "chmod 600 " + shellWord()
-                : "give it to a group of this process, and chmod 440 it; a secret of Kubernetes needs defaultMode: 0400 and fsGroup";
+                : "assign it to a group of this process and chmod 440 it; a Kubernetes secret needs defaultMode: 0400 and fsGroup";
     }
 
-    /** A shell takes it for one word, whatever is in it. */
+    /** Returns the path, quoted for a shell if necessary. */
     private String shellWord() {
         final String word = toString();
         return word.matches("[\\w./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 
-    /** On a system that does not say whose a process is, it is nobody's. */
+    /** Returns whether the user of this process owns the file, or false if that cannot be determined. */
     private boolean isOwn() {
         try {
             return Files.getOwner(path).equals(Files.getOwner(SELF));

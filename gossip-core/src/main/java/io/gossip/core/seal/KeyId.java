@@ -3,24 +3,28 @@ package io.gossip.core.seal;
 import io.gossip.InvalidValueException;
 import java.util.HexFormat;
 
-/** Ids of keys as people read and write them: eight hexadecimal digits. */
+/** Formats and parses key ids, which are written as eight hexadecimal digits. */
 public final class KeyId {
-    /** Stands for packets without an envelope, as if they had a key. */
+    /** The id of the pseudo-key that stands for unencrypted packets. */
     public static final int PLAIN = 0;
 
-    /** What that is called. */
+    /** The name of {@link #PLAIN} in key files and messages. */
     static final String PLAIN_NAME = "plain";
 
     private static final int DIGITS = 8;
 
     private KeyId() {}
 
-    /** @return how it is shown */
+    /** Formats a key id. */
     public static String text(final int id) {
         return id == PLAIN ? PLAIN_NAME : HexFormat.of().toHexDigits(id);
     }
 
-    /** @throws InvalidValueException when it is none; the message does not show it, it may be something else that is secret */
+    /**
+     * Parses a key id.
+     *
+     * @throws InvalidValueException if the text is invalid. The message omits the text, which could be a key pasted by mistake
+     */
     static int parse(final String text) {
         if (text.equalsIgnoreCase(PLAIN_NAME)) {
             return PLAIN;
@@ -28,6 +32,6 @@ public final class KeyId {
         if (text.length() == DIGITS && text.chars().allMatch(HexFormat::isHexDigit)) {
             return HexFormat.fromHexDigits(text);
         }
-        throw new InvalidValueException("not the id of a key, which has " + DIGITS + " hexadecimal digits");
+        throw new InvalidValueException("invalid key id: expected " + DIGITS + " hexadecimal digits");
     }
 }

@@ -9,16 +9,17 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * The keys that a node is to have, as a key file lists them: one a line, the newest first; {@code plain} as the last where packets without
- * an envelope are sent and taken, too; {@code revoked} and an id, or {@code plain}, where a key ends at once; {@code #} begins a comment. Immutable, and shows
- * no key.
+ * The parsed contents of a key file. Immutable; {@code toString} reveals no key.
  *
- * @param keys newest first, without doubles
- * @param isPlain whether packets without an envelope are the oldest of them
- * @param revoked ids of keys that nobody may use any more
+ * <p>The file has one key per line, newest first. {@code plain} after the last key also permits unencrypted packets. {@code revoked}
+ * followed by a key id or {@code plain} disables that key without a grace period. {@code #} starts a comment.
+ *
+ * @param keys the distinct keys, newest first
+ * @param isPlain whether unencrypted packets are permitted
+ * @param revoked the ids of revoked keys
  */
 public record KeyList(List<SealKey> keys, boolean isPlain, Set<Integer> revoked) {
-    /** Keys at the most, {@code plain} included: so many are told to others. */
+    /** Maximum number of keys, including {@code plain}. An envelope announces at most this many. */
     public static final int MAX_KEYS = 4;
 
     private static final String REVOKED = "revoked";
@@ -38,7 +39,7 @@ public record KeyList(List<SealKey> keys, boolean isPlain, Set<Integer> revoked)
             if (first.equals(REVOKED) && words.length == 2) {
                 revoke(KeyId.parse(words[1]));
             } else if (words.length > 1) {
-                throw new InvalidValueException("one key a line, and # before a comment");
+                throw new InvalidValueException("unexpected text: write one key per line, and start comments with #");
             } else if (first.equals(KeyId.PLAIN_NAME)) {
                 requireNew(!isPlain);
                 requireNotRevoked(!revoked.contains(KeyId.PLAIN), KeyId.PLAIN);
@@ -53,13 +54,13 @@ public record KeyList(List<SealKey> keys, boolean isPlain, Set<Integer> revoked)
 
         private void add(final SealKey key) {
             if (isPlain) {
-                throw new InvalidValueException("a key below plain, which is the oldest: move plain to the end");
+                throw new InvalidValueException("plain must follow all keys: move plain to the end");
             }
             requireNew(!keys.contains(key));
             if (isListed(key.id())) {
-                // Packets name a key by its id alone. That chance is one in four thousand million.
+                // Packets identify a key only by its 32-bit id.
                 throw new InvalidValueException(
-                        "another key has the same id, make a new one, key=" + KeyId.text(key.id()));
+                        "another key has the same id: generate a new key, key=" + KeyId.text(key.id()));
             }
             requireNotRevoked(!revoked.contains(key.id()), key.id());
             keys.add(key);
@@ -76,27 +77,29 @@ public record KeyList(List<SealKey> keys, boolean isPlain, Set<Integer> revoked)
 
         private static void requireNew(final boolean isNew) {
             if (!isNew) {
-                throw new InvalidValueException("listed twice: remove one of them");
+                throw new InvalidValueException("the key is listed twice: remove one of the lines");
             }
         }
 
         private static void requireNotRevoked(final boolean isNot, final int id) {
             if (!isNot) {
-                throw new InvalidValueException("listed and revoked, remove one of the lines, key=" + KeyId.text(id));
+                throw new InvalidValueException(
+                        "the key is both listed and revoked: remove one of the lines, key=" + KeyId.text(id));
             }
         }
     }
 
-    /** Copies. */
+    /** Copies the collections. */
     public KeyList {
         keys = List.copyOf(keys);
         revoked = Set.copyOf(revoked);
     }
 
     /**
-     * @param text lines, however an editor saved them
-     * @throws InvalidValueException when there is no key, or a line is wrong: the message says which, and what is wrong, and shows nothing
-     *     of it
+     * Parses the text of a key file, with any line endings.
+     *
+     * @throws InvalidValueException if there is no key or a line is invalid. The message gives the line number, but never the
+     *     contents
      */
     public static KeyList parse(final String text) {
         final Reader reader = new Reader();
@@ -113,7 +116,7 @@ public record KeyList(List<SealKey> keys, boolean isPlain, Set<Integer> revoked)
             }
         }
         if (reader.keys.isEmpty() && !reader.isPlain) {
-            throw new InvalidValueException("no key: put one there, `gossip keygen` makes it");
+            throw new InvalidValueException("no key is listed: generate one with `gossip keygen`");
         }
         return new KeyList(reader.keys, reader.isPlain, reader.revoked);
     }

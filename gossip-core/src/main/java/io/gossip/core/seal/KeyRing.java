@@ -5,31 +5,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The keys that a node can use at present, over all its runs: those listed, and for a while those that are listed no more, since others may
- * not know yet. Packets without an envelope are the oldest key of all. One thread at a time.
+ * Holds the keys that a node can currently use, across stops and starts. A key that is removed from the list stays usable for a
+ * grace period, because peers may not have the new list yet. {@code plain} counts as the oldest key. Not thread-safe.
  */
 public final class KeyRing {
     private static final long LISTED = Long.MAX_VALUE;
 
     private final KeySupply supply;
     private final long graceNs;
-    /** Those with an envelope, newest first. */
-    final List<Held> held = new ArrayList<>();
-    /** Until when packets without an envelope are sent and taken: {@link #LISTED}, a time, or null for not at all. */
-    private Held plain;
+    /** The encryption keys, newest first. */
+    final List<Entry> held = new ArrayList<>();
+    /** The entry for unencrypted packets, or null if they are not permitted. */
+    private Entry plain;
 
     private int version;
 
-    /** One that can be used. */
-    static final class Held {
-        /** Null for packets without an envelope. */
+    /** A usable key with its expiry and last use. */
+    static final class Entry {
+        /** Null for {@code plain}. */
         final KeyCipher cipher;
 
-        private long untilNs = LISTED;
+        private long expiryNs = LISTED;
         private boolean wasUsed;
         private long usedNs;
 
-        Held(final KeyCipher cipher) {
+        Entry(final KeyCipher cipher) {
             this.cipher = cipher;
         }
 
@@ -37,91 +37,93 @@ public final class KeyRing {
             return cipher == null ? KeyId.PLAIN : cipher.id;
         }
 
-        /** @return whether it is listed no more, and ends before long */
-        boolean isLeaving() {
-            return untilNs != LISTED;
+        /** Returns whether the key is no longer listed and is in its grace period. */
+        boolean isExpiring() {
+            return expiryNs != LISTED;
         }
 
-        /** A packet came under it. */
+        /** Records that a packet was received with this key. */
         void onUse(final long nowNs) {
             wasUsed = true;
             usedNs = nowNs;
         }
 
-        /** @return when a packet came under it last; empty for never */
+        /** Returns when a packet was last received with this key, if ever. */
         Optional<Long> usedNs() {
             return wasUsed ? Optional.of(usedNs) : Optional.empty();
         }
 
-        /** @return when it ends; empty for one that is listed */
-        Optional<Long> untilNs() {
-            return untilNs == LISTED ? Optional.empty() : Optional.of(untilNs);
+        /** Returns the end of the grace period, or empty if the key is listed. */
+        Optional<Long> expiryNs() {
+            return expiryNs == LISTED ? Optional.empty() : Optional.of(expiryNs);
         }
     }
 
     /**
-     * @param first the keys to begin with
-     * @param supply asked for others all the time
-     * @param graceNs how long one that is listed no more can be used
+     * Creates a key ring.
+     *
+     * @param first the initial keys
+     * @param supply polled for new keys in every duty cycle
+     * @param graceNs how long a key stays usable after it is removed from the list
      */
     public KeyRing(final KeySet first, final KeySupply supply, final long graceNs) {
         this.supply = supply;
         this.graceNs = graceNs;
-        takeOver(first, 0);
+        apply(first, 0);
     }
 
-    /** Time has come to here: takes over what is new, and lets go of what is over. */
-    void at(final long nowNs) {
+    /** Applies a new key list, if there is one, and removes expired keys. */
+    void advance(final long nowNs) {
         final KeySet listed = supply.nextOrNull(nowNs);
         if (listed != null) {
-            takeOver(listed, nowNs);
+            apply(listed, nowNs);
             version++;
         }
-        if (isAnyOver(nowNs)) {
-            held.removeIf(key -> key.untilNs <= nowNs);
-            plain = plain != null && plain.untilNs <= nowNs ? null : plain;
+        if (isAnyExpired(nowNs)) {
+            held.removeIf(key -> key.expiryNs <= nowNs);
+            plain = plain != null && plain.expiryNs <= nowNs ? null : plain;
             version++;
         }
     }
 
-    private boolean isAnyOver(final long nowNs) {
+    private boolean isAnyExpired(final long nowNs) {
         for (int i = held.size() - 1; i >= 0; i--) {
-            if (held.get(i).untilNs <= nowNs) {
+            if (held.get(i).expiryNs <= nowNs) {
                 return true;
             }
         }
-        return plain != null && plain.untilNs <= nowNs;
+        return plain != null && plain.expiryNs <= nowNs;
     }
 
-    private void takeOver(final KeySet listed, final long nowNs) {
-        final List<Held> before = List.copyOf(held);
+    private void apply(final KeySet listed, final long nowNs) {
+        final List<Entry> before = List.copyOf(held);
         held.clear();
         for (final KeyCipher cipher : listed.keys()) {
-            final Held known = find(before, cipher.id);
-            held.add(known == null || !known.cipher.isSameKey(cipher) ? new Held(cipher) : known);
-            held.get(held.size() - 1).untilNs = LISTED;
+            final Entry known = find(before, cipher.id);
+            held.add(known == null || !known.cipher.isSameKey(cipher) ? new Entry(cipher) : known);
+            held.get(held.size() - 1).expiryNs = LISTED;
         }
-        for (final Held former : before) {
+        for (final Entry former : before) {
             if (find(held, former.id()) == null && !listed.revoked().contains(former.id())) {
-                leave(former, nowNs);
+                startGracePeriod(former, nowNs);
                 held.add(former);
             }
         }
         if (listed.isPlain()) {
-            plain = plain == null ? new Held(null) : plain;
-            plain.untilNs = LISTED;
+            plain = plain == null ? new Entry(null) : plain;
+            plain.expiryNs = LISTED;
         } else if (listed.revoked().contains(KeyId.PLAIN)) {
             plain = null;
         } else if (plain != null) {
-            leave(plain, nowNs);
+            startGracePeriod(plain, nowNs);
         }
     }
 
-    private void leave(final Held key, final long nowNs) {
-        key.untilNs = key.untilNs == LISTED ? nowNs + graceNs : key.untilNs;
+    private void startGracePeriod(final Entry key, final long nowNs) {
+        key.expiryNs = key.expiryNs == LISTED ? nowNs + graceNs : key.expiryNs;
     }
 
-    private static Held find(final List<Held> keys, final int id) {
+    private static Entry find(final List<Entry> keys, final int id) {
         for (int i = 0; i < keys.size(); i++) {
             if (keys.get(i).id() == id) {
                 return keys.get(i);
@@ -130,33 +132,33 @@ public final class KeyRing {
         return null;
     }
 
-    /** @return rises with each change of what can be used */
+    /** Returns a number that increases whenever the keys change. */
     int version() {
         return version;
     }
 
-    /** @return the key of that id, {@link KeyId#PLAIN} included; null when it cannot be used */
-    Held findOrNull(final int id) {
+    /** Returns the usable key with this id, which may be {@link KeyId#PLAIN}, or null. */
+    Entry findOrNull(final int id) {
         return id == KeyId.PLAIN ? plain : find(held, id);
     }
 
-    /** @return whether it can still be used */
-    boolean holds(final Held key) {
+    /** Returns whether the key is still usable. */
+    boolean holds(final Entry key) {
         return findOrNull(key.id()) == key;
     }
 
-    /** @return the newest key, which is plain only when there is no other */
-    Held newest() {
+    /** Returns the newest key, which is {@code plain} only if there is no other. */
+    Entry newest() {
         return held.isEmpty() ? plain : held.get(0);
     }
 
-    /** @return what whoever has any key in common with this node most likely has */
-    Held oldest() {
+    /** Returns the oldest key, which an unknown peer is most likely to have. */
+    Entry oldest() {
         return plain == null ? held.get(held.size() - 1) : plain;
     }
 
-    /** @return the newest key that both have; the oldest when there is none, or it is not known */
-    Held commonWith(final PeerSession peer) {
+    /** Returns the newest key that the peer has announced too, or else the oldest key. */
+    Entry commonWith(final PeerSession peer) {
         for (int i = 0; i < held.size(); i++) {
             if (peer.holds(held.get(i).id())) {
                 return held.get(i);
@@ -165,16 +167,16 @@ public final class KeyRing {
         return oldest();
     }
 
-    /** @return all, newest first, and plain as the last if it can be used */
-    List<Held> all() {
-        final List<Held> all = new ArrayList<>(held);
+    /** Returns all usable keys, newest first, including {@code plain}. */
+    List<Entry> all() {
+        final List<Entry> all = new ArrayList<>(held);
         if (plain != null) {
             all.add(plain);
         }
         return all;
     }
 
-    /** Copies the ids of the newest ones, plain among them. */
+    /** Copies as many ids as fit, newest first and including {@code plain}, and returns their number. */
     int copyIds(final int[] ids) {
         int count = 0;
         for (; count < held.size() && count < ids.length; count++) {
@@ -190,7 +192,7 @@ public final class KeyRing {
     @Override
     public String toString() {
         final StringBuilder ids = new StringBuilder();
-        for (final Held key : held) {
+        for (final Entry key : held) {
             ids.append(ids.isEmpty() ? "" : ", ").append(key.cipher);
         }
         if (plain != null) {

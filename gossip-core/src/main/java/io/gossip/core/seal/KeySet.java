@@ -5,31 +5,32 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a {@link KeyList} lists, ready for use: made where there is time for it, and handed to the thread that seals.
+ * A {@link KeyList} with initialised ciphers. Initialisation can be slow, so it is done outside the protocol thread.
  *
- * @param keys newest first
- * @param isPlain whether packets without an envelope are the oldest of them
- * @param revoked ids of keys that nobody may use any more
+ * @param keys the ciphers, newest first
+ * @param isPlain whether unencrypted packets are permitted
+ * @param revoked the ids of revoked keys
  */
 public record KeySet(List<KeyCipher> keys, boolean isPlain, Set<Integer> revoked) {
-    /** Copies. */
+    /** Copies the collections. */
     public KeySet {
         keys = List.copyOf(keys);
         revoked = Set.copyOf(revoked);
     }
 
     /**
-     * @param list what to make ready
-     * @param ciphers makes one of a key, or gives the one that nodes of the same thread have
+     * Creates the set for a list.
+     *
+     * @param ciphers creates the cipher for a key, or returns one that nodes on the same thread share
      */
     public static KeySet of(final KeyList list, final Function<SealKey, KeyCipher> ciphers) {
         return new KeySet(list.keys().stream().map(ciphers).toList(), list.isPlain(), list.revoked());
     }
 
     /**
-     * The same with ciphers of its own, for a process that may not have used any yet.
+     * Tests the JVM's AES implementation, and then creates a set with new ciphers.
      *
-     * @throws io.gossip.GossipException when this JVM's are no good
+     * @throws io.gossip.GossipException if AES is unavailable or gives wrong results
      */
     public static KeySet checked(final KeyList list) {
         AesSiv.selfTest();

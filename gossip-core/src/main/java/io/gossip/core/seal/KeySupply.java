@@ -1,13 +1,13 @@
 package io.gossip.core.seal;
 
-/** Where the keys of a node come from, which is the only truth about them. */
+/** Supplies changes of a node's keys. A node never obtains keys from any other source. */
 @FunctionalInterface
 public interface KeySupply {
     /**
-     * Asked in each duty cycle, on the thread that seals.
+     * Polls for a change. The protocol thread calls this in every duty cycle.
      *
-     * @param nowNs the present
-     * @return all keys from now on; null when they are the same as before
+     * @param nowNs the current monotonic time
+     * @return the complete new set of keys, or null if it is unchanged
      */
     KeySet nextOrNull(long nowNs);
 }

@@ -10,27 +10,27 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Counts who has which key. */
+/** Reports which members hold and use each key, so that an operator can follow a key rotation. */
 final class KeyUsage {
     private KeyUsage() {}
 
     /**
-     * On the thread that seals.
+     * Returns the usage of each key, newest first. Protocol thread only.
      *
-     * @param others members that are up, this node apart, and where they are
+     * @param others the addresses of the other members that are up
      */
     static List<KeyUse> take(
             final KeyRing ring,
-            final SessionTable peers,
+            final SessionTable sessions,
             final NodeId self,
             final Map<NodeId, NodeAddress> others,
             final long nowNs) {
         final List<KeyUse> uses = new ArrayList<>();
-        for (final KeyRing.Held key : ring.all()) {
+        for (final KeyRing.Entry key : ring.all()) {
             final Set<NodeId> users = new HashSet<>();
             final Set<NodeId> holders = new HashSet<>(Set.of(self));
             others.forEach((member, address) -> {
-                final PeerSession peer = peers.atOrNull(address);
+                final PeerSession peer = sessions.atOrNull(address);
                 if (peer != null && peer.holds(key.id())) {
                     holders.add(member);
                 }
@@ -43,7 +43,7 @@ final class KeyUsage {
             }
             uses.add(new KeyUse(
                     KeyId.text(key.id()),
-                    key.untilNs().map(until -> Duration.ofNanos(until - nowNs)),
+                    key.expiryNs().map(until -> Duration.ofNanos(until - nowNs)),
                     key.usedNs().map(used -> Duration.ofNanos(nowNs - used)),
                     users,
                     holders));

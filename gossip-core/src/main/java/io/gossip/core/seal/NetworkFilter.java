@@ -19,12 +19,12 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
-/** Drops unread what does not come from one of some networks. Leaves no garbage for sources that it has seen before. */
+/** Drops packets from outside the allowed networks before they are parsed. Does not allocate for a cached source address. */
 public final class NetworkFilter extends TransportLayer {
-    /** Sources whose verdict is remembered; strangers can make up any number. */
+    /** Bounds the cache, because source addresses can be spoofed. */
     private static final int MAX_SOURCES = 4_096;
 
-    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final List<IpNetwork> networks;
     private final NanoClock clock;
@@ -34,14 +34,13 @@ public final class NetworkFilter extends TransportLayer {
     private final PacketHandler incoming = this::onPacket;
     private PacketHandler handler;
     private boolean hasReported;
-    private long nextNs;
+    private long nextReportNs;
 
     /**
-     * @param transport what is underneath
-     * @param networks those whose packets are taken
-     * @param clock monotonic
-     * @param counters where the others are counted
-     * @param findings where people are told of them
+     * Wraps a transport.
+     *
+     * @param networks the networks whose packets are accepted
+     * @param clock a monotonic clock
      */
     public NetworkFilter(
             final Transport transport,
@@ -76,16 +75,16 @@ public final class NetworkFilter extends TransportLayer {
         }
     }
 
-    /** Often enough that it stands while it goes on, and no work for whoever floods this node. */
+    /** Reports often enough to keep the finding active, but rarely enough that a flood causes no extra work. */
     private void report(final NodeAddress source, final long nowNs) {
-        if (!hasReported || nowNs >= nextNs) {
+        if (!hasReported || nowNs >= nextReportNs) {
             hasReported = true;
-            nextNs = nowNs + PAUSE_NS;
+            nextReportNs = nowNs + REPORT_INTERVAL_NS;
             findings.report(
                     new Finding(
                             FindingCode.OTHER_NETWORK,
                             source.toString(),
-                            source + " sends packets, and is in none of the allowedNetworks"),
+                            source + " sends packets from outside the allowedNetworks"),
                     nowNs);
         }
     }

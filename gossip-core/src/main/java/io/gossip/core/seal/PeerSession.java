@@ -6,129 +6,129 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What is known of a run of somebody else's transport that has proven to be no replay. */
+/** State of a peer's session that has responded to a challenge: its replay windows, keys and addresses. Not thread-safe. */
 final class PeerSession {
-    /** Packets that tell it of a change: one that gets through is enough. */
-    private static final int TELLINGS = 8;
-    /** Above all numbers. */
+    /** Number of packets that repeat a key announcement, in case some are lost. */
+    private static final int KEY_ANNOUNCEMENTS = 8;
+    /** Greater than every sequence number. */
     private static final long NO_NUMBER = Long.MAX_VALUE;
 
-    final long run;
-    /** For each key under which something came; mostly there is one. */
-    private final List<Seen> seen = new ArrayList<>(1);
+    final long sessionId;
+    /** One entry for each key that the peer has used, usually one. */
+    private final List<KeyWindows> windows = new ArrayList<>(1);
 
     private final int[] keys = new int[KeyList.MAX_KEYS];
     private int keyCount;
-    /** When the last question was asked that it has answered. */
-    private long provenNs;
-    /** The key of that answer, null when it does not count any more. */
-    private KeyRing.Held provenUnder;
-    /** The number of that answer, with which datagrams begin to count. */
+    /** When the newest nonce that the peer has echoed was first issued. */
+    private long verifiedNs;
+    /** The key of that response, or null if the verification has been invalidated. */
+    private KeyRing.Entry verifiedKey;
+    /** The sequence number of that response. Datagrams that are a whole replay window older are stale. */
     private long packetsFrom = NO_NUMBER;
-    /** The same of the answer before: messages may be long under way. */
+    /** The same limit for the reliable lane. It lags by one response, because a message can be in transit for a long time. */
     private long messagesFrom = NO_NUMBER;
 
-    private long heardNs;
-    /** Where its datagrams come from, or null. */
+    private long lastReceivedNs;
+    /** The source address of the peer's datagrams, or null. */
     private NodeAddress source;
-    /** Whether nobody else was heard there since. */
-    private boolean isFound;
-    /** Where it says it is, or null. */
-    private NodeAddress told;
-    /** Whether it has said of a packet that it is for this node. */
+    /** Whether the session table still maps the source address to this session. */
+    private boolean isIndexed;
+    /** The address that the peer has announced, or null. */
+    private NodeAddress advertisedAddress;
+    /** Whether the peer has addressed a packet to this node's session. */
     private boolean knowsThisNode;
-    /** Packets to it that still tell this node's keys. */
-    private int tellings;
+    /** Number of further packets to the peer that will announce this node's keys. */
+    private int announcementsLeft;
 
-    /** The numbers that came under one key. Those of another say nothing about them: somebody may have had it who should not. */
-    private static final class Seen {
-        private final KeyRing.Held key;
+    /** The replay windows for one key. Keys do not share windows, so a compromised key cannot advance those of another. */
+    private static final class KeyWindows {
+        private final KeyRing.Entry key;
         private final ReplayWindow packets = new ReplayWindow();
         private final ReplayWindow messages = new ReplayWindow();
 
-        Seen(final KeyRing.Held key) {
+        KeyWindows(final KeyRing.Entry key) {
             this.key = key;
         }
     }
 
-    PeerSession(final long run) {
-        this.run = run;
+    PeerSession(final long sessionId) {
+        this.sessionId = sessionId;
     }
 
     /**
-     * It has answered a question.
+     * Records a valid response to a challenge.
      *
-     * @param askedNs when that was asked: it was there later
-     * @param key of the answer
-     * @param number of the answer
-     * @param freshNs how long an answer is good for, at the most twice that time
+     * @param issuedNs when the nonce was first issued; the peer was alive after that time
+     * @param key the key of the response
+     * @param number the sequence number of the response
+     * @param freshNs the interval between challenges
      */
-    void prove(final long askedNs, final KeyRing.Held key, final long number, final long freshNs) {
-        if (provenUnder == null || askedNs > provenNs) {
-            // After a long silence the answer before says nothing of how old a message is.
-            messagesFrom = isBelieved(askedNs, freshNs) ? Math.min(packetsFrom, number) : number;
+    void onVerified(final long issuedNs, final KeyRing.Entry key, final long number, final long freshNs) {
+        if (verifiedKey == null || issuedNs > verifiedNs) {
+            // If the previous verification has expired, it no longer bounds the age of a message.
+            messagesFrom = isVerified(issuedNs, freshNs) ? Math.min(packetsFrom, number) : number;
             packetsFrom = number;
-            provenNs = askedNs;
-            provenUnder = key;
+            verifiedNs = issuedNs;
+            verifiedKey = key;
         }
     }
 
-    /** What it has proven may be long ago: it is to answer anew before it is believed. */
-    void doubt() {
-        provenUnder = null;
+    /** Requires a new response to a challenge before further packets are accepted. */
+    void invalidate() {
+        verifiedKey = null;
     }
 
-    /** @return whether it is certain to have been there within twice that time */
-    boolean isBelieved(final long nowNs, final long freshNs) {
-        return provenUnder != null && nowNs - provenNs <= 2 * freshNs;
+    /** Returns whether the peer has echoed a nonce that was issued within twice {@code freshNs}. */
+    boolean isVerified(final long nowNs, final long freshNs) {
+        return verifiedKey != null && nowNs - verifiedNs <= 2 * freshNs;
     }
 
-    /** @return whether a packet to it under that key is to ask it again */
-    boolean isToBeAsked(final long nowNs, final long freshNs, final KeyRing.Held key) {
-        return provenUnder == null
-                || nowNs - provenNs > freshNs
-                // What it has proven ends with the key.
-                || (provenUnder.isLeaving() && !key.isLeaving());
+    /** Returns whether the next packet to the peer, encrypted with the given key, should carry a challenge. */
+    boolean needsChallenge(final long nowNs, final long freshNs, final KeyRing.Entry key) {
+        return verifiedKey == null
+                || nowNs - verifiedNs > freshNs
+                // A verification expires with its key, so renew it with a key that stays.
+                || (verifiedKey.isExpiring() && !key.isExpiring());
     }
 
-    /** @return whether that number is far below those that count */
-    boolean isOver(final Lane lane, final long number) {
+    /** Returns whether the sequence number precedes the lane's limit by at least a replay window. */
+    boolean isStale(final Lane lane, final long number) {
         return (lane == Lane.BEST_EFFORT ? packetsFrom : messagesFrom) - number >= ReplayWindow.SPAN;
     }
 
-    /** @return whether the packet has not come before */
-    boolean tryAdd(final Lane lane, final KeyRing.Held key, final long number) {
-        final Seen under = seenUnder(key);
-        return (lane == Lane.BEST_EFFORT ? under.packets : under.messages).tryAdd(number);
+    /** Adds the sequence number to the replay window and returns whether it is new. */
+    boolean tryAdd(final Lane lane, final KeyRing.Entry key, final long number) {
+        final KeyWindows ofKey = windowsOf(key);
+        return (lane == Lane.BEST_EFFORT ? ofKey.packets : ofKey.messages).tryAdd(number);
     }
 
-    private Seen seenUnder(final KeyRing.Held key) {
-        for (int i = 0; i < seen.size(); i++) {
-            if (seen.get(i).key == key) {
-                return seen.get(i);
+    private KeyWindows windowsOf(final KeyRing.Entry key) {
+        for (int i = 0; i < windows.size(); i++) {
+            if (windows.get(i).key == key) {
+                return windows.get(i);
             }
         }
-        final Seen first = new Seen(key);
-        seen.add(first);
+        final KeyWindows first = new KeyWindows(key);
+        windows.add(first);
         return first;
     }
 
-    /** Forgets what it has shown under keys that have ended. */
-    void forget(final Predicate<KeyRing.Held> hasEnded) {
-        seen.removeIf(under -> hasEnded.test(under.key));
-        if (provenUnder != null && hasEnded.test(provenUnder)) {
-            provenUnder = null;
+    /** Discards the replay windows and the verification that belong to expired keys. */
+    void forget(final Predicate<KeyRing.Entry> hasExpired) {
+        windows.removeIf(ofKey -> hasExpired.test(ofKey.key));
+        if (verifiedKey != null && hasExpired.test(verifiedKey)) {
+            verifiedKey = null;
             packetsFrom = NO_NUMBER;
             messagesFrom = NO_NUMBER;
         }
     }
 
-    void onHeard(final long nowNs) {
-        heardNs = nowNs;
+    void onReceived(final long nowNs) {
+        lastReceivedNs = nowNs;
     }
 
-    long heardNs() {
-        return heardNs;
+    long lastReceivedNs() {
+        return lastReceivedNs;
     }
 
     NodeAddress source() {
@@ -139,34 +139,32 @@ final class PeerSession {
         source = value;
     }
 
-    /** @return whether looking there leads to it */
-    boolean isFound() {
-        return isFound;
+    boolean isIndexed() {
+        return isIndexed;
     }
 
-    void found(final boolean value) {
-        isFound = value;
+    void indexed(final boolean value) {
+        isIndexed = value;
     }
 
-    NodeAddress told() {
-        return told;
+    NodeAddress advertisedAddress() {
+        return advertisedAddress;
     }
 
-    void told(final NodeAddress value) {
-        told = value;
+    void advertisedAddress(final NodeAddress value) {
+        advertisedAddress = value;
     }
 
     boolean knowsThisNode() {
         return knowsThisNode;
     }
 
-    /** It has said of a packet that it is for this node. */
-    void onNamed() {
+    void onAddressedToThisNode() {
         knowsThisNode = true;
     }
 
-    /** It has told its keys. */
-    void takeKeys(final Envelope envelope) {
+    /** Stores the key ids that the peer has announced. */
+    void updateKeys(final Envelope envelope) {
         keyCount = envelope.keyCount();
         for (int i = 0; i < keyCount; i++) {
             keys[i] = envelope.key(i);
@@ -182,13 +180,13 @@ final class PeerSession {
         return false;
     }
 
-    /** This node's keys have changed, or it does not go by them. */
-    void tell() {
-        tellings = TELLINGS;
+    /** Schedules an announcement of this node's keys, because they have changed or the peer uses an outdated one. */
+    void announceKeys() {
+        announcementsLeft = KEY_ANNOUNCEMENTS;
     }
 
-    /** @return whether the next packet to it tells this node's keys */
-    boolean tryTell() {
-        return tellings > 0 && tellings-- > 0;
+    /** Returns whether the next packet should announce this node's keys, and counts the announcement. */
+    boolean tryAnnounceKeys() {
+        return announcementsLeft > 0 && announcementsLeft-- > 0;
     }
 }

@@ -12,45 +12,45 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Packets of runs that have still to show that they are no replay, kept until then: few of each run, of few runs, the oldest of which give way. */
+/** Buffers the packets of sessions that have not yet responded to a challenge. When it is full, the oldest session is evicted. */
 final class PendingPackets {
-    /** Runs at the most. */
-    static final int MAX_RUNS = 256;
-    /** Packets of each. */
+    /** Maximum number of unverified sessions. */
+    static final int MAX_SESSIONS = 256;
+    /** Maximum number of packets per session. */
     static final int MAX_PACKETS = 8;
-    /** Bytes of all together. */
+    /** Maximum total length of all packets. */
     static final int MAX_BYTES = 4 << 20;
 
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long CHALLENGE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private final Map<Long, Waiting> runs = new LinkedHashMap<>();
+    private final Map<Long, Waiting> bySessionId = new LinkedHashMap<>();
     private int bytes;
 
-    /** A packet as its receiver would have got it, and the key that it came under. */
-    record Packet(Lane lane, NodeAddress source, KeyRing.Held key, long number, NioBuffer bytes) {}
+    /** A decrypted packet and the key that authenticated it. */
+    record Packet(Lane lane, NodeAddress source, KeyRing.Entry key, long number, NioBuffer bytes) {}
 
     private static final class Waiting {
         private final List<Packet> packets = new ArrayList<>();
-        private long askNs = Long.MIN_VALUE;
+        private long nextChallengeNs = Long.MIN_VALUE;
     }
 
     /**
-     * Keeps a packet, if it is a new one and there is room.
+     * Buffers a packet, unless it is empty, a duplicate or exceeds a limit.
      *
-     * @param from where the packet begins in the array
-     * @param to where it ends; nothing is kept of an empty one
-     * @return how many packets had to give way, this one perhaps among them
+     * @param from the start of the packet in the array
+     * @param to the exclusive end of the packet
+     * @return the number of packets dropped for lack of space, which may include this one
      */
     int hold(
-            final long run,
+            final long sessionId,
             final long number,
             final Lane lane,
             final NodeAddress source,
-            final KeyRing.Held key,
+            final KeyRing.Entry key,
             final byte[] array,
             final int from,
             final int to) {
-        final Waiting waiting = runs.computeIfAbsent(run, unknown -> new Waiting());
+        final Waiting waiting = bySessionId.computeIfAbsent(sessionId, unknown -> new Waiting());
         int dropped = dropSurplus();
         if (from == to || waiting.packets.stream().anyMatch(held -> held.number() == number)) {
             return dropped;
@@ -68,31 +68,31 @@ final class PendingPackets {
     }
 
     private int dropSurplus() {
-        return runs.size() > MAX_RUNS ? dropOldest() : 0;
+        return bySessionId.size() > MAX_SESSIONS ? dropOldest() : 0;
     }
 
     private int dropOldest() {
-        final Iterator<Waiting> all = runs.values().iterator();
+        final Iterator<Waiting> all = bySessionId.values().iterator();
         final List<Packet> packets = all.next().packets;
         all.remove();
         packets.forEach(packet -> bytes -= packet.bytes().capacity());
         return packets.size();
     }
 
-    /** @return whether the run is to be asked now: not more often than each 50 ms, however often it comes */
-    boolean tryAsk(final long run, final long nowNs) {
-        final Waiting waiting = runs.computeIfAbsent(run, unknown -> new Waiting());
+    /** Returns whether the session may be challenged now, which is at most once in 50 ms. */
+    boolean tryChallenge(final long sessionId, final long nowNs) {
+        final Waiting waiting = bySessionId.computeIfAbsent(sessionId, unknown -> new Waiting());
         dropSurplus();
-        if (waiting.askNs > nowNs) {
+        if (waiting.nextChallengeNs > nowNs) {
             return false;
         }
-        waiting.askNs = nowNs + PAUSE_NS;
+        waiting.nextChallengeNs = nowNs + CHALLENGE_INTERVAL_NS;
         return true;
     }
 
-    /** @return what was held of a run, in the order of its arrival; it is held no more */
-    List<Packet> take(final long run) {
-        final Waiting waiting = runs.remove(run);
+    /** Removes and returns the packets of a session, in order of arrival. */
+    List<Packet> take(final long sessionId) {
+        final Waiting waiting = bySessionId.remove(sessionId);
         if (waiting == null) {
             return List.of();
         }
@@ -100,12 +100,12 @@ final class PendingPackets {
         return waiting.packets;
     }
 
-    /** Drops what came under keys that have ended. @return how many packets */
-    int forget(final Predicate<KeyRing.Held> hasEnded) {
+    /** Drops the packets of expired keys and returns their number. */
+    int forget(final Predicate<KeyRing.Entry> hasExpired) {
         int dropped = 0;
-        for (final Waiting waiting : runs.values()) {
+        for (final Waiting waiting : bySessionId.values()) {
             for (int i = waiting.packets.size() - 1; i >= 0; i--) {
-                if (hasEnded.test(waiting.packets.get(i).key())) {
+                if (hasExpired.test(waiting.packets.get(i).key())) {
                     bytes -= waiting.packets.remove(i).bytes().capacity();
                     dropped++;
                 }

@@ -2,31 +2,31 @@ package io.gossip.core.seal;
 
 import io.gossip.spi.Lane;
 
-/**
- * The rules that make a recorded packet worthless to whoever sends it again, apart from the cipher. In a class of their own, so that tests
- * can switch each off and see that it is missed. Stateless.
- */
+/** The checks that reject replayed packets. They are separate methods so that tests can disable each one and show that it is needed. */
 class ReplayRules {
-    /** @return whether that packet of a peer is from before the time that its lane looks back to */
-    boolean isOver(final PeerSession peer, final Lane lane, final long number) {
-        return peer.isOver(lane, number);
+    /** Returns whether the packet is too old for the session's latest verification (rule F4). */
+    boolean isStale(final PeerSession peer, final Lane lane, final long number) {
+        return peer.isStale(lane, number);
     }
 
-    /** @return whether a packet says that it is for somebody, and this node is not the one */
-    boolean isForAnother(final Envelope envelope, final Sealer own, final ChallengeNonces asked) {
-        return envelope.hasAnswer() && !own.isOwnRun(envelope.answer()) && !asked.isLate(envelope.answer());
+    /** Returns whether a packet without a valid response is bound to another receiver (rule F6). */
+    boolean isMisdirected(final Envelope envelope, final Sealer sealer, final ChallengeNonces nonces) {
+        return envelope.hasResponse()
+                && !sealer.isOwnSession(envelope.response())
+                && !nonces.isLate(envelope.response());
     }
 
-    /** @return whether a key cannot be used any more, and with it all that came under it */
-    boolean hasEnded(final KeyRing.Held key, final KeyRing ring) {
+    /** Returns whether the key, and with it all state that it authenticated, has expired (rule K5). */
+    boolean hasExpired(final KeyRing.Entry key, final KeyRing ring) {
         return !ring.holds(key);
     }
 
     /**
-     * @param isAnswer whether a datagram answers a question of this node; a copy that somebody else sends seldom does
-     * @return whether its sender is where it came from
+     * Returns whether the source of a datagram may become the peer's address (rule F7).
+     *
+     * @param isResponse whether the datagram responds to a challenge of this node, which a copied packet rarely does
      */
-    boolean showsPlace(final boolean isAnswer) {
-        return isAnswer;
+    boolean confirmsAddress(final boolean isResponse) {
+        return isResponse;
     }
 }

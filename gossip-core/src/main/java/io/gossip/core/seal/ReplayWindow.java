@@ -1,20 +1,20 @@
 package io.gossip.core.seal;
 
 /**
- * Which numbers of packets have come: the highest, and which of the {@value #SPAN} up to it. What is further below counts as seen. As in
- * RFC 6479, for packets that overtake each other, and for none that comes again.
+ * A sliding window over the latest {@value #SPAN} sequence numbers, as in RFC 6479. It accepts reordered packets, and rejects
+ * duplicates and numbers below the window.
  */
 final class ReplayWindow {
-    /** Numbers that are remembered one by one. */
+    /** The size of the window. */
     static final int SPAN = 2 * Long.SIZE;
 
     private long highest;
-    /** Bit n: the number n below the highest. */
+    /** Bit n is set if the number {@code highest - n} was received. {@code far} holds the next 64 bits. */
     private long near;
 
     private long far;
 
-    /** @return whether the number is a new one; from now on it is none */
+    /** Marks the number as received and returns whether it is new. */
     boolean tryAdd(final long number) {
         if (number > highest) {
             shift(number - highest);

@@ -3,24 +3,24 @@ package io.gossip.core.seal;
 import io.gossip.spi.NioBuffer;
 import java.util.concurrent.TimeUnit;
 
-/** Memory on the heap for one packet at a time, which ciphers need. What a long message took is given back after a while. */
+/** A reusable heap buffer for the cipher. It grows for a long message, and shrinks after ten seconds without one. */
 final class ScratchBuffer {
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    private final int usual;
+    private final int minCapacity;
     private NioBuffer buffer;
-    private long lastNs;
+    private long lastLargeUseNs;
 
-    /** @param usual bytes that are kept */
-    ScratchBuffer(final int usual) {
-        this.usual = usual;
-        buffer = NioBuffer.allocate(usual);
+    /** Creates a buffer that never shrinks below the given number of bytes. */
+    ScratchBuffer(final int minCapacity) {
+        this.minCapacity = minCapacity;
+        buffer = NioBuffer.allocate(minCapacity);
     }
 
-    /** @return at least so many bytes, the same memory as long as it is enough */
+    /** Returns a buffer of at least the given length. Its contents are valid until the next call. */
     NioBuffer of(final int length, final long nowNs) {
-        if (length > usual) {
-            lastNs = nowNs;
+        if (length > minCapacity) {
+            lastLargeUseNs = nowNs;
         }
         if (length > buffer.capacity()) {
             buffer = NioBuffer.allocate(length);
@@ -28,10 +28,10 @@ final class ScratchBuffer {
         return buffer;
     }
 
-    /** Time has come to here. */
-    void at(final long nowNs) {
-        if (buffer.capacity() > usual && nowNs - lastNs > IDLE_NS) {
-            buffer = NioBuffer.allocate(usual);
+    /** Shrinks the buffer if its extra capacity has been idle. */
+    void advance(final long nowNs) {
+        if (buffer.capacity() > minCapacity && nowNs - lastLargeUseNs > IDLE_NS) {
+            buffer = NioBuffer.allocate(minCapacity);
         }
     }
 }

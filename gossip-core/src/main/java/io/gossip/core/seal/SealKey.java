@@ -9,11 +9,11 @@ import java.util.Base64;
 import java.util.zip.CRC32C;
 
 /**
- * The secret that the nodes of a cluster share. Nothing but {@link #text} shows it: it prints as its id, which follows from it and
- * tells nothing of it. Immutable.
+ * A secret that the nodes of a cluster share. Only {@link #text} reveals it; {@link #toString} returns the id, which is derived by a
+ * one-way function. Immutable.
  */
 public final class SealKey {
-    /** What each begins with in text; the digit names the cipher. */
+    /** The prefix of a key's text form. The digit identifies the cipher. */
     public static final String PREFIX = "gossip1:";
     /** Random bytes in a key. */
     public static final int SECRET_LENGTH = 32;
@@ -24,7 +24,7 @@ public final class SealKey {
     private final byte[] secret;
     private final int id;
 
-    /** @param secret {@value #SECRET_LENGTH} random bytes, copied */
+    /** Creates a key from a copy of {@value #SECRET_LENGTH} random bytes. */
     public SealKey(final byte[] secret) {
         if (secret.length != SECRET_LENGTH) {
             throw new InvalidValueException("a key has " + SECRET_LENGTH + " bytes, length=" + secret.length);
@@ -32,14 +32,14 @@ public final class SealKey {
         this.secret = secret.clone();
         final int derived =
                 buffer(Hkdf.derive(secret, "gossip id", Integer.BYTES)).getInt();
-        // 0 stands for packets without an envelope.
+        // 0 is reserved for unencrypted packets.
         this.id = derived == 0 ? 1 : derived;
     }
 
     /**
-     * The inverse of {@link #text}.
+     * Parses the result of {@link #text}.
      *
-     * @throws InvalidValueException when it is none; the message says what is wrong, and shows nothing of it
+     * @throws InvalidValueException if the text is not a key. The message never contains the text
      */
     public static SealKey parse(final String text) {
         if (!text.startsWith(PREFIX)) {
@@ -47,13 +47,12 @@ public final class SealKey {
         }
         final int length = text.length() - PREFIX.length();
         if (length != TEXT_LENGTH) {
-            throw new InvalidValueException("not a gossip key, it has " + length + " characters behind " + PREFIX
+            throw new InvalidValueException("not a gossip key, it has " + length + " characters after " + PREFIX
                     + " and should have " + TEXT_LENGTH + ": copy all of it");
         }
         final byte[] bytes = decoded(text.substring(PREFIX.length()));
         if (bytes.length != SECRET_LENGTH + Integer.BYTES) {
-            throw new InvalidValueException(
-                    "not a gossip key, it has a character that no key has: copy it as it was printed");
+            throw new InvalidValueException("not a gossip key, it has an invalid character: copy it as it was printed");
         }
         final byte[] secret = new byte[SECRET_LENGTH];
         final ByteBuffer read = buffer(bytes).get(secret);
@@ -63,7 +62,7 @@ public final class SealKey {
         return new SealKey(secret);
     }
 
-    /** @return nothing, or too little, when a character is none of a key; an exception with a cause would show it */
+    /** Returns an empty array for invalid Base64. The decoder's exception is dropped, because it quotes a character of the key. */
     private static byte[] decoded(final String text) {
         try {
             return Base64.getUrlDecoder().decode(text);
@@ -72,19 +71,19 @@ public final class SealKey {
         }
     }
 
-    /** @return the key itself: whoever reads it can read and write all that it protects */
+    /** Returns the secret in text form. It permits reading and forging all traffic that the key protects. */
     public String text() {
         final byte[] bytes = Arrays.copyOf(secret, SECRET_LENGTH + Integer.BYTES);
         buffer(bytes).putInt(SECRET_LENGTH, checksum(secret));
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** @return what packets name it by; never 0 */
+    /** Returns the id by which packets refer to this key, never 0. */
     public int id() {
         return id;
     }
 
-    /** @return a cipher under this key, for one thread */
+    /** Returns a new cipher for this key. */
     AesSiv cipher() {
         return new AesSiv(Hkdf.derive(secret, "gossip siv", SIV_KEY_LENGTH));
     }
@@ -109,7 +108,7 @@ public final class SealKey {
         return Arrays.hashCode(secret);
     }
 
-    /** The id, as people are told it. */
+    /** Returns the formatted id. */
     @Override
     public String toString() {
         return KeyId.text(id);

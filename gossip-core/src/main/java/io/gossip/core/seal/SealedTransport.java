@@ -23,50 +23,50 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A transport that nobody without a key can read, write to, or feed with what was recorded. The rules are in the description of this package.
- * What it is given to send are packets as {@link io.gossip.core.wire.PacketEncoder} makes them.
+ * A transport layer that encrypts and authenticates packets, and rejects replays. The package description states the rules. Outgoing
+ * packets must have the format of {@link io.gossip.core.wire.PacketEncoder}.
  *
- * <p>Threads as {@link Transport} says. Allocates nothing for packets to and from peers that it knows, nor for those that it refuses.
+ * <p>The threading rules of {@link Transport} apply. The layer does not allocate for packets of verified sessions, or for packets
+ * that it rejects.
  */
 public final class SealedTransport extends TransportLayer {
     private final NanoClock clock;
     private final KeyRing ring;
     private final SealSettings settings;
     private final NodeCounters counters;
-    private final StrangeKeys strange;
+    private final StrangeKeys reporter;
     private final ReplayRules rules;
-    private final ChallengeNonces questions;
-    private final SessionTable peers;
+    private final ChallengeNonces nonces;
+    private final SessionTable sessions;
     private final Sealer sealer;
-    private final PendingPackets unproven = new PendingPackets();
+    private final PendingPackets pending = new PendingPackets();
     private final Envelope envelope = new Envelope();
     private final ScratchBuffer packets;
     private final ScratchBuffer messages = new ScratchBuffer(0);
     private final CRC32C checksum = new CRC32C();
-    /** What there was no room for in a poll. */
+    /** Accepted packets that exceeded the limit of a poll. */
     private final Deque<PendingPackets.Packet> waiting = new ArrayDeque<>();
 
     private final PacketHandler incoming = this::onPacket;
     private PacketHandler handler;
-    private int room;
+    private int remaining;
     private long nowNs;
-    /** How long the clock has stood still while time went on. */
+    /** Total time for which the machine was suspended and the monotonic clock did not advance. */
     private long suspendedNs;
 
-    private boolean hasLeapt;
-    private long heardNs;
-    private int toldVersion;
-    private long lives;
+    private boolean hasClockJumped;
+    private long lastReceivedNs;
+    private int announcedKeyVersion;
+    private long outbidCount;
     private volatile boolean isClosed;
 
     /**
-     * @param transport carries what is sealed; closed with this
-     * @param ring the node's keys
-     * @param settings bounds and times
-     * @param clock monotonic
-     * @param entropy 64 bits that nobody can guess, drawn from outside of the process each time
-     * @param counters the node's
-     * @param strange told of keys that this node does not have
+     * Wraps a transport.
+     *
+     * @param transport carries the encrypted packets, and is closed with this layer
+     * @param clock a monotonic clock
+     * @param entropy supplies 64 unpredictable bits from outside the process on every call
+     * @param reporter reports packets with unknown keys
      */
     public SealedTransport(
             final Transport transport,
@@ -75,8 +75,8 @@ public final class SealedTransport extends TransportLayer {
             final NanoClock clock,
             final LongSupplier entropy,
             final NodeCounters counters,
-            final StrangeKeys strange) {
-        this(transport, ring, settings, clock, entropy, counters, strange, new ReplayRules());
+            final StrangeKeys reporter) {
+        this(transport, ring, settings, clock, entropy, counters, reporter, new ReplayRules());
     }
 
     SealedTransport(
@@ -86,40 +86,40 @@ public final class SealedTransport extends TransportLayer {
             final NanoClock clock,
             final LongSupplier entropy,
             final NodeCounters counters,
-            final StrangeKeys strange,
+            final StrangeKeys reporter,
             final ReplayRules rules) {
         super(transport);
         this.clock = clock;
         this.ring = ring;
         this.settings = settings;
         this.counters = counters;
-        this.strange = strange;
+        this.reporter = reporter;
         this.rules = rules;
-        this.questions = new ChallengeNonces(entropy);
-        this.peers = new SessionTable(settings.maxPeers(), transport);
-        this.sealer = new Sealer(transport, ring, peers, questions, settings, counters, strange, entropy);
+        this.nonces = new ChallengeNonces(entropy);
+        this.sessions = new SessionTable(settings.maxPeers(), transport);
+        this.sealer = new Sealer(transport, ring, sessions, nonces, settings, counters, reporter, entropy);
         this.packets = new ScratchBuffer(transport.maxPacketLength());
-        this.toldVersion = ring.version();
-        this.lives = counters.value(NodeCounter.OUTBIDS);
-        this.heardNs = clock.nanoTime();
-        this.nowNs = heardNs;
+        this.announcedKeyVersion = ring.version();
+        this.outbidCount = counters.value(NodeCounter.OUTBIDS);
+        this.lastReceivedNs = clock.nanoTime();
+        this.nowNs = lastReceivedNs;
     }
 
-    // The way out
+    // Sending
 
     @Override
     public int maxPacketLength() {
-        return inner().maxPacketLength() - Envelope.NAMED_OVERHEAD;
+        return inner().maxPacketLength() - Envelope.ADDRESSED_OVERHEAD;
     }
 
     @Override
     public int maxReliableLength() {
-        return inner().maxReliableLength() - Envelope.NAMED_OVERHEAD;
+        return inner().maxReliableLength() - Envelope.ADDRESSED_OVERHEAD;
     }
 
     @Override
     public int envelopeLength() {
-        return Envelope.NAMED_OVERHEAD;
+        return Envelope.ADDRESSED_OVERHEAD;
     }
 
     @Override
@@ -138,7 +138,7 @@ public final class SealedTransport extends TransportLayer {
         return sealer.send(lane, destination, buffer, offset, length, nowNs);
     }
 
-    // The way in
+    // Receiving
 
     @Override
     public int poll(final PacketHandler to, final int limit) {
@@ -146,73 +146,73 @@ public final class SealedTransport extends TransportLayer {
         if (isClosed) {
             return 0;
         }
-        at(clock.nanoTime() + suspendedNs);
+        advance(clock.nanoTime() + suspendedNs);
         handler = to;
-        room = limit;
+        remaining = limit;
         try {
-            handOnWaiting();
-            final int polled = room > 0 ? inner().poll(incoming, room) : 0;
-            handOnWaiting();
-            // After what had waited: this process may have stood still.
-            if (nowNs - heardNs > settings.silenceNs() || counters.value(NodeCounter.OUTBIDS) != lives) {
-                beginAnew();
+            deliverWaiting();
+            final int polled = remaining > 0 ? inner().poll(incoming, remaining) : 0;
+            deliverWaiting();
+            // Check for silence only after polling, because packets may have queued up during a pause of this process.
+            if (nowNs - lastReceivedNs > settings.silenceNs() || counters.value(NodeCounter.OUTBIDS) != outbidCount) {
+                restartSession();
             }
-            // Also when nothing is left of what came in: there may be more.
-            return Math.max(polled, limit - room);
+            // Dropped packets count as work too, so that the caller polls again.
+            return Math.max(polled, limit - remaining);
         } finally {
             handler = null;
         }
     }
 
-    private void at(final long now) {
+    private void advance(final long now) {
         nowNs = now;
-        ring.at(now);
-        sealer.at(now);
-        messages.at(now);
-        if (ring.version() != toldVersion) {
-            toldVersion = ring.version();
-            onKeys();
+        ring.advance(now);
+        sealer.advance(now);
+        messages.advance(now);
+        if (ring.version() != announcedKeyVersion) {
+            announcedKeyVersion = ring.version();
+            onKeysChanged();
         }
-        if (hasLeapt) {
-            hasLeapt = false;
-            beginAnew();
+        if (hasClockJumped) {
+            hasClockJumped = false;
+            restartSession();
         }
     }
 
-    /** There are others than before. A key that has ended takes along all that came under it. */
-    private void onKeys() {
-        final Predicate<KeyRing.Held> hasEnded = key -> rules.hasEnded(key, ring);
-        peers.forEach(peer -> {
-            peer.tell();
-            peer.forget(hasEnded);
+    /** Announces the new keys to all peers, and discards the state and packets that expired keys authenticated. */
+    private void onKeysChanged() {
+        final Predicate<KeyRing.Entry> hasExpired = key -> rules.hasExpired(key, ring);
+        sessions.forEach(peer -> {
+            peer.announceKeys();
+            peer.forget(hasExpired);
         });
-        waiting.removeIf(packet -> hasEnded.test(packet.key()));
-        counters.addRelease(NodeCounter.PACKETS_HELD_DROPPED, unproven.forget(hasEnded));
+        waiting.removeIf(packet -> hasExpired.test(packet.key()));
+        counters.addRelease(NodeCounter.PACKETS_HELD_DROPPED, pending.forget(hasExpired));
     }
 
     /**
-     * Nobody hears this node any more, or somebody else lives under its name: perhaps it is one of two that came of one memory, and others
-     * take its packets for repeated ones. It speaks in another run, and has everybody answer anew: who knows when its memory is from.
+     * Starts a new session and requires all peers to respond to a new challenge. This is called on any sign that the process was
+     * cloned or restored from a snapshot: peers would then drop its packets as replays, and its verifications could be of any age.
      */
-    private void beginAnew() {
-        lives = counters.value(NodeCounter.OUTBIDS);
-        heardNs = nowNs;
-        sealer.beginRun();
-        questions.forget();
-        peers.forEach(PeerSession::doubt);
+    private void restartSession() {
+        outbidCount = counters.value(NodeCounter.OUTBIDS);
+        lastReceivedNs = nowNs;
+        sealer.beginSession();
+        nonces.forget();
+        sessions.forEach(PeerSession::invalidate);
     }
 
-    /** The machine was suspended, and the clock stood still meanwhile. Before the next poll. */
+    /** Accounts for a suspension of the machine during which the clock did not advance. Call this before the next poll. */
     public void onSuspended(final long spanNs) {
         suspendedNs += spanNs;
     }
 
     /**
-     * Time may have gone on outside of this machine, by how much nobody here can tell: what others have proven may be long ago. Before the
-     * next poll. In vain it costs each of them an answer.
+     * Signals that the wall clock has jumped, so that an unknown time may have passed. Call this before the next poll. A false alarm
+     * costs one handshake per peer.
      */
     public void onLeap() {
-        hasLeapt = true;
+        hasClockJumped = true;
     }
 
     private void onPacket(
@@ -222,10 +222,10 @@ public final class SealedTransport extends TransportLayer {
             return;
         }
         final int keyId = buffer.getInt(offset + Envelope.KEY_OFFSET, PacketDescriptor.BYTE_ORDER);
-        final KeyRing.Held key = keyId == KeyId.PLAIN ? null : ring.findOrNull(keyId);
+        final KeyRing.Entry key = keyId == KeyId.PLAIN ? null : ring.findOrNull(keyId);
         if (key == null) {
             counters.incrementRelease(NodeCounter.PACKETS_UNKNOWN_KEY);
-            strange.onPacket(source, keyId, ring, nowNs);
+            reporter.onPacket(source, keyId, ring, nowNs);
             return;
         }
         final NioBuffer text = (lane == Lane.BEST_EFFORT ? packets : messages).of(length, nowNs);
@@ -240,7 +240,7 @@ public final class SealedTransport extends TransportLayer {
             return;
         }
         key.onUse(nowNs);
-        onOpened(lane, source, key, text, begin, length);
+        onDecrypted(lane, source, key, text, begin, length);
     }
 
     private static boolean isSealed(final DirectBuffer buffer, final int offset, final int length) {
@@ -252,46 +252,46 @@ public final class SealedTransport extends TransportLayer {
 
     private void onPlain(
             final Lane lane, final NodeAddress source, final DirectBuffer buffer, final int offset, final int length) {
-        final KeyRing.Held plain = ring.findOrNull(KeyId.PLAIN);
+        final KeyRing.Entry plain = ring.findOrNull(KeyId.PLAIN);
         if (plain == null) {
             counters.incrementRelease(NodeCounter.PACKETS_NOT_SEALED);
-            strange.onPacket(source, KeyId.PLAIN, ring, nowNs);
+            reporter.onPacket(source, KeyId.PLAIN, ring, nowNs);
             return;
         }
         plain.onUse(nowNs);
-        heardNs = nowNs;
-        handOn(lane, source, plain, buffer, offset, length);
+        lastReceivedNs = nowNs;
+        deliver(lane, source, plain, buffer, offset, length);
     }
 
-    /** What is in the text came from whoever has the key; when is another question. */
-    private void onOpened(
+    /** Applies the replay rules to a packet that is authentic, but not yet known to be fresh. */
+    private void onDecrypted(
             final Lane lane,
             final NodeAddress source,
-            final KeyRing.Held key,
+            final KeyRing.Entry key,
             final NioBuffer text,
             final int begin,
             final int end) {
-        if (envelope.run == sealer.run() && begin < end && sealer.tryEcho(envelope.number, nowNs)) {
-            // A seed that is this node itself. The protocol knows what to make of that.
-            handOn(lane, source, key, text, complete(text, begin, end), end - begin + Envelope.OMITTED);
+        if (envelope.sessionId == sealer.sessionId() && begin < end && sealer.tryEcho(envelope.number, nowNs)) {
+            // One of the seeds is this node itself. The protocol needs the packet to detect that.
+            deliver(lane, source, key, text, restoreHeader(text, begin, end), end - begin + Envelope.OMITTED);
             return;
         }
-        if (envelope.run == sealer.run()) {
+        if (envelope.sessionId == sealer.sessionId()) {
             counters.incrementRelease(NodeCounter.PACKETS_SEEN_BEFORE);
             if (!sealer.hasSent(envelope.number)) {
-                // It is not an echo, then.
-                beginAnew();
+                // This process never sent that number, so a clone uses the same session.
+                restartSession();
             }
             return;
         }
-        final long askedNs = envelope.hasAnswer() ? questions.askedNs(envelope.answer()) : ChallengeNonces.NEVER;
-        final boolean isAnswer = askedNs != ChallengeNonces.NEVER;
-        if (!isAnswer && rules.isForAnother(envelope, sealer, questions)) {
+        final long issuedNs = envelope.hasResponse() ? nonces.issuedNs(envelope.response()) : ChallengeNonces.NEVER;
+        final boolean isResponse = issuedNs != ChallengeNonces.NEVER;
+        if (!isResponse && rules.isMisdirected(envelope, sealer, nonces)) {
             onMisdirected(lane, source, key);
             return;
         }
-        final PeerSession peer = isAnswer ? proven(key, askedNs) : peers.findOrNull(envelope.run);
-        if (peer == null || !peer.isBelieved(nowNs, settings.freshNs())) {
+        final PeerSession peer = isResponse ? verifySession(key, issuedNs) : sessions.findOrNull(envelope.sessionId);
+        if (peer == null || !peer.isVerified(nowNs, settings.freshNs())) {
             hold(lane, source, key, text, begin, end);
             return;
         }
@@ -299,97 +299,100 @@ public final class SealedTransport extends TransportLayer {
             counters.incrementRelease(NodeCounter.PACKETS_SEEN_BEFORE);
             return;
         }
-        learn(peer, lane, source, key, isAnswer);
-        if (isAnswer) {
-            handOnHeld(peer);
-        } else if (envelope.hasAnswer()) {
-            peer.onNamed();
+        updateSession(peer, lane, source, key, isResponse);
+        if (isResponse) {
+            deliverPending(peer);
+        } else if (envelope.hasResponse()) {
+            peer.onAddressedToThisNode();
         }
-        final NodeAddress answerTo = lane == Lane.BEST_EFFORT ? source : peer.told();
-        if (envelope.hasQuestion() && answerTo != null) {
-            sealer.owe(answerTo, envelope.question());
+        final NodeAddress respondTo = lane == Lane.BEST_EFFORT ? source : peer.advertisedAddress();
+        if (envelope.hasChallenge() && respondTo != null) {
+            sealer.scheduleResponse(respondTo, envelope.challenge());
         }
         if (begin < end) {
-            handOn(lane, source, key, text, complete(text, begin, end), end - begin + Envelope.OMITTED);
+            deliver(lane, source, key, text, restoreHeader(text, begin, end), end - begin + Envelope.OMITTED);
         }
-        sealer.payOwed(lane, key, nowNs);
+        sealer.flushResponse(lane, key, nowNs);
     }
 
-    /** @return the sender's run, which has answered what was asked then */
-    private PeerSession proven(final KeyRing.Held key, final long askedNs) {
-        final PeerSession known = peers.findOrNull(envelope.run);
-        final PeerSession peer = known == null ? peers.add(envelope.run) : known;
-        peer.prove(askedNs, key, envelope.number, settings.freshNs());
+    /** Marks the sender's session as verified and returns it, creating it if necessary. */
+    private PeerSession verifySession(final KeyRing.Entry key, final long issuedNs) {
+        final PeerSession known = sessions.findOrNull(envelope.sessionId);
+        final PeerSession peer = known == null ? sessions.add(envelope.sessionId) : known;
+        peer.onVerified(issuedNs, key, envelope.number, settings.freshNs());
         return peer;
     }
 
-    private boolean isNew(final PeerSession peer, final Lane lane, final KeyRing.Held key, final long number) {
-        return !rules.isOver(peer, lane, number) && peer.tryAdd(lane, key, number);
+    private boolean isNew(final PeerSession peer, final Lane lane, final KeyRing.Entry key, final long number) {
+        return !rules.isStale(peer, lane, number) && peer.tryAdd(lane, key, number);
     }
 
-    /** Somebody has copied it. Or this node has just taken the place of another, which the sender does not know yet: then it is told. */
-    private void onMisdirected(final Lane lane, final NodeAddress source, final KeyRing.Held key) {
+    /**
+     * Drops a packet that is bound to another session. It is a replay, or its sender does not know that this node has restarted. In
+     * the second case, the challenge gives the sender the new session id.
+     */
+    private void onMisdirected(final Lane lane, final NodeAddress source, final KeyRing.Entry key) {
         counters.incrementRelease(NodeCounter.PACKETS_SEEN_BEFORE);
-        final PeerSession peer = peers.findOrNull(envelope.run);
+        final PeerSession peer = sessions.findOrNull(envelope.sessionId);
         if (peer == null || !peer.knowsThisNode()) {
-            askBack(lane, source, key);
+            challengeSender(lane, source, key);
         }
     }
 
     private void hold(
             final Lane lane,
             final NodeAddress source,
-            final KeyRing.Held key,
+            final KeyRing.Entry key,
             final NioBuffer text,
             final int begin,
             final int end) {
-        final int from = begin < end ? complete(text, begin, end) : end;
+        final int from = begin < end ? restoreHeader(text, begin, end) : end;
         counters.incrementRelease(NodeCounter.PACKETS_HELD);
         counters.addRelease(
                 NodeCounter.PACKETS_HELD_DROPPED,
-                unproven.hold(envelope.run, envelope.number, lane, source, key, text.byteArray(), from, end));
-        askBack(lane, source, key);
+                pending.hold(envelope.sessionId, envelope.number, lane, source, key, text.byteArray(), from, end));
+        challengeSender(lane, source, key);
     }
 
-    private void askBack(final Lane lane, final NodeAddress source, final KeyRing.Held key) {
-        final NodeAddress askAt = lane == Lane.BEST_EFFORT ? source : envelope.addressOrNull();
-        if (askAt != null && unproven.tryAsk(envelope.run, nowNs)) {
-            sealer.askBack(lane, askAt, key, envelope, nowNs);
+    private void challengeSender(final Lane lane, final NodeAddress source, final KeyRing.Entry key) {
+        final NodeAddress destination = lane == Lane.BEST_EFFORT ? source : envelope.addressOrNull();
+        if (destination != null && pending.tryChallenge(envelope.sessionId, nowNs)) {
+            sealer.challengeSender(lane, destination, key, envelope, nowNs);
         }
     }
 
-    private void learn(
+    private void updateSession(
             final PeerSession peer,
             final Lane lane,
             final NodeAddress source,
-            final KeyRing.Held key,
-            final boolean isAnswer) {
-        peer.onHeard(nowNs);
-        heardNs = nowNs;
+            final KeyRing.Entry key,
+            final boolean isResponse) {
+        peer.onReceived(nowNs);
+        lastReceivedNs = nowNs;
         if (lane == Lane.BEST_EFFORT) {
-            peers.onSource(peer, source, rules.showsPlace(isAnswer));
-            sealer.onHeard(source);
+            sessions.onSource(peer, source, rules.confirmsAddress(isResponse));
+            sealer.onReceived(source);
         }
         if (envelope.hasKeys()) {
-            peer.takeKeys(envelope);
+            peer.updateKeys(envelope);
         }
-        final NodeAddress told = envelope.addressOrNull();
-        if (told != null) {
-            peers.onTold(peer, told);
+        final NodeAddress advertisedAddress = envelope.addressOrNull();
+        if (advertisedAddress != null) {
+            sessions.onAdvertised(peer, advertisedAddress);
         }
         if (ring.commonWith(peer) != key) {
-            // It would have used a newer one if it knew.
-            peer.tell();
+            // The peer would have used a newer key if it knew that this node has one.
+            peer.announceKeys();
         }
     }
 
-    /** What came before the proof: no more than the numbers that may still be under way. */
-    private void handOnHeld(final PeerSession peer) {
-        final List<PendingPackets.Packet> held = unproven.take(peer.run);
+    /** Delivers the packets that arrived before the verification, if they pass the replay checks. */
+    private void deliverPending(final PeerSession peer) {
+        final List<PendingPackets.Packet> held = pending.take(peer.sessionId);
         for (int i = 0; i < held.size(); i++) {
             final PendingPackets.Packet packet = held.get(i);
             if (isNew(peer, packet.lane(), packet.key(), packet.number())) {
-                handOn(
+                deliver(
                         packet.lane(),
                         packet.source(),
                         packet.key(),
@@ -402,8 +405,8 @@ public final class SealedTransport extends TransportLayer {
         }
     }
 
-    /** Puts a plain header before what was in an envelope, over the end of that. */
-    private int complete(final NioBuffer text, final int begin, final int end) {
+    /** Restores the plain header in front of the payload, overwriting the end of the envelope, and returns its offset. */
+    private int restoreHeader(final NioBuffer text, final int begin, final int end) {
         final int offset = begin - Envelope.OMITTED;
         checksum.reset();
         checksum.update(text.byteArray(), begin, end - begin);
@@ -414,16 +417,16 @@ public final class SealedTransport extends TransportLayer {
         return offset;
     }
 
-    /** In the order of arrival, and not more than were asked for. */
-    private void handOn(
+    /** Delivers packets in order of arrival, and queues those beyond the limit of the current poll. */
+    private void deliver(
             final Lane lane,
             final NodeAddress source,
-            final KeyRing.Held key,
+            final KeyRing.Entry key,
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        if (room > 0 && waiting.isEmpty()) {
-            room--;
+        if (remaining > 0 && waiting.isEmpty()) {
+            remaining--;
             handler.onPacket(lane, source, buffer, offset, length);
         } else {
             final byte[] bytes = new byte[length];
@@ -432,9 +435,9 @@ public final class SealedTransport extends TransportLayer {
         }
     }
 
-    private void handOnWaiting() {
-        while (room > 0 && !waiting.isEmpty()) {
-            room--;
+    private void deliverWaiting() {
+        while (remaining > 0 && !waiting.isEmpty()) {
+            remaining--;
             final PendingPackets.Packet next = waiting.remove();
             handler.onPacket(
                     next.lane(), next.source(), next.bytes(), 0, next.bytes().capacity());
@@ -442,17 +445,17 @@ public final class SealedTransport extends TransportLayer {
     }
 
     /**
-     * @param self this node
-     * @param others members that are up, and where they are
-     * @return what becomes of each key, newest first; on the thread that drives this
+     * Returns the usage of each key, newest first. Protocol thread only.
+     *
+     * @param others the addresses of the other members that are up
      */
     public List<KeyUse> keyUses(final NodeId self, final Map<NodeId, NodeAddress> others) {
-        return KeyUsage.take(ring, peers, self, others, nowNs);
+        return KeyUsage.take(ring, sessions, self, others, nowNs);
     }
 
-    /** @return bytes of packets that wait for a proof */
+    /** Returns the total length of the packets that await verification. */
     int heldBytes() {
-        return unproven.heldBytes();
+        return pending.heldBytes();
     }
 
     @Override
@@ -464,7 +467,7 @@ public final class SealedTransport extends TransportLayer {
 
     @Override
     public void onSilence(final NodeAddress destination) {
-        peers.onSilence(destination);
+        sessions.onSilence(destination);
         inner().onSilence(destination);
     }
 

@@ -9,110 +9,112 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The runs of others that have proven themselves, and where they are. Bounded: who was heard least recently gives way, and proves itself
- * anew. Only who holds a key gets in here.
+ * Indexes verified peer sessions by id and by address. Only a holder of a key can cause an entry. When the table is full, the least
+ * recently active session is evicted and must respond to a new challenge. Not thread-safe.
  */
 final class SessionTable {
-    private final int most;
-    private final Transport names;
-    private final Long2ObjectHashMap<PeerSession> runs = new Long2ObjectHashMap<>();
-    private final Map<NodeAddress, PeerSession> places = new HashMap<>();
+    private final int capacity;
+    private final Transport resolver;
+    private final Long2ObjectHashMap<PeerSession> bySessionId = new Long2ObjectHashMap<>();
+    private final Map<NodeAddress, PeerSession> byAddress = new HashMap<>();
 
     /**
-     * @param most runs at the most
-     * @param names tells where names lead
+     * Creates an empty table.
+     *
+     * @param capacity the maximum number of sessions
+     * @param resolver resolves host names
      */
-    SessionTable(final int most, final Transport names) {
-        this.most = most;
-        this.names = names;
+    SessionTable(final int capacity, final Transport resolver) {
+        this.capacity = capacity;
+        this.resolver = resolver;
     }
 
-    PeerSession findOrNull(final long run) {
-        return runs.get(run);
+    PeerSession findOrNull(final long id) {
+        return bySessionId.get(id);
     }
 
-    PeerSession add(final long run) {
-        if (runs.size() >= most) {
+    PeerSession add(final long id) {
+        if (bySessionId.size() >= capacity) {
             remove(leastRecent());
         }
-        final PeerSession added = new PeerSession(run);
-        runs.put(run, added);
+        final PeerSession added = new PeerSession(id);
+        bySessionId.put(id, added);
         return added;
     }
 
     private PeerSession leastRecent() {
         PeerSession least = null;
-        for (final PeerSession run : runs.values()) {
-            least = least == null || run.heardNs() < least.heardNs() ? run : least;
+        for (final PeerSession session : bySessionId.values()) {
+            least = least == null || session.lastReceivedNs() < least.lastReceivedNs() ? session : least;
         }
         return least;
     }
 
     void remove(final PeerSession gone) {
-        runs.remove(gone.run);
-        places.remove(gone.source(), gone);
-        places.remove(gone.told(), gone);
+        bySessionId.remove(gone.sessionId);
+        byAddress.remove(gone.source(), gone);
+        byAddress.remove(gone.advertisedAddress(), gone);
     }
 
     /**
-     * A datagram of it came from there.
+     * Records the source address of a datagram.
      *
-     * @param isItsPlace whether that shows where it is, if it was not there before
+     * @param isConfirmed whether the datagram may change the address of the session
      */
-    void onSource(final PeerSession run, final NodeAddress source, final boolean isItsPlace) {
-        final boolean isSame = source.equals(run.source());
-        if (isSame ? run.isFound() : !isItsPlace) {
-            // Each packet comes by here.
+    void onSource(final PeerSession session, final NodeAddress source, final boolean isConfirmed) {
+        final boolean isSame = source.equals(session.source());
+        if (isSame ? session.isIndexed() : !isConfirmed) {
+            // Fast path, taken by almost every packet.
             return;
         }
-        final NodeAddress former = run.source();
-        run.source(source);
-        unlink(former, run);
-        link(source, run);
-        run.found(true);
+        final NodeAddress former = session.source();
+        session.source(source);
+        unlink(former, session);
+        link(source, session);
+        session.indexed(true);
     }
 
-    /** It says it is there, which is where others send to, whatever its datagrams come from. */
-    void onTold(final PeerSession run, final NodeAddress address) {
-        final NodeAddress former = run.told();
-        run.told(address);
-        unlink(former, run);
-        link(address, run);
+    /** Records the address that the peer advertises, which may differ from the source of its datagrams. */
+    void onAdvertised(final PeerSession session, final NodeAddress address) {
+        final NodeAddress former = session.advertisedAddress();
+        session.advertisedAddress(address);
+        unlink(former, session);
+        link(address, session);
     }
 
-    /** It was there, by its packets or by its word, and may still be by the other. */
-    private void unlink(final NodeAddress former, final PeerSession run) {
-        if (former != null && !former.equals(run.source()) && !former.equals(run.told())) {
-            places.remove(former, run);
+    /** Removes a mapping, unless the address is still the session's source or advertised address. */
+    private void unlink(final NodeAddress former, final PeerSession session) {
+        if (former != null && !former.equals(session.source()) && !former.equals(session.advertisedAddress())) {
+            byAddress.remove(former, session);
         }
     }
 
-    private void link(final NodeAddress place, final PeerSession run) {
-        final PeerSession former = places.put(place, run);
-        if (former != null && former != run) {
-            former.found(false);
+    private void link(final NodeAddress address, final PeerSession session) {
+        final PeerSession former = byAddress.put(address, session);
+        if (former != null && former != session) {
+            former.indexed(false);
         }
     }
 
-    /** @return who was heard there last, or null */
+    /** Returns the latest session at the destination, which may be a host name, or null. */
     PeerSession atOrNull(final NodeAddress destination) {
-        final PeerSession there = hereOrNull(destination);
-        return there == null ? behindOrNull(destination) : there;
+        final PeerSession there = atExactAddressOrNull(destination);
+        return there == null ? atResolvedAddressOrNull(destination) : there;
     }
 
-    /** @return the same, if it is known by this very address */
-    PeerSession hereOrNull(final NodeAddress destination) {
-        return places.get(destination);
+    /** Returns the latest session at exactly this address, or null. */
+    PeerSession atExactAddressOrNull(final NodeAddress destination) {
+        return byAddress.get(destination);
     }
 
-    /** @return somebody at one of the addresses that a name leads to, which need not be the one that is used */
-    PeerSession behindOrNull(final NodeAddress destination) {
-        if (places.isEmpty()) {
+    /** Returns a session at any address of the host name, or null. The transport may send to another of those addresses. */
+    PeerSession atResolvedAddressOrNull(final NodeAddress destination) {
+        if (byAddress.isEmpty()) {
             return null;
         }
-        final List<NodeAddress> addresses = names.addressesOf(destination);
+        final List<NodeAddress> addresses = resolver.addressesOf(destination);
         for (int i = 0; i < addresses.size(); i++) {
-            final PeerSession found = places.get(addresses.get(i));
+            final PeerSession found = byAddress.get(addresses.get(i));
             if (found != null) {
                 return found;
             }
@@ -120,17 +122,17 @@ final class SessionTable {
         return null;
     }
 
-    /** Nobody answers there any more: who knows what is there now. */
+    /** Unmaps a destination that has stopped responding, because another process may take its address. */
     void onSilence(final NodeAddress destination) {
         final PeerSession silent = atOrNull(destination);
         if (silent != null) {
-            places.remove(silent.source(), silent);
-            places.remove(silent.told(), silent);
-            silent.found(false);
+            byAddress.remove(silent.source(), silent);
+            byAddress.remove(silent.advertisedAddress(), silent);
+            silent.indexed(false);
         }
     }
 
     void forEach(final Consumer<PeerSession> action) {
-        runs.values().forEach(action);
+        bySessionId.values().forEach(action);
     }
 }

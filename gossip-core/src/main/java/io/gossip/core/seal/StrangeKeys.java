@@ -7,48 +7,48 @@ import io.gossip.core.finding.Findings;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tells people of packets that this node has no key for: most likely one of the two ends has an old key file, or none; and of more unknown
- * nodes than it may ask who they are.
+ * Reports findings for packets with an unknown key and for throttled handshakes. An unknown key usually means that one of the two
+ * nodes has an outdated key file, or none.
  */
 public final class StrangeKeys {
-    /** Often enough that it stands while it goes on, and no work for whoever floods this node. */
-    private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Short enough to keep a finding active, and long enough that a flood causes no extra work. */
+    private static final long REPORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Findings findings;
-    private long nextNs = Long.MIN_VALUE;
+    private long nextReportNs = Long.MIN_VALUE;
     private boolean isWithholding;
     private long withheldSinceNs;
     private long withheldNs;
 
-    /** @param findings the node's */
+    /** Creates a reporter that adds to the given findings. */
     public StrangeKeys(final Findings findings) {
         this.findings = findings;
     }
 
-    /** Somebody unknown was not asked, for want of budget. That is so for a moment whenever many nodes start at once. */
+    /** Records that the rate limit suppressed a challenge. Only sustained throttling is reported, as a mass start causes it briefly. */
     void onWithheld(final NodeAddress source, final long nowNs) {
-        if (!isWithholding || nowNs - withheldNs > PAUSE_NS) {
+        if (!isWithholding || nowNs - withheldNs > REPORT_INTERVAL_NS) {
             isWithholding = true;
             withheldSinceNs = nowNs;
         }
         withheldNs = nowNs;
-        if (nowNs - withheldSinceNs > PAUSE_NS) {
+        if (nowNs - withheldSinceNs > REPORT_INTERVAL_NS) {
             withheldSinceNs = nowNs;
             findings.replace(
                     new Finding(
                             FindingCode.NEWCOMERS_WAIT,
                             source.toString(),
-                            "more unknown nodes send packets than may be answered, the last from " + source),
+                            "more unknown nodes send packets than this node can verify, most recently " + source),
                     nowNs);
         }
     }
 
     void onPacket(final NodeAddress source, final int keyId, final KeyRing ring, final long nowNs) {
-        if (nowNs < nextNs) {
+        if (nowNs < nextReportNs) {
             return;
         }
-        nextNs = nowNs + PAUSE_NS;
-        final String how = keyId == KeyId.PLAIN ? "not sealed" : "under key " + KeyId.text(keyId);
+        nextReportNs = nowNs + REPORT_INTERVAL_NS;
+        final String how = keyId == KeyId.PLAIN ? "not encrypted" : "encrypted with key " + KeyId.text(keyId);
         findings.report(
                 new Finding(
                         FindingCode.OTHER_KEY,

@@ -1,54 +1,56 @@
 /**
  * Encrypts and authenticates packets, and drops those of unknown nodes and networks.
  *
- * <p>{@code SealedTransport} is a layer around any transport. It seals each packet with AES-256-SIV (RFC 5297) under a key that all nodes
- * share, and lengthens it by 40 bytes; {@code Envelope} draws the layout. This cipher needs no number that is used only once. So neither a
- * restart, nor a copied virtual machine, nor a wrong clock gives anything away.
+ * <p>{@code SealedTransport} wraps any transport. It <i>seals</i> each packet, that is, encrypts and authenticates it, with AES-256-SIV
+ * (RFC 5297) and a key that all nodes share. This adds 40 bytes; {@code Envelope} shows the layout. The cipher needs no unique nonce, so
+ * a restart, a cloned virtual machine or a wrong clock does not weaken it.
  *
- * <h2>Recorded packets</h2>
+ * <h2>Replay protection</h2>
  *
- * A recorded packet is sealed, too. So a sender is believed after it has answered a fresh question. T is an hour, or a tenth of {@code
- * forgetAfter} if that is less.
+ * A replayed packet has a valid tag, so a sender is trusted only after it has responded to a fresh challenge. Below, T is an hour, or a
+ * tenth of {@code forgetAfter} if that is less.
  *
  * <ul>
- *   <li><b>F1</b> Each opened transport sends under a random number, its <i>run</i>, and counts its packets. It drops packets of its own
- *       run that come back. One that went to an unknown place within the last 10 s is taken once: this node may be there under another
- *       name.
- *   <li><b>F2</b> Packets of a run that has proven nothing are held, 8 of each run and 256 runs at most. A question goes back, which is a
- *       random number.
- *   <li><b>F3</b> Everybody answers questions. The answer proves the run, and what was held of it is handed on.
- *   <li><b>F4</b> Of a proven run, numbers are dropped that were seen, or are 128 or more below the highest. So are those 128 or more below
- *       the number of its last answer; on the reliable lane, of the answer before, since a message may be long under way.
- *   <li><b>F5</b> After T a run is asked again. After 2 T without an answer it is not believed any more, and after a leap of the wall clock
- *       nobody is: a hypervisor may have stopped the machine.
- *   <li><b>F6</b> A packet names the run that it is for, as soon as its sender knows that; others drop it. A sender that names a run from
- *       before a restart is asked, and learns the new one.
- *   <li><b>F7</b> A peer is where its last answer came from, and where it says it is. Other packets move nothing: somebody may have copied
- *       them.
- *   <li><b>F8</b> Nothing else happens before a proof. Questions to unknown addresses are at most 1.4 times as long as what they answer,
- *       and {@code HandshakeRateLimiter} bounds them.
+ *   <li><b>F1</b> Each opened transport starts a <i>session</i> with a random id, and gives its packets sequence numbers. It drops
+ *       received packets of its own session. A packet that it sent to an unknown address within the last 10 s is accepted once, because
+ *       that address may be an alias of this node.
+ *   <li><b>F2</b> Packets of an unverified session are buffered, at most 8 for each of 256 sessions. The receiver replies with a
+ *       <i>challenge</i>, which contains a random <i>nonce</i>.
+ *   <li><b>F3</b> A node responds to a challenge by echoing the nonce. The response verifies its session, and the challenger then
+ *       delivers the buffered packets.
+ *   <li><b>F4</b> A <i>replay window</i> drops sequence numbers that were already received, or are 128 or more below the highest.
+ *       Numbers 128 or more below that of the session's latest response are dropped too. The reliable lane uses the previous response
+ *       for this limit, because a message can be in transit for a long time.
+ *   <li><b>F5</b> A session is challenged again after T, and its verification expires after 2 T. A jump of the wall clock invalidates
+ *       all verifications, because a hypervisor may have paused the machine.
+ *   <li><b>F6</b> A packet carries the receiver's session id once the sender knows it, and other nodes drop the packet. A sender that
+ *       uses an id from before the receiver's restart is challenged, and so learns the new one.
+ *   <li><b>F7</b> A session's addresses are the source of its latest response and the address that it advertises. The source of any
+ *       other packet changes nothing, because an attacker may have sent a copy.
+ *   <li><b>F8</b> An unverified packet has no other effect. A challenge to an unknown address is at most 1.4 times as long as the packet
+ *       that caused it, and {@code HandshakeRateLimiter} limits the rate of such challenges.
  * </ul>
  *
  * <h2>Keys</h2>
  *
  * <ul>
- *   <li><b>K1</b> File or program alone say which keys there are. Nothing is saved, and nothing comes from the cluster.
- *   <li><b>K2</b> A packet is sealed under the newest key that both ends have. They tell each other.
- *   <li><b>K3</b> To a node of which nothing is known it goes under the oldest key, with a question under each newer one beside it.
- *   <li><b>K4</b> A key that is listed no more can be used for another 10 minutes.
- *   <li><b>K5</b> A revoked key ends at once. With any key that ends goes all that came under it: held packets, proofs and numbers.
- *   <li><b>K6</b> {@code plain} is the oldest key of all: packets that are not sealed are sent and taken.
- *   <li><b>K7</b> Without it, and after its 10 minutes, these are dropped unread.
+ *   <li><b>K1</b> Keys come only from the key file or the application. A node neither stores them nor obtains them from the cluster.
+ *   <li><b>K2</b> Nodes announce their key ids to each other, and encrypt with the newest key that both have.
+ *   <li><b>K3</b> A packet to an unknown peer uses the oldest key, and is accompanied by a challenge with each newer key.
+ *   <li><b>K4</b> A key that is removed from the list expires after a grace period of 10 minutes.
+ *   <li><b>K5</b> A revoked key expires immediately. Buffered packets, verifications and replay windows expire with their key.
+ *   <li><b>K6</b> {@code plain} counts as the oldest key. It permits sending and receiving unencrypted packets.
+ *   <li><b>K7</b> If {@code plain} is neither listed nor in its grace period, unencrypted packets are dropped without being parsed.
  * </ul>
  *
- * <h2>What follows from them</h2>
+ * <h2>Guarantees</h2>
  *
- * What a node hands on was sent to it, by a process that has answered a question of the last 2 T, and is handed on once. A datagram is as
- * old at most, a message of the reliable lane twice as old, give or take 128 packets of its sender. That holds if nobody else has had a
- * listed key, {@code plain} has ended, and the sender is no older than this rule: the first release with keys names no receiver. {@code
- * RecordedPacketsTest} tries it.
+ * A packet is delivered at most once, and only if it was sent to this node by a process that has echoed a nonce issued within the last
+ * 2 T. A datagram is at most 2 T old and a message on the reliable lane at most 4 T, with a tolerance of 128 packets of the sender. This
+ * assumes that no listed key is compromised, that {@code plain} has expired, and that the sender follows F6, which the first release
+ * with encryption does not. {@code RecordedPacketsTest} checks these guarantees.
  *
- * <p>Somebody who sees the packets can still hold them back for as long. If its copy of a ping is faster than the ping, the ack goes to the
- * copy's address. Other members ask then, so nobody is lost by it.
+ * <p>An on-path attacker can still delay packets within these limits. If its copy of a ping arrives before the original, the ack goes
+ * to the source of the copy. Indirect probes then succeed, so no member is declared dead.
  */
 package io.gossip.core.seal;

@@ -6,7 +6,7 @@ import io.gossip.Gossiper;
 import io.gossip.Question;
 import io.gossip.core.monitoring.export.PeerViewReport;
 
-/** Tells pages of other members how this one sees them. No lambda, which would make each start longer. Any thread. */
+/** Responds to the view queries of other members' status pages. It is a class because a lambda would slow down start-up. Thread-safe. */
 final class PeerViewResponder implements Answerer<String, String> {
     private final Gossiper node;
     private final int maxLength;
@@ -16,7 +16,7 @@ final class PeerViewResponder implements Answerer<String, String> {
         this.maxLength = maxLength;
     }
 
-    /** @param maxLength bytes that an answer may have */
+    /** Registers a responder whose responses have at most {@code maxLength} bytes. */
     static void give(final Gossiper node, final int maxLength) {
         node.messenger().answer(Question.utf8(PeerViewReport.QUESTION), new PeerViewResponder(node, maxLength));
     }

@@ -60,19 +60,19 @@ class KeyListTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "=no key: put one there",
-                "# NEW=no key: put one there",
-                "revoked ID=no key: put one there",
-                "NEW|plain|OLD=a key below plain, which is the oldest: move plain to the end, line=3",
-                "NEW|OLD|NEW=listed twice: remove one of them, line=3",
-                "NEW|plain|plain=listed twice: remove one of them, line=3",
-                "NEW|OLD|revoked ID=listed and revoked, remove one of the lines, key=ID, line=3",
-                "NEW|plain|revoked plain=listed and revoked, remove one of the lines, key=plain, line=3",
-                "revoked plain|NEW|plain=listed and revoked, remove one of the lines, key=plain, line=3",
-                "revoked ID|NEW|OLD=listed and revoked, remove one of the lines, key=ID, line=3",
-                "NEW OLD=one key a line, and # before a comment, line=1",
-                "NEW, OLD=one key a line, and # before a comment, line=1",
-                "revoked OLD=not the id of a key, which has 8 hexadecimal digits, line=1",
+                "=no key is listed: generate one",
+                "# NEW=no key is listed: generate one",
+                "revoked ID=no key is listed: generate one",
+                "NEW|plain|OLD=plain must follow all keys: move plain to the end, line=3",
+                "NEW|OLD|NEW=the key is listed twice: remove one of the lines, line=3",
+                "NEW|plain|plain=the key is listed twice: remove one of the lines, line=3",
+                "NEW|OLD|revoked ID=the key is both listed and revoked: remove one of the lines, key=ID, line=3",
+                "NEW|plain|revoked plain=the key is both listed and revoked: remove one of the lines, key=plain, line=3",
+                "revoked plain|NEW|plain=the key is both listed and revoked: remove one of the lines, key=plain, line=3",
+                "revoked ID|NEW|OLD=the key is both listed and revoked: remove one of the lines, key=ID, line=3",
+                "NEW OLD=unexpected text: write one key per line, and start comments with #, line=1",
+                "NEW, OLD=unexpected text: write one key per line, and start comments with #, line=1",
+                "revoked OLD=invalid key id: expected 8 hexadecimal digits, line=1",
                 "|NEW\uFFFD=not in UTF-8: save the file as UTF-8, line=2",
                 "\"NEW\"=not a gossip key, it does not begin with gossip1:, line=1"
             })
@@ -90,7 +90,7 @@ class KeyListTest {
         final String keys = key(ONE_ID[0]).text() + '\n' + key(ONE_ID[1]).text();
         final String message = assertThrows(InvalidValueException.class, () -> KeyList.parse(keys))
                 .getMessage();
-        assertEquals("another key has the same id, make a new one, key=861aa27b, line=2", message);
+        assertEquals("another key has the same id: generate a new key, key=861aa27b, line=2", message);
     }
 
     @Test

@@ -145,7 +145,7 @@ class KeyRotationTest {
         wire.meet(a, c);
         a.send(c, "news");
         final KeyCipher stolen = new KeyCipher(KeyListTest.key(1));
-        final long run = Wire.opened(a.below.take().get(0), stolen).run;
+        final long run = Wire.opened(a.below.take().get(0), stolen).sessionId;
         for (int number = 20; number < 20 + PendingPackets.MAX_PACKETS; number++) {
             final byte[] forged = Wire.sealed(stolen, Lane.BEST_EFFORT, run, number, "forged");
             b.below.arrive(new Sent(Lane.BEST_EFFORT, c.address, b.address, forged));
@@ -169,11 +169,11 @@ class KeyRotationTest {
         assertHeard(a, b);
         a.send(b, "news");
         final Envelope forged = new Envelope();
-        forged.begin(Wire.opened(a.below.take().get(0), stolen).run, (1L << 60) - 1);
+        forged.begin(Wire.opened(a.below.take().get(0), stolen).sessionId, (1L << 60) - 1);
         // Its last answer, as well.
         wire.pass(Wire.SETTINGS.freshNs() + Wire.SECOND_NS);
         b.send(a, "news");
-        forged.answer(Wire.opened(b.below.take().get(0), stolen).question());
+        forged.addResponse(Wire.opened(b.below.take().get(0), stolen).challenge());
         b.below.arrive(new Sent(lane, a.address, b.address, Wire.sealed(stolen, lane, forged, "forged")));
         wire.settle();
         assertEquals(List.of("forged"), b.take());

@@ -148,14 +148,14 @@ final class RecordedRun {
     private void settle() {
         wire.settle();
         for (final End end : ends) {
-            end.take().forEach(text -> onHeard(end, byText.get(text)));
+            end.take().forEach(text -> onReceived(end, byText.get(text)));
         }
     }
 
-    private void onHeard(final End by, final Word word) {
-        if (word.isHeard && word.envelope.hasAnswer()) {
+    private void onReceived(final End by, final Word word) {
+        if (word.isHeard && word.envelope.hasResponse()) {
             fail(word, "was heard again");
-        } else if (word.to != by && word.envelope.hasAnswer()) {
+        } else if (word.to != by && word.envelope.hasResponse()) {
             fail(word, "was heard by another node");
         } else if (wire.nowNs - word.sentNs > OLDEST_NS && isLongPassed(word)) {
             fail(word, "was heard after " + (wire.nowNs - word.sentNs) / Wire.SECOND_NS + " s");
@@ -169,7 +169,7 @@ final class RecordedRun {
     private boolean isLongPassed(final Word word) {
         long highest = 0;
         for (final Word other : words) {
-            if (other.envelope.run == word.envelope.run && wire.nowNs - other.sentNs > OLDEST_NS) {
+            if (other.envelope.sessionId == word.envelope.sessionId && wire.nowNs - other.sentNs > OLDEST_NS) {
                 highest = Math.max(highest, other.envelope.number);
             }
         }

@@ -10,15 +10,15 @@ enum SealMutation {
     /** The reliable lane looks back without limit. */
     OLD_MESSAGES(new ReplayRules() {
         @Override
-        boolean isOver(final PeerSession peer, final Lane lane, final long number) {
-            return lane == Lane.BEST_EFFORT && super.isOver(peer, lane, number);
+        boolean isStale(final PeerSession peer, final Lane lane, final long number) {
+            return lane == Lane.BEST_EFFORT && super.isStale(peer, lane, number);
         }
     }),
 
     /** Packets are for whoever gets them, as those of the first releases are. */
     ANY_RECEIVER(new ReplayRules() {
         @Override
-        boolean isForAnother(final Envelope envelope, final Sealer own, final ChallengeNonces asked) {
+        boolean isMisdirected(final Envelope envelope, final Sealer own, final ChallengeNonces asked) {
             return false;
         }
     }),
@@ -26,7 +26,7 @@ enum SealMutation {
     /** What came under a key outlasts it. */
     ENDED_KEYS(new ReplayRules() {
         @Override
-        boolean hasEnded(final KeyRing.Held key, final KeyRing ring) {
+        boolean hasExpired(final KeyRing.Entry key, final KeyRing ring) {
             return false;
         }
     }),
@@ -34,7 +34,7 @@ enum SealMutation {
     /** A sender is wherever a packet of it comes from. */
     ANY_PLACE(new ReplayRules() {
         @Override
-        boolean showsPlace(final boolean isAnswer) {
+        boolean confirmsAddress(final boolean isResponse) {
             return true;
         }
     });

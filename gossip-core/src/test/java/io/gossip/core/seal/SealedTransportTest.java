@@ -144,9 +144,9 @@ class SealedTransportTest {
         a.below.take().forEach(wire::carry);
         b.poll();
         assertEquals(List.of(), b.take());
-        final List<Sent> questions = b.below.take();
-        assertEquals(1, questions.size(), "one question in 50 ms");
-        questions.forEach(wire::carry);
+        final List<Sent> nonces = b.below.take();
+        assertEquals(1, nonces.size(), "one question in 50 ms");
+        nonces.forEach(wire::carry);
         wire.settle();
         assertEquals(List.of("one", "two"), b.take());
     }
@@ -394,7 +394,7 @@ class SealedTransportTest {
             }
         }
         assertTrue(in > 2_000 * 60);
-        assertTrue(out > 0 && out <= Wire.SETTINGS.strangersBytesPerSecond() + 89, "out=" + out);
+        assertTrue(out > 0 && out <= Wire.SETTINGS.handshakeBytesPerSecond() + 89, "out=" + out);
     }
 
     /**
@@ -463,7 +463,7 @@ class SealedTransportTest {
         }
         assertEquals(
                 IntStream.range(0, 1_000).mapToObj(i -> "news " + 1_000 * i).toList(), b.take());
-        assertTrue(b.transport.heldBytes() <= PendingPackets.MAX_RUNS * PendingPackets.MAX_PACKETS * 40);
+        assertTrue(b.transport.heldBytes() <= PendingPackets.MAX_SESSIONS * PendingPackets.MAX_PACKETS * 40);
     }
 
     private static byte[] invented(final KeyCipher key, final long run) {
@@ -491,7 +491,7 @@ class SealedTransportTest {
         assertEquals(List.of(), b.below.take());
         assertEquals(1, count(b, NodeCounter.PACKETS_NOT_SEALED));
         assertEquals(
-                "packets from 10.0.0.1:1 are not sealed, and this node holds " + b.ring,
+                "packets from 10.0.0.1:1 are not encrypted, and this node holds " + b.ring,
                 b.findings.shown().get(0).fact());
     }
 

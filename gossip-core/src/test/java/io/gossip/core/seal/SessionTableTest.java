@@ -23,7 +23,7 @@ class SessionTableTest {
         assertSame(other, peers.atOrNull(HERE));
         peers.onSource(one, HERE, true);
         assertSame(one, peers.atOrNull(HERE));
-        peers.onTold(other, HERE);
+        peers.onAdvertised(other, HERE);
         assertSame(other, peers.atOrNull(HERE));
         peers.onSource(one, HERE, true);
         assertSame(one, peers.atOrNull(HERE));
@@ -32,8 +32,8 @@ class SessionTableTest {
     @Test
     void shouldStillFindASenderWhereItsPacketsComeFromWhenItSaysItIsElsewhere() {
         peers.onSource(one, HERE, true);
-        peers.onTold(one, HERE);
-        peers.onTold(one, ELSEWHERE);
+        peers.onAdvertised(one, HERE);
+        peers.onAdvertised(one, ELSEWHERE);
         peers.onSource(one, HERE, true);
         assertSame(one, peers.atOrNull(HERE));
         assertSame(one, peers.atOrNull(ELSEWHERE));
@@ -62,7 +62,7 @@ class SessionTableTest {
 
     @Test
     void shouldStillFindASenderWhereItSaysItIsWhenItsPacketsComeFromElsewhere() {
-        peers.onTold(one, HERE);
+        peers.onAdvertised(one, HERE);
         peers.onSource(one, HERE, true);
         peers.onSource(one, ELSEWHERE, true);
         assertSame(one, peers.atOrNull(HERE));

@@ -119,7 +119,7 @@ class SealedNodesTest {
     void shouldRefuseAWrongFileBeforeAnythingIsOpenS11() throws IOException {
         final Path missing = directory.resolve("none");
         assertEquals(
-                "no such file, gossip keygen FILE makes one, keyFile=" + missing,
+                "no such file: create it with gossip keygen FILE, keyFile=" + missing,
                 assertThrows(
                                 InvalidValueException.class,
                                 () -> node("a").keyFile(missing).build())

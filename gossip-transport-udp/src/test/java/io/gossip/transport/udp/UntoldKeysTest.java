@@ -97,7 +97,8 @@ class UntoldKeysTest {
             final String wrong = second + strange;
             told.add(assertThrows(InvalidValueException.class, () -> b.keys().replace(wrong))
                     .toString());
-            for (final String expected : List.of("the key file is wrong", "are under key ", "MemberJoined")) {
+            for (final String expected :
+                    List.of("the key file is invalid", "are encrypted with key ", "MemberJoined")) {
                 assertTrue(
                         a.await(seen -> told.stream().anyMatch(line -> line.contains(expected)), LONG),
                         () -> expected + " in " + told);

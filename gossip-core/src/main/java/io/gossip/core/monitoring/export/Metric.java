@@ -4,32 +4,32 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Something that is measured of a node, under a name that stays from version to version. Immutable.
+ * The definition of a metric, whose name is stable across releases. Immutable.
  *
- * @param name lower case, with dots, for example {@code gossip.sent}
- * @param kind how it moves
- * @param unit {@code bytes} or {@code seconds}; empty for a plain number
- * @param description what it says, in half a sentence
- * @param tag name of the tag that tells its series apart; empty where there is only one
- * @param series at least one, except in the definition of an extension's gauge
+ * @param name a dotted lower-case name, such as {@code gossip.sent}
+ * @param kind the metric type
+ * @param unit {@code bytes}, {@code seconds}, or empty for a plain number
+ * @param description a short help text
+ * @param tag the tag that distinguishes the series, or empty if there is only one
+ * @param series at least one series, except in the definition of an extension's gauge
  */
 public record Metric(String name, Kind kind, String unit, String description, String tag, List<Series> series) {
-    /** How a metric moves. */
+    /** The metric types. */
     public enum Kind {
-        /** Up and down. */
+        /** A value that can rise and fall. */
         GAUGE,
-        /** Only up, from 0 when the node was made. */
+        /** A value that only rises, from 0 when the node is built. */
         COUNTER,
-        /** How often something happened, and how long it took in all; both only rise. */
+        /** The cumulative count and total duration of events. */
         TIMER
     }
 
     /**
-     * One line of a metric.
+     * One time series of a metric.
      *
-     * @param tagValue value of the tag; empty where the metric has none
-     * @param value in the metric's unit; {@link Double#NaN} while it is not known
-     * @param times of a timer how often; 1 otherwise
+     * @param tagValue the value of the tag, or empty if the metric has none
+     * @param value reads the value in the metric's unit, or {@link Double#NaN} if it is unknown
+     * @param times reads the event count of a timer; 1 for other types
      */
     public record Series(String tagValue, ToDoubleFunction<Sample> value, ToDoubleFunction<Sample> times) {
         Series(final String tagValue, final ToDoubleFunction<Sample> value) {
@@ -42,10 +42,7 @@ public record Metric(String name, Kind kind, String unit, String description, St
         series = List.copyOf(series);
     }
 
-    /**
-     * @return its name in Prometheus, for example {@code gossip_sent_bytes_total}; that of a timer has {@code _count} and {@code _sum}
-     *     behind it there
-     */
+    /** Returns the Prometheus name, such as {@code gossip_sent_bytes_total}. A timer adds {@code _count} and {@code _sum} to it. */
     public String prometheusName() {
         return name.replace('.', '_') + (unit.isEmpty() ? "" : '_' + unit) + (kind == Kind.COUNTER ? "_total" : "");
     }

@@ -9,12 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
-/** All that is measured of a node. No series is about one peer: clusters grow, and each series costs its reader memory. */
+/** Defines the metrics of a node. There are no per-peer series, so the cardinality does not grow with the cluster. */
 public final class NodeMetrics {
-    /** Tag that each series has: the cluster's id. */
+    /** The tag for the cluster id, present on every series. */
     public static final String CLUSTER = "cluster";
 
-    /** Tag that each series has: the node's id. */
+    /** The tag for the node id, present on every series. */
     public static final String NODE = "node";
 
     private static final String NO_UNIT = "";
@@ -22,7 +22,7 @@ public final class NodeMetrics {
     private static final String LANE = "lane";
     private static final double NS_IN_A_SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    /** In the order in which people want to see them. */
+    /** All metrics, in display order. */
     public static final List<Metric> ALL = List.of(
             new Metric(
                     "gossip.members",

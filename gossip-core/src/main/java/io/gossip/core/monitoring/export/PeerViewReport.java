@@ -14,28 +14,30 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The answer of a member that is asked how it sees the others. Text: a line with the address of its page, then one for each member,
- * {@code down shop-1}. Where it knows the same members as the one that asks, {@code same} stands for all that are up. Readers pass over lines
- * that they do not know.
+ * Encodes and decodes the query with which a status page obtains another member's view of the cluster.
+ *
+ * <p>The response is text. Its first line is the address of the member's status page, and each further line gives one member, as in
+ * {@code down shop-1}. If both nodes know the same members, the line {@code same} replaces all that are up. Readers skip unknown
+ * lines.
  */
 public final class PeerViewReport {
-    /** Name of the question, which the page of another member asks. */
+    /** The name of the query. */
     public static final String QUESTION = "gossip.view";
 
-    /** How a member is seen that can be reached. */
+    /** The state of a reachable member. */
     public static final String UP = "up";
-    /** How one is seen that may have failed. */
+    /** The state of a member that may have failed. */
     public static final String SUSPECTED = "suspected";
-    /** How one is seen that has left or failed, or was never heard of. */
+    /** The state of a member that has left, has failed or has never been contacted. */
     public static final String DOWN = "down";
 
-    private static final Set<String> WORDS = Set.of(UP, SUSPECTED, DOWN);
+    private static final Set<String> STATES = Set.of(UP, SUSPECTED, DOWN);
     private static final String SAME = "same";
     private static final String TOO_MANY = "too many";
 
     private PeerViewReport() {}
 
-    /** @return how each member is seen, in the order of ids */
+    /** Returns the state of each member, ordered by id. */
     public static Map<NodeId, String> of(final ClusterView view) {
         final Map<NodeId, String> seen = new TreeMap<>();
         Arguments.notNull(view, "view")
@@ -45,21 +47,13 @@ public final class PeerViewReport {
         return Collections.unmodifiableMap(seen);
     }
 
-    /**
-     * @param view of a node
-     * @param node says whether that only looks on
-     * @param id of somebody in its view
-     * @return whether others list that one, too: a node shows itself even if it only looks on
-     */
+    /** Returns whether an entry of a node's view is a member. An onlooker appears in its own view, but is not one. */
     public static boolean isMember(final ClusterView view, final ModuleSupport node, final NodeId id) {
         final boolean isSelf = Arguments.notNull(view, "view").self().equals(Arguments.notNull(id, "id"));
         return !Arguments.notNull(node, "node").isOnlooker() || !isSelf;
     }
 
-    /**
-     * @param known members, in the order of ids
-     * @return what to ask with: how many they are, and a hash
-     */
+    /** Encodes the query: the number and a hash of the known members, which must be ordered by id. */
     public static String question(final Set<NodeId> known) {
         long hash = 0;
         for (final NodeId id : Arguments.notNull(known, "known")) {
@@ -69,11 +63,12 @@ public final class PeerViewReport {
     }
 
     /**
-     * @param page where the page of this member listens, if it has one
-     * @param seen how this member sees all, in the order of ids
-     * @param question what it was asked with
-     * @param maxLength bytes that an answer may have
-     * @return what it answers
+     * Encodes the response.
+     *
+     * @param page the address of this member's status page, if any
+     * @param seen the state of each member, ordered by id
+     * @param question the received query
+     * @param maxLength the maximum length of the response in bytes
      */
     public static String answer(
             final Optional<NodeAddress> page,
@@ -85,9 +80,9 @@ public final class PeerViewReport {
         final boolean isSame =
                 question(Arguments.notNull(seen, "seen").keySet()).equals(Arguments.notNull(question, "question"));
         final StringBuilder whole = new StringBuilder(first).append(isSame ? SAME + '\n' : "");
-        seen.forEach((id, how) -> {
-            if (!isSame || !how.equals(UP)) {
-                whole.append(how).append(' ').append(id).append('\n');
+        seen.forEach((id, state) -> {
+            if (!isSame || !state.equals(UP)) {
+                whole.append(state).append(' ').append(id).append('\n');
             }
         });
         final String answer = whole.toString();
@@ -95,9 +90,9 @@ public final class PeerViewReport {
     }
 
     /**
-     * @param answer of a member
-     * @return where its page listens, if it has one
-     * @throws io.gossip.InvalidValueException when it is no such answer
+     * Decodes the address of the responder's status page, if it has one.
+     *
+     * @throws io.gossip.InvalidValueException if the response is malformed
      */
     public static Optional<NodeAddress> page(final String answer) {
         final String address =
@@ -106,10 +101,11 @@ public final class PeerViewReport {
     }
 
     /**
-     * @param answer of a member
-     * @param asked the members that were known where it was asked
-     * @return how that member sees those it knows, in no order; empty when they are too many for an answer
-     * @throws io.gossip.InvalidValueException when it is no such answer
+     * Decodes the member states.
+     *
+     * @param asked the members from which the query was built
+     * @return the states in no particular order, or empty if they did not fit into the response
+     * @throws io.gossip.InvalidValueException if the response is malformed
      */
     public static Optional<Map<NodeId, String>> members(final String answer, final Set<NodeId> asked) {
         Arguments.notNull(asked, "asked");
@@ -121,7 +117,7 @@ public final class PeerViewReport {
                 return Optional.empty();
             } else if (line.equals(SAME)) {
                 asked.forEach(id -> seen.put(id, UP));
-            } else if (blank > 0 && WORDS.contains(line.substring(0, blank))) {
+            } else if (blank > 0 && STATES.contains(line.substring(0, blank))) {
                 seen.put(NodeId.of(line.substring(blank + 1)), line.substring(0, blank));
             }
         }

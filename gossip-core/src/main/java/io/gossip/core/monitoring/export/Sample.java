@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** What a node said of itself at one moment, for the metrics. Immutable; it does not hold the node. */
+/** A snapshot of a node's counters, health and member counts. It is immutable and has no reference to the node. */
 public final class Sample {
     private final Map<String, Long> counters;
     private final NodeHealth health;
@@ -21,8 +21,9 @@ public final class Sample {
     private final long probesHelped;
 
     /**
-     * @param node asked now
-     * @param before the one before of the same node, null for the first: what only rises never falls behind it
+     * Samples a node.
+     *
+     * @param before the previous sample, or null; used to keep derived counters monotonic
      */
     Sample(final Gossiper node, final Sample before) {
         counters = node.counters();
@@ -32,7 +33,7 @@ public final class Sample {
         up = count(members, true, false);
         down = members.isEmpty() ? Double.NaN : members.size() - up - suspected;
         moduleGauges = ModuleMetrics.read(node);
-        // A probe under way passes for one that was answered, until it was not.
+        // A probe in progress counts as answered until it times out, so the differences can fall.
         final long begun = count(NodeCounter.PROBES);
         final long indirect = count(NodeCounter.PROBES_INDIRECT);
         final long failed = count(NodeCounter.PROBES_FAILED);
@@ -40,7 +41,7 @@ public final class Sample {
         probesHelped = Math.max(before == null ? 0 : before.probesHelped, indirect - failed);
     }
 
-    /** @return nobody, not even the node itself, while its quorum provider fails: its log tells of that */
+    /** Returns the members, or none if the quorum provider throws. The node logs that failure. */
     private static Collection<ClusterView.Member> members(final Gossiper node) {
         try {
             final ClusterView view = node.view();
@@ -61,7 +62,7 @@ public final class Sample {
                         .count();
     }
 
-    /** @return its value; 0 where the node does not know it, now or at all */
+    /** Returns the value of a counter, or 0 if it is unavailable. */
     long count(final NodeCounter counter) {
         return counters.getOrDefault(counter.label(), 0L);
     }

@@ -4,29 +4,23 @@ import io.gossip.Gossiper;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
-/**
- * Asks one node for whoever shows its metrics, once a second at the most however many they read. Holds the node no longer than it
- * asks. Any thread.
- */
+/** Caches a node's {@link Sample} for one second, so that a scrape reads the node once. Thread-safe; does not retain the node. */
 public final class Sampler {
-    private static final long SPACING_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final NanoClock clock;
     private Sample last;
     private long lastNs;
 
-    /** @param clock monotonic */
+    /** Creates a sampler that uses the given monotonic clock. */
     public Sampler(final NanoClock clock) {
         this.clock = clock;
     }
 
-    /**
-     * @param node always the same
-     * @return what it said less than a second ago, or says now
-     */
+    /** Returns a sample that is less than a second old. Every call must pass the same node. */
     public synchronized Sample read(final Gossiper node) {
         final long nowNs = clock.nanoTime();
-        if (last == null || nowNs - lastNs >= SPACING_NS) {
+        if (last == null || nowNs - lastNs >= MAX_AGE_NS) {
             last = new Sample(node, last);
             lastNs = nowNs;
         }

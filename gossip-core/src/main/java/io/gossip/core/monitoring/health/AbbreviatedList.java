@@ -5,17 +5,17 @@ import io.gossip.core.membership.Member;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Of some nodes or addresses the first, and how many there are. One thread. */
+/** Formats up to three members or addresses, followed by the number omitted. Not thread-safe. */
 final class AbbreviatedList {
     private static final int MAX_SHOWN = 3;
 
     private final List<String> names = new ArrayList<>();
-    private final List<String> places = new ArrayList<>();
+    private final List<String> descriptions = new ArrayList<>();
     int count;
 
     void clear() {
         names.clear();
-        places.clear();
+        descriptions.clear();
         count = 0;
     }
 
@@ -30,7 +30,7 @@ final class AbbreviatedList {
     private void add(final String name, final String shown) {
         if (count++ < MAX_SHOWN) {
             names.add(name);
-            places.add(shown);
+            descriptions.add(shown);
         }
     }
 
@@ -40,6 +40,6 @@ final class AbbreviatedList {
 
     @Override
     public String toString() {
-        return String.join(", ", places) + (count > MAX_SHOWN ? " and " + (count - MAX_SHOWN) + " more" : "");
+        return String.join(", ", descriptions) + (count > MAX_SHOWN ? " and " + (count - MAX_SHOWN) + " more" : "");
     }
 }

@@ -9,22 +9,19 @@ import io.gossip.core.flow.FlowControl;
 import io.gossip.core.send.Outbox;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Notices that this node has more to send than it may, for so long that it is no burst: then values are late everywhere, and more bytes a
- * second, or fewer writes, are the only remedy. Protocol thread only.
- */
+/** Reports {@code falling-behind} when flow control has withheld packets for most of a ten-second window. Protocol thread only. */
 final class BacklogCheck {
-    private static final long SPAN_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final int FULL_PERCENT = 90;
-    private static final int ALL = 100;
-    private static final int STEP = 4;
+    private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final int THRESHOLD_PERCENT = 90;
+    private static final int PERCENT = 100;
+    private static final int SUGGESTED_FACTOR = 4;
 
     private final Outbox outbox;
     private final NodeCounters counters;
     private final Findings findings;
     private long beganNs;
-    private int looks;
-    private int fullLooks;
+    private int samples;
+    private int throttledSamples;
     private long withheld;
     private long lateCount;
     private long lateNs;
@@ -38,21 +35,21 @@ final class BacklogCheck {
 
     private void begin(final long nowNs) {
         beganNs = nowNs;
-        looks = 0;
-        fullLooks = 0;
+        samples = 0;
+        throttledSamples = 0;
         withheld = counters.value(NodeCounter.PACKETS_WITHHELD);
         lateCount = counters.value(NodeCounter.LATE_PUBLISHES);
         lateNs = counters.latePublishNs();
     }
 
-    /** To be called a few times a second. */
-    void check(final long nowNs) {
+    /** Takes one sample. Call this a few times a second. */
+    void look(final long nowNs) {
         final long withheldNow = counters.value(NodeCounter.PACKETS_WITHHELD);
-        looks++;
-        fullLooks += withheldNow > withheld ? 1 : 0;
+        samples++;
+        throttledSamples += withheldNow > withheld ? 1 : 0;
         withheld = withheldNow;
-        if (nowNs - beganNs >= SPAN_NS) {
-            if (fullLooks * ALL >= looks * FULL_PERCENT) {
+        if (nowNs - beganNs >= WINDOW_NS) {
+            if (throttledSamples * PERCENT >= samples * THRESHOLD_PERCENT) {
                 report(nowNs);
             } else {
                 findings.end(FindingCode.FALLING_BEHIND);
@@ -68,7 +65,7 @@ final class BacklogCheck {
     }
 
     private static Finding describe(final FlowControl flow, final long lateMs) {
-        final String late = ", and values of others come " + lateMs + " ms late on average";
+        final String late = ", and the values of peers arrive " + lateMs + " ms late on average";
         return switch (flow.bottleneck()) {
             case BYTE_BUDGET -> ofSetting("byteBudget", flow.rate(), late, "");
             case MAX_BYTE_BUDGET -> ofSetting("maxByteBudget", flow.limits().maxBytesPerSecond(), late, "");
@@ -82,17 +79,19 @@ final class BacklogCheck {
                 new Finding(
                         FindingCode.FALLING_BEHIND,
                         "network",
-                        "more is written than the network or the members' processors carry: answers are late" + late,
+                        "the write rate exceeds the capacity of the network or of the members' processors: acknowledgements are late"
+                                + late,
                         "write less; a higher maxByteBudget does not help");
         };
     }
 
-    private static Finding ofSetting(final String setting, final long limit, final String rest, final String first) {
+    private static Finding ofSetting(
+            final String setting, final long limit, final String factSuffix, final String remedyPrefix) {
         return new Finding(
                 FindingCode.FALLING_BEHIND,
                 setting,
-                "more is written than " + setting + "=" + limit + " lets this node send" + rest,
-                first + "write less, or set " + setting + " to " + STEP * limit
-                        + " on all nodes, if the network carries it");
+                "the write rate exceeds what " + setting + "=" + limit + " lets this node send" + factSuffix,
+                remedyPrefix + "write less, or set " + setting + " to " + SUGGESTED_FACTOR * limit
+                        + " on all nodes, if the network has the capacity");
     }
 }

@@ -20,40 +20,37 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Says what this node is short of, since it then refuses what others write, or whom they speak of: places and memory. What the process is
- * short of besides, as a disk, others find. Looks twice a second, as {@link HealthMonitor} does. Protocol thread only.
+ * Reports records and members that this node rejects because of a limit or a lack of memory. It also polls the checks of other
+ * resources, such as disk space. Runs twice a second, on the protocol thread only.
  */
 public final class CapacityCheck {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** In a large cluster a member speaks to this node once in some minutes. A record that its owner knows nothing of was made up. */
-    private static final long LAPSE_NS = TimeUnit.MINUTES.toNanos(10);
+    /** A rejection expires unless the owner confirms the version, which may be forged. In a large cluster that can take minutes. */
+    private static final long EXPIRY_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final StoreLimits limits;
     private final MemberTable table;
     private final Replica replica;
     private final NodeCounters counters;
     private final Findings findings;
-    private final List<Supplier<Finding>> others;
-    /** By the hash of their owner, who is held: so there are no more than owners. */
+    private final List<Supplier<Finding>> resourceChecks;
+    /** Keyed by the hash of an owner in the store, which bounds the size. */
     private final Map<Long, Refused> refused = new LinkedHashMap<>();
 
-    private final Map<Supplier<Finding>, Finding> told = new HashMap<>();
+    private final Map<Supplier<Finding>, Finding> reported = new HashMap<>();
     private final OwnerDigest visible = new OwnerDigest();
     private final AbbreviatedList owners = new AbbreviatedList();
     private long nextNs = Long.MIN_VALUE;
     private long membersRefused;
     private long undeclaredRefused;
 
-    /** A record that is further than what is shown of its owner. */
+    /** A rejected version of a record, which is newer than the visible one. */
     private record Refused(ExceededLimit limit, long counter, long nonce, long version, long atNs) {}
 
     /**
-     * @param limits of the store
-     * @param table the members
-     * @param replica refuses records
-     * @param counters tell whether members were refused
-     * @param findings told of what is found
-     * @param others each says what else is wrong with the process, null while nothing is; quick
+     * Creates the check.
+     *
+     * @param resourceChecks further checks, which must not block, and return null if there is no problem
      */
     public CapacityCheck(
             final StoreLimits limits,
@@ -61,13 +58,13 @@ public final class CapacityCheck {
             final Replica replica,
             final NodeCounters counters,
             final Findings findings,
-            final List<Supplier<Finding>> others) {
+            final List<Supplier<Finding>> resourceChecks) {
         this.limits = limits;
         this.table = table;
         this.replica = replica;
         this.counters = counters;
         this.findings = findings;
-        this.others = others;
+        this.resourceChecks = resourceChecks;
         this.membersRefused = countRefusedMembers();
         this.undeclaredRefused = counters.value(NodeCounter.UNDECLARED_REFUSED);
     }
@@ -76,7 +73,7 @@ public final class CapacityCheck {
         return counters.value(NodeCounter.CLAIMS_REFUSED) + counters.value(NodeCounter.JOINERS_REFUSED);
     }
 
-    /** A chunk was refused, as the last that was merged. */
+    /** Records that the replica has just rejected a chunk. */
     public void onRefused(final ChunkSource chunk, final long nowNs) {
         final ExceededLimit limit = replica.exceeded();
         if (limit != null) {
@@ -86,7 +83,7 @@ public final class CapacityCheck {
         }
     }
 
-    /** An owner says itself how far its record is. */
+    /** Renews a rejection when the owner itself confirms that the version exists. */
     public void onOwnerVersion(
             final long owner, final long counter, final long nonce, final long version, final long nowNs) {
         final Refused record = refused.isEmpty() ? null : refused.get(owner);
@@ -95,31 +92,31 @@ public final class CapacityCheck {
         }
     }
 
-    /** A cycle is over. */
-    public void check(final long nowNs) {
+    /** Runs the checks if they are due. Called after every duty cycle. */
+    public void look(final long nowNs) {
         if (nextNs == Long.MIN_VALUE) {
-            // A node that starts has better things to do.
+            // Defer the first check to keep start-up fast.
             nextNs = nowNs + INTERVAL_NS;
         } else if (nowNs >= nextNs) {
             nextNs = nowNs + INTERVAL_NS;
-            lookAtRecords(nowNs);
-            lookAtMembers(nowNs);
-            for (int i = 0; i < others.size(); i++) { // without an iterator: this is looked at again and again
-                take(others.get(i), nowNs);
+            checkRecords(nowNs);
+            checkMembers(nowNs);
+            for (int i = 0; i < resourceChecks.size(); i++) { // avoids allocating an iterator
+                poll(resourceChecks.get(i), nowNs);
             }
         }
     }
 
-    private void lookAtRecords(final long nowNs) {
+    private void checkRecords(final long nowNs) {
         if (refused.isEmpty()) {
             return;
         }
-        refused.entrySet().removeIf(entry -> isOver(entry.getKey(), entry.getValue(), nowNs));
+        refused.entrySet().removeIf(entry -> isResolved(entry.getKey(), entry.getValue(), nowNs));
         if (refused.isEmpty()) {
             findings.end(FindingCode.VALUES_REFUSED);
             return;
         }
-        // Of several limits the one that was met first: there is one sentence at a time.
+        // There is only one finding, so report the limit that was exceeded first.
         final ExceededLimit limit = refused.values().iterator().next().limit();
         owners.clear();
         for (final Map.Entry<Long, Refused> entry : refused.entrySet()) {
@@ -131,30 +128,30 @@ public final class CapacityCheck {
         findings.replace(finding(limit), nowNs);
     }
 
-    private boolean isOver(final long owner, final Refused record, final long nowNs) {
-        if (nowNs - record.atNs() >= LAPSE_NS || !replica.visible(owner, visible)) {
+    private boolean isResolved(final long owner, final Refused record, final long nowNs) {
+        if (nowNs - record.atNs() >= EXPIRY_NS || !replica.visible(owner, visible)) {
             return true;
         }
-        final boolean isSameLife = visible.counter() == record.counter() && visible.nonce() == record.nonce();
-        return isSameLife ? visible.frontier() >= record.version() : visible.counter() > record.counter();
+        final boolean isSameGeneration = visible.counter() == record.counter() && visible.nonce() == record.nonce();
+        return isSameGeneration ? visible.frontier() >= record.version() : visible.counter() > record.counter();
     }
 
     private Finding finding(final ExceededLimit limit) {
-        final String begin = "what others wrote is not shown here: " + owners + " exceed ";
+        final String begin = "some values are not visible on this node: those of " + owners + " exceed ";
         return limit == ExceededLimit.SYSTEM_MEMORY
                 ? new Finding(
                         FindingCode.VALUES_REFUSED,
                         owners.subject(),
-                        begin + "the memory that the JVM gives outside the heap",
-                        "raise " + limit.setting() + ", which is the size of the heap unless set")
+                        begin + "the JVM's limit on direct memory",
+                        "raise " + limit.setting() + ", which defaults to the heap size")
                 : new Finding(
                         FindingCode.VALUES_REFUSED,
                         owners.subject(),
                         begin + limit.setting() + "=" + limit.of(limits),
-                        "raise " + limit.setting() + ", the same on all nodes");
+                        "raise " + limit.setting() + " to the same value on all nodes");
     }
 
-    private void lookAtMembers(final long nowNs) {
+    private void checkMembers(final long nowNs) {
         final long undeclared = counters.value(NodeCounter.UNDECLARED_REFUSED);
         final long all = countRefusedMembers();
         if (undeclared != undeclaredRefused) {
@@ -163,7 +160,7 @@ public final class CapacityCheck {
                     new Finding(
                             FindingCode.MEMBERS_REFUSED,
                             "",
-                            "there is no room here for another undeclared node, maxUndeclaredOwners="
+                            "this node has reached its limit of undeclared nodes, maxUndeclaredOwners="
                                     + limits.maxUndeclaredOwners(),
                             "declare the members by updateCluster, or raise maxUndeclaredOwners"),
                     nowNs);
@@ -172,15 +169,15 @@ public final class CapacityCheck {
                     new Finding(
                             FindingCode.MEMBERS_REFUSED,
                             "",
-                            "there is no place here for another member, maxOwners=" + limits.maxOwners()),
+                            "this node has reached its limit of members, maxOwners=" + limits.maxOwners()),
                     nowNs);
         }
         membersRefused = all;
     }
 
-    private void take(final Supplier<Finding> other, final long nowNs) {
-        final Finding finding = other.get();
-        final Finding before = finding == null ? told.remove(other) : told.put(other, finding);
+    private void poll(final Supplier<Finding> resourceCheck, final long nowNs) {
+        final Finding finding = resourceCheck.get();
+        final Finding before = finding == null ? reported.remove(resourceCheck) : reported.put(resourceCheck, finding);
         if (finding != null) {
             findings.report(finding, nowNs);
         } else if (before != null) {

@@ -17,13 +17,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How a node that runs does, put into words. Names and addresses come from other nodes and are made fit to be seen here. Pure.
+ * Computes the {@link NodeHealth} of a running node from its view and findings. It escapes names and addresses, which come from
+ * peers.
  *
- * @param view membership and quorum
- * @param mode who says who belongs to the cluster
- * @param expectedMembers least number of members that the quorum is taken of in open membership
- * @param inactiveDomain this node's failure domain where that keeps it from taking part
- * @param findings what is wrong, the worst first
+ * @param view the membership and the quorum
+ * @param mode the membership mode
+ * @param expectedMembers the minimum cluster size for the quorum in open membership
+ * @param inactiveDomain this node's failure domain, if it is inactive
+ * @param findings the active findings, most severe first
  */
 public record HealthEvaluator(
         ClusterView view,
@@ -31,12 +32,12 @@ public record HealthEvaluator(
         int expectedMembers,
         Optional<String> inactiveDomain,
         List<Finding> findings) {
-    /** Before the sentence of a node that is not ready. */
+    /** The prefix of the summary of a node that is not ready. */
     public static final String NOT_READY = "Not ready: ";
 
     private static final int MAX_NAMES = 5;
 
-    /** @return the same for people and probes; of a node that is live */
+    /** Returns the health of the node, which is assumed to be live. */
     public NodeHealth toHealth() {
         final boolean isReady = view.selfStatus() == NodeStatus.UP;
         final List<Finding> all = new ArrayList<>(findings);
@@ -51,7 +52,7 @@ public record HealthEvaluator(
                 all.stream().map(HealthEvaluator::problem).toList());
     }
 
-    /** Where nobody is declared, hidden nodes are why there is no quorum, and not beside the point. */
+    /** Ranks hidden nodes as the cause of a missing quorum if no other member is declared. */
     private FindingCode rank(final Finding finding) {
         final boolean isCause =
                 finding.code() == FindingCode.HIDDEN && view.quorum().members() <= 1;
@@ -62,7 +63,7 @@ public record HealthEvaluator(
         return new Problem(finding.code().text(), PlainText.of(finding.fact()), PlainText.of(finding.remedy()));
     }
 
-    /** The worst, with how often there is the like. */
+    /** Describes the most severe finding, and counts the others with the same code. */
     private static String sentence(final List<Finding> all) {
         final Finding worst = all.get(0);
         final long others = all.stream()
@@ -77,7 +78,7 @@ public record HealthEvaluator(
     private Finding notUp() {
         final QuorumStatus quorum = view.quorum();
         if (view.selfStatus() == NodeStatus.DOWN) {
-            return noQuorum("this node is leaving the others", "start it again when it has stopped");
+            return noQuorum("this node is leaving the cluster", "start it again when it has stopped");
         }
         if (inactiveDomain.isPresent()) {
             return new Finding(
@@ -87,7 +88,7 @@ public record HealthEvaluator(
         }
         if (quorum.inQuorum()) {
             return noQuorum(
-                    "the quorum holds, and this node is still " + view.selfStatus(),
+                    "the quorum holds, but this node is still " + view.selfStatus(),
                     "wait a moment, or check whether the application has set that status");
         }
         if (mode == MembershipMode.MANAGED && quorum.members() == 0) {
@@ -110,7 +111,7 @@ public record HealthEvaluator(
                                 + names(quorum.missing().keySet().stream().toList()));
     }
 
-    /** @return the first names, and how many more there are */
+    /** Formats the first few ids, followed by the number omitted. */
     private static String names(final List<NodeId> missing) {
         final String shown =
                 missing.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(", "));
@@ -120,12 +121,12 @@ public record HealthEvaluator(
     private String remedy(final QuorumStatus quorum) {
         final boolean areAllKnown = quorum.missing().size() >= quorum.members() - quorum.up();
         if (mode == MembershipMode.MANAGED) {
-            return "start the missing nodes, or declare the members anew by updateCluster";
+            return "start the missing nodes, or change the declared members with updateCluster";
         }
         if (!areAllKnown) {
-            return "start the others and give them a seed in common, or lower expectedMembers";
+            return "start the other nodes with a common seed, or lower expectedMembers";
         }
-        // Of the forgotten none counts any more, but the quorum is never taken of fewer than are expected.
+        // Forgetting members lowers the quorum, but never below a majority of expectedMembers.
         final boolean wouldForgettingHelp = expectedMembers / 2 < Math.max(1, quorum.up());
         return wouldForgettingHelp
                 ? "start the missing nodes, or forget those that are gone for good"

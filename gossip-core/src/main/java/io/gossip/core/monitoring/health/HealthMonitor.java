@@ -20,27 +20,26 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
- * Looks around twice a second for what is wrong as a whole and no single event tells: members that nobody is shown, datagrams that get
- * lost, seeds that lead nowhere. Has no deadline of its own, since a node that takes part is never idle for so long: that people are
- * told something changes nothing in the protocol. Protocol thread only.
+ * Checks twice a second for problems that no single event shows, such as hidden members, lost datagrams and unreachable seeds. It
+ * runs after duty cycles and sets no deadline, so it does not affect the timing of the protocol. Protocol thread only.
  */
 public final class HealthMonitor {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** A seed that starts at the same time may take a moment. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
-    /** Members in one look; of more than 16 times that, as many as make it 16 looks for all. */
+    /** Gives a seed that starts at the same time as this node a chance to respond. */
+    private static final long SEED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Members examined per check. A large cluster uses larger slices, so that a full pass takes at most 16 checks. */
     private static final int SLICE = 256;
 
     private static final int SLICES = 16;
 
     private static final NodeAddress IPV6 = new NodeAddress("::1", 1);
-    private static final String UNKNOWN_NAME = "correct the name, or enter it where this machine looks up names";
+    private static final String UNKNOWN_NAME = "correct the name, or add it to DNS or the hosts file";
 
     private static final String DEFAULT_CLUSTER = "default";
-    private static final Finding NAMELESS = new Finding(
+    private static final Finding DEFAULT_CLUSTER_FINDING = new Finding(
             FindingCode.DEFAULT_CLUSTER,
             "",
-            "the cluster id is \"" + DEFAULT_CLUSTER + "\", as in each program that sets none");
+            "the cluster id is \"" + DEFAULT_CLUSTER + "\", which all programs use unless they set one");
 
     private final MemberTable table;
     private final Joiner joiner;
@@ -49,32 +48,23 @@ public final class HealthMonitor {
     private final BacklogCheck backlog;
     private final boolean isManaged;
     private long nextNs;
-    /** Since when nobody else is there. */
+    /** The last time at which this node had a peer, or its start time. */
     private long aloneNs;
 
-    private int place;
+    private int cursor;
     private final AbbreviatedList hidden = new AbbreviatedList();
     private final AbbreviatedList onlookers = new AbbreviatedList();
-    private final AbbreviatedList deaf = new AbbreviatedList();
+    private final AbbreviatedList reliableOnly = new AbbreviatedList();
     private final SlowLinkCheck slowLinks = new SlowLinkCheck();
-    private final Contacts contacts;
+    private final SeedSummary contacts;
     private final BiConsumer<NodeAddress, ContactState> toContacts;
     private final String ownCluster;
     private final String ownVersion;
     private boolean wasHidden;
-    /** Null where it is none. */
+    /** Null if the finding does not apply. */
     private final Finding defaultClusterFinding;
 
-    /**
-     * @param config whose cluster id and gossip version are named
-     * @param table the members
-     * @param joiner how reaching seeds stands
-     * @param snapshots who is declared
-     * @param transport tells what this node is bound to, and which address others are told
-     * @param outbox tells what is withheld, and why
-     * @param findings told of what is found
-     * @param nowNs the present
-     */
+    /** Creates a monitor that reports to the given findings. */
     public HealthMonitor(
             final NodeConfig config,
             final MemberTable table,
@@ -91,7 +81,7 @@ public final class HealthMonitor {
         this.snapshots = snapshots;
         this.findings = findings;
         this.backlog = new BacklogCheck(outbox, findings, nowNs);
-        this.contacts = new Contacts(transport);
+        this.contacts = new SeedSummary(transport);
         this.toContacts = contacts::add;
         this.isManaged = config.membershipMode() == MembershipMode.MANAGED;
         this.aloneNs = nowNs;
@@ -100,51 +90,48 @@ public final class HealthMonitor {
         this.ownVersion = ", while that of this node is '" + config.gossipVersion() + "'";
     }
 
-    /**
-     * @param isOnLoopback whether only this machine reaches this node
-     * @return what is wrong with a cluster that others reach and nobody has named; null where that is not so
-     */
+    /** Returns the finding for a node that other machines can reach and that uses the default cluster id, or else null. */
     public static Finding defaultClusterFindingOrNull(final NodeConfig config, final boolean isOnLoopback) {
-        return !isOnLoopback && config.clusterId().equals(DEFAULT_CLUSTER) ? NAMELESS : null;
+        return !isOnLoopback && config.clusterId().equals(DEFAULT_CLUSTER) ? DEFAULT_CLUSTER_FINDING : null;
     }
 
-    /** A cycle is over. */
-    public void check(final long nowNs) {
+    /** Runs the checks if they are due. Called after every duty cycle. */
+    public void look(final long nowNs) {
         if (nowNs >= nextNs) {
             nextNs = nowNs + INTERVAL_NS;
-            lookAtMembers(nowNs);
-            lookAtSeeds(nowNs);
-            backlog.check(nowNs);
+            checkMembers(nowNs);
+            checkSeeds(nowNs);
+            backlog.look(nowNs);
             if (defaultClusterFinding != null && !table.peers().isEmpty()) {
                 findings.report(defaultClusterFinding, nowNs);
             }
         }
     }
 
-    private void lookAtMembers(final long nowNs) {
+    private void checkMembers(final long nowNs) {
         final List<Member> all = table.all();
-        final int end = Math.min(all.size(), place + Math.max(SLICE, all.size() / SLICES + 1));
-        for (; place < end; place++) {
-            final Member member = all.get(place);
+        final int end = Math.min(all.size(), cursor + Math.max(SLICE, all.size() / SLICES + 1));
+        for (; cursor < end; cursor++) {
+            final Member member = all.get(cursor);
             if (member.isPresent()) {
                 slowLinks.add(member, nowNs);
                 add(member);
             }
         }
-        if (place >= all.size()) {
+        if (cursor >= all.size()) {
             reportHidden(nowNs);
-            report(onlookers, FindingCode.ONLOOKER_COUNTS, "counted as a member, though it only looks on: ", "", nowNs);
+            report(onlookers, FindingCode.ONLOOKER_COUNTS, "an onlooker is counted as a member: ", "", nowNs);
             report(
-                    deaf,
+                    reliableOnly,
                     FindingCode.DATAGRAMS_LOST,
                     "datagrams between this node and ",
-                    " get lost, while the reliable lane works",
+                    " are lost, while the reliable lane works",
                     nowNs);
             slowLinks.report(findings, nowNs);
-            place = 0;
+            cursor = 0;
             hidden.clear();
             onlookers.clear();
-            deaf.clear();
+            reliableOnly.clear();
         }
     }
 
@@ -153,16 +140,16 @@ public final class HealthMonitor {
         if (member.isOnlooker() && isCounted) {
             onlookers.add(member);
         }
-        // A node that has not been heard yet may be an onlooker.
+        // Until a packet of the node arrives, it is unknown whether it is an onlooker.
         if (member.isSchemaKnown() && !member.isOnlooker() && !isCounted) {
             hidden.add(member);
         }
         if (member.link().isReliableOnly()) {
-            deaf.add(member);
+            reliableOnly.add(member);
         }
     }
 
-    /** The second time in a row: an application may declare whom it has just met, or been told of. */
+    /** Reports only after two consecutive passes, which gives the application time to declare a new member. */
     private void reportHidden(final long nowNs) {
         if (hidden.count == 0) {
             findings.end(FindingCode.HIDDEN);
@@ -175,68 +162,67 @@ public final class HealthMonitor {
         wasHidden = hidden.count > 0;
     }
 
-    private void lookAtSeeds(final long nowNs) {
+    private void checkSeeds(final long nowNs) {
         if (!table.peers().isEmpty()) {
             aloneNs = nowNs;
         }
         contacts.clear();
         joiner.forEachWanted(toContacts);
-        final boolean isSilent = !contacts.isAnybodyThere && nowNs - aloneNs >= PATIENCE_NS && !isRefused();
+        final boolean isSilent = !contacts.isAnyContacted && nowNs - aloneNs >= SEED_TIMEOUT_NS && !isRefused();
         report(contacts.foreign, FindingCode.OTHER_CLUSTER, "another cluster answers at ", ownCluster, nowNs);
         report(
                 contacts.versions,
                 FindingCode.OTHER_VERSION,
-                "nodes of another gossipVersion answer at ",
+                "nodes with a different gossipVersion answer at ",
                 ownVersion,
                 nowNs);
         report(
                 contacts.full,
                 FindingCode.CLUSTER_FULL,
-                "the cluster has no place for another member, says ",
+                "the cluster has reached its limit of members, as reported by ",
                 "",
                 nowNs);
         if (isSilent && contacts.silent.count == 0 && contacts.own.count > 0) {
-            findings.replace(ownAnswer(), nowNs);
+            findings.replace(onlySelfFinding(), nowNs);
         } else {
             reportSilence(isSilent ? contacts.silent : contacts.none, nowNs);
         }
     }
 
     private void reportSilence(final AbbreviatedList silent, final long nowNs) {
-        if (silent.count > 0 && contacts.isBeyond) {
+        if (silent.count > 0 && contacts.isOtherFamily) {
             findings.replace(
                     new Finding(
                             FindingCode.NOBODY_ANSWERS,
                             silent.subject(),
-                            "nobody can be reached at " + silent + " by a node that is bound to " + contacts.bound,
+                            "no seed can be reached at " + silent + " by a node that is bound to " + contacts.bound,
                             BindAddress.FOR_BOTH_FAMILIES),
                     nowNs);
-        } else if (silent.count > 0 && contacts.isNameless) {
+        } else if (silent.count > 0 && contacts.isUnresolved) {
             findings.replace(
                     new Finding(
                             FindingCode.NOBODY_ANSWERS,
                             silent.subject(),
-                            "no address that this node can reach is known for " + silent,
+                            "no reachable address is known for " + silent,
                             BindAddress.canReach(contacts.bound, IPV6)
                                     ? UNKNOWN_NAME
                                     : UNKNOWN_NAME + "; if it has IPv6 addresses only, "
                                             + BindAddress.FOR_BOTH_FAMILIES),
                     nowNs);
         } else {
-            report(silent, FindingCode.NOBODY_ANSWERS, "nobody answers at ", "", nowNs);
+            report(silent, FindingCode.NOBODY_ANSWERS, "no seed answers at ", "", nowNs);
         }
     }
 
-    private Finding ownAnswer() {
+    private Finding onlySelfFinding() {
         return new Finding(
                 FindingCode.NOBODY_ANSWERS,
                 contacts.own.subject(),
                 "only this node itself answers at " + contacts.own,
-                "if that is a service of Kubernetes, set clusterIP: None, so that it lists all pods; else correct the"
-                        + " seeds");
+                "if that is a Kubernetes service, set clusterIP: None, so that it lists all pods; otherwise correct the seeds");
     }
 
-    /** Who says that it cannot reach this node has answered. */
+    /** Returns whether a seed has replied that it cannot reach this node. Such a seed is not silent. */
     private boolean isRefused() {
         return findings.shown().stream().anyMatch(finding -> finding.code() == FindingCode.NOT_REACHED);
     }
@@ -254,8 +240,8 @@ public final class HealthMonitor {
         }
     }
 
-    /** How reaching the addresses stands that somebody has named. */
-    private static final class Contacts {
+    /** Groups the seed addresses by their contact state. */
+    private static final class SeedSummary {
         private final AbbreviatedList foreign = new AbbreviatedList();
         private final AbbreviatedList versions = new AbbreviatedList();
         private final AbbreviatedList full = new AbbreviatedList();
@@ -264,13 +250,13 @@ public final class HealthMonitor {
         private final AbbreviatedList own = new AbbreviatedList();
         private final Transport transport;
         private final NodeAddress bound;
-        private boolean isAnybodyThere;
-        /** Whether all that is silent has an address of the family that this node is not bound to. */
-        private boolean isBeyond;
-        /** Whether all that is silent is a name that leads nowhere. */
-        private boolean isNameless;
+        private boolean isAnyContacted;
+        /** Whether all silent seeds are in an address family that this node is not bound to. */
+        private boolean isOtherFamily;
+        /** Whether all silent seeds are host names that do not resolve. */
+        private boolean isUnresolved;
 
-        Contacts(final Transport transport) {
+        SeedSummary(final Transport transport) {
             this.transport = transport;
             this.bound = transport.boundAddress();
         }
@@ -281,12 +267,12 @@ public final class HealthMonitor {
             full.clear();
             silent.clear();
             own.clear();
-            isAnybodyThere = false;
-            isBeyond = true;
-            isNameless = true;
+            isAnyContacted = false;
+            isOtherFamily = true;
+            isUnresolved = true;
         }
 
-        /** A name that has an address can be out of reach, too. */
+        /** Distinguishes a name that does not resolve from one whose addresses are unreachable. */
         private boolean isUnknownName(final NodeAddress address) {
             return IpLiteral.parseOrNull(address.host()) == null
                     && transport.addressesOf(address).equals(List.of(address));
@@ -299,10 +285,10 @@ public final class HealthMonitor {
                 case FULL -> full.add(address);
                 case WAITING, UNREACHABLE -> {
                     silent.add(address);
-                    isBeyond &= !BindAddress.canReach(bound, address);
-                    isNameless &= state == ContactState.UNREACHABLE && isUnknownName(address);
+                    isOtherFamily &= !BindAddress.canReach(bound, address);
+                    isUnresolved &= state == ContactState.UNREACHABLE && isUnknownName(address);
                 }
-                case CONTACTED -> isAnybodyThere = true;
+                case CONTACTED -> isAnyContacted = true;
                 case SELF -> {
                     if (!address.equals(transport.localAddress())) {
                         own.add(address);

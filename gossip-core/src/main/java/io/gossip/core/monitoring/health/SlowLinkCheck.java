@@ -6,17 +6,20 @@ import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Member;
 import java.util.TreeMap;
 
-/** Finds places whose members answer late or not at all, while others answer: the link there is full. Protocol thread only. */
+/**
+ * Detects a congested link: most members of a remote zone respond late or not at all, while others respond in time. Protocol thread
+ * only.
+ */
 final class SlowLinkCheck {
-    /** One may have stood still itself. */
-    private static final int FEWEST = 2;
+    /** A single late member may just have paused. */
+    private static final int MIN_LATE_MEMBERS = 2;
 
-    /** By zone; allocated where there are far members only. */
-    private final TreeMap<Short, Place> places = new TreeMap<>();
+    /** Has entries only for remote zones. */
+    private final TreeMap<Short, ZoneTally> zones = new TreeMap<>();
 
     private int inTime;
 
-    private static final class Place {
+    private static final class ZoneTally {
         private final AbbreviatedList late = new AbbreviatedList();
         private int inTime;
     }
@@ -29,35 +32,35 @@ final class SlowLinkCheck {
             inTime++;
             return;
         }
-        final Place place = places.computeIfAbsent(member.zone(), zone -> new Place());
+        final ZoneTally tally = zones.computeIfAbsent(member.zone(), zone -> new ZoneTally());
         if (member.link().isLate()) {
-            place.late.add(member);
+            tally.late.add(member);
         } else {
-            place.inTime++;
+            tally.inTime++;
             inTime++;
         }
     }
 
-    /** All members have been added. */
+    /** Reports the result, after all members have been added. */
     void report(final Findings findings, final long nowNs) {
-        if (places.isEmpty()) { // as in one data centre, where not even an iterator is made for this
+        if (zones.isEmpty()) { // avoids allocating an iterator in a single data centre
             findings.end(FindingCode.SLOW_LINK);
             return;
         }
         AbbreviatedList slow = null;
-        for (final Place place : places.values()) {
-            final boolean isSlow = place.late.count >= FEWEST && place.late.count > place.inTime;
-            if (isSlow && inTime > place.inTime && (slow == null || place.late.count > slow.count)) {
-                slow = place.late;
+        for (final ZoneTally tally : zones.values()) {
+            final boolean isSlow = tally.late.count >= MIN_LATE_MEMBERS && tally.late.count > tally.inTime;
+            if (isSlow && inTime > tally.inTime && (slow == null || tally.late.count > slow.count)) {
+                slow = tally.late;
             }
         }
         if (slow == null) {
             findings.end(FindingCode.SLOW_LINK);
         } else {
-            final String fact = "answers come late or not at all from " + slow + ", while other members answer";
+            final String fact = "responses are late or missing from " + slow + ", while other members respond";
             findings.replace(new Finding(FindingCode.SLOW_LINK, slow.subject(), fact), nowNs);
         }
-        places.clear();
+        zones.clear();
         inTime = 0;
     }
 }

@@ -22,27 +22,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Puts what happened to members and quorum into lines, as many as a person can read. One thread. */
+/** Logs membership and quorum events, throttling repetitions and summarising bursts. Not thread-safe. */
 final class EventLogger {
-    /** As many as are remembered to have gone: one that comes back after that is new to the log. */
+    /** Maximum number of departed members that are remembered. Any other is logged as new when it returns. */
     private static final int MAX_GONE = 4_096;
 
-    private final LogContext subject;
+    private final LogContext context;
     private final Logger logger;
-    private final LogThrottle repeats = new LogThrottle();
+    private final LogThrottle throttle = new LogThrottle();
     private final Map<LineKind, Burst> bursts = new EnumMap<>(LineKind.class);
     private final Set<NodeId> gone = new LinkedHashSet<>();
     private boolean hasJoined;
 
-    EventLogger(final LogContext subject, final Logger logger) {
-        this.subject = subject;
+    EventLogger(final LogContext context, final Logger logger) {
+        this.context = context;
         this.logger = logger;
         for (final LineKind kind : Set.of(LineKind.JOINED, LineKind.BACK, LineKind.LEFT, LineKind.FAILED)) {
             bursts.put(kind, new Burst());
         }
     }
 
-    /** The node meets others anew. */
+    /** Resets the state before the node joins a cluster. */
     void begin() {
         hasJoined = false;
         gone.clear();
@@ -55,11 +55,11 @@ final class EventLogger {
         }
         if (!hasJoined && event instanceof MemberJoined) {
             hasJoined = true;
-            write(kind, line("joined", subject.id(), Optional.of(subject.address())));
+            write(kind, line("joined", context.id(), Optional.of(context.address())));
         }
-        final int again = repeats.admit(kind, event, nowNs);
-        if (again >= 0) {
-            tell(kind, event, again, nowNs);
+        final int suppressed = throttle.admit(kind, event, nowNs);
+        if (suppressed >= 0) {
+            log(kind, event, suppressed, nowNs);
         }
     }
 
@@ -78,12 +78,12 @@ final class EventLogger {
         } else if (event instanceof QuorumChanged change) {
             return change.quorum().inQuorum() ? LineKind.QUORUM_HELD : LineKind.QUORUM_LOST;
         }
-        return event instanceof IdentityConflict && !isNameFoundStolen() ? LineKind.ID_IN_USE : null;
+        return event instanceof IdentityConflict && !isIdConflictReported() ? LineKind.ID_IN_USE : null;
     }
 
-    /** What is found says more than the event. */
-    private boolean isNameFoundStolen() {
-        return subject.findings().stream().anyMatch(finding -> finding.code() == FindingCode.ID_IN_USE);
+    /** Returns whether a finding already reports the id conflict, in more detail than the event. */
+    private boolean isIdConflictReported() {
+        return context.findings().stream().anyMatch(finding -> finding.code() == FindingCode.ID_IN_USE);
     }
 
     private void noteGone(final NodeId node) {
@@ -95,19 +95,19 @@ final class EventLogger {
         }
     }
 
-    /** Writes what was held back and is due now. */
+    /** Writes the deferred lines that are due. */
     void logDue(final long nowNs) {
         for (final LineKind kind : bursts.keySet()) {
             endBurst(kind, nowNs);
         }
-        for (final LogThrottle.Due due : repeats.take(nowNs)) {
-            tell(due.kind(), due.event(), due.again(), nowNs);
+        for (final LogThrottle.Due due : throttle.take(nowNs)) {
+            log(due.kind(), due.event(), due.suppressed(), nowNs);
         }
     }
 
-    /** @return when {@link #logDue} is due */
+    /** Returns when {@link #logDue} should next be called. */
     long dueNs() {
-        long earliestNs = repeats.dueNs();
+        long earliestNs = throttle.dueNs();
         for (final Burst burst : bursts.values()) {
             earliestNs = Math.min(earliestNs, burst.dueNs());
         }
@@ -117,20 +117,20 @@ final class EventLogger {
     private void endBurst(final LineKind kind, final long nowNs) {
         final int count = bursts.get(kind).take(nowNs);
         if (count > 0) {
-            write(kind, withNumbers(new LogLine(kind.words).with("count", count)));
+            write(kind, withNumbers(new LogLine(kind.keyword).with("count", count)));
         }
     }
 
-    private void tell(final LineKind kind, final GossipEvent event, final int again, final long nowNs) {
+    private void log(final LineKind kind, final GossipEvent event, final int suppressed, final long nowNs) {
         if (bursts.containsKey(kind)) {
             endBurst(kind, nowNs);
             if (!bursts.get(kind).admits(nowNs)) {
                 return;
             }
         }
-        final LogLine line = line(kind, event).withCount("again", again);
+        final LogLine line = line(kind, event).withCount("again", suppressed);
         if (kind == LineKind.QUORUM_LOST) {
-            line.because(ReadinessLogger.sentence(subject.health()));
+            line.because(ReadinessLogger.sentence(context.health()));
         } else if (kind == LineKind.ID_IN_USE) {
             line.because(
                     "another process uses this node id, or the cluster still knows a later generation of this node; give each process its own nodeId");
@@ -140,51 +140,51 @@ final class EventLogger {
 
     private LogLine line(final LineKind kind, final GossipEvent event) {
         if (event instanceof MemberJoined joined) {
-            return line(kind.words, joined.node(), Optional.of(joined.address()));
+            return line(kind.keyword, joined.node(), Optional.of(joined.address()));
         } else if (event instanceof MemberUpdated updated) {
-            return line(kind.words, updated.node(), Optional.of(updated.address()));
+            return line(kind.keyword, updated.node(), Optional.of(updated.address()));
         } else if (event instanceof MemberLeft) {
-            return line(kind.words, event.node(), subject.addressOf(event.node()));
+            return line(kind.keyword, event.node(), context.addressOf(event.node()));
         } else if (event instanceof MemberFailed) {
             return failed(event.node());
         } else if (event instanceof MemberSuspected suspected) {
-            final LogLine line = new LogLine(kind.words).with("node", event.node());
+            final LogLine line = new LogLine(kind.keyword).with("node", event.node());
             return suspected.accuser().map(by -> line.with("by", by)).orElse(line);
         } else if (event instanceof IdentityConflict conflict) {
-            return new LogLine(kind.words)
+            return new LogLine(kind.keyword)
                     .with("node", event.node())
                     .with("claimed", conflict.claimed())
                     .with("own", conflict.own());
         } else if (event instanceof QuorumChanged change) {
-            return new LogLine(kind.words).withQuorum(change.quorum());
+            return new LogLine(kind.keyword).withQuorum(change.quorum());
         }
-        return new LogLine(kind.words).with("node", event.node());
+        return new LogLine(kind.keyword).with("node", event.node());
     }
 
     private LogLine failed(final NodeId node) {
-        final LogLine line = new LogLine(LineKind.FAILED.words).with("node", node);
-        subject.addressOf(node).ifPresent(address -> line.with("address", address));
-        subject.silenceOf(node)
+        final LogLine line = new LogLine(LineKind.FAILED.keyword).with("node", node);
+        context.addressOf(node).ifPresent(address -> line.with("address", address));
+        context.silenceOf(node)
                 .ifPresent(silence ->
                         line.with("silentFor", String.format(Locale.ROOT, "%.1fs", silence.toMillis() / 1_000.0)));
         try {
-            final QuorumStatus quorum = subject.quorum();
+            final QuorumStatus quorum = context.quorum();
             return line.withNumbers(quorum).with("needed", quorum.needed());
         } catch (final RuntimeException e) {
             return line;
         }
     }
 
-    private LogLine line(final String words, final NodeId node, final Optional<NodeAddress> address) {
-        final LogLine line = new LogLine(words).with("node", node);
+    private LogLine line(final String keyword, final NodeId node, final Optional<NodeAddress> address) {
+        final LogLine line = new LogLine(keyword).with("node", node);
         address.ifPresent(where -> line.with("address", where));
         return withNumbers(line);
     }
 
-    /** A quorum provider may fail, which is told elsewhere. */
+    /** Appends the member counts, unless the quorum provider throws. That failure is logged elsewhere. */
     private LogLine withNumbers(final LogLine line) {
         try {
-            return line.withNumbers(subject.quorum());
+            return line.withNumbers(context.quorum());
         } catch (final RuntimeException e) {
             return line;
         }

@@ -14,27 +14,26 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Says what is wrong when it is found, again for as long as it stands, and when it is over. One thread. Findings are bounded, but
- * strangers can make some come and go: of those that are over no more is kept than of a minute, and of a kind no more is written in
- * a minute than can stand at once.
+ * Logs a finding when it appears, periodically while it is active, and when it ends. Unknown peers can make findings come and go, so
+ * the lines per code and minute are limited, and ended findings are remembered for at most a minute. Not thread-safe.
  */
 final class FindingLogger {
     private static final long MINUTE_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long HOUR_NS = TimeUnit.HOURS.toNanos(1);
-    /** Lines of a kind in a minute. */
+    /** Maximum number of findings logged per code and minute. */
     private static final int MAX_PER_CODE = 8;
-    /** Facts that change nothing for this node and may be as they are meant: whoever has read them once knows. */
-    private static final Set<FindingCode> SELDOM = Set.of(
+    /** Codes that may be intentional or harmless, and are repeated only once an hour. */
+    private static final Set<FindingCode> HOURLY = Set.of(
             FindingCode.BOUND_TO_LOOPBACK,
             FindingCode.DATAGRAMS_LOST,
             FindingCode.STREAMS_LOST,
             FindingCode.LONG_PACKETS_LOST,
             FindingCode.HIDDEN,
             FindingCode.DEFAULT_CLUSTER);
-    /** What is about this node, and perhaps the address of another. */
+    /** Codes that concern this node. Their subject, if any, is an address. */
     private static final Set<FindingCode> OF_SELF = Set.of(
             FindingCode.ID_IN_USE, FindingCode.NOT_REACHED, FindingCode.BOUND_TO_LOOPBACK, FindingCode.DEFAULT_CLUSTER);
-    /** What is about an address and not a node. */
+    /** Codes whose subject is an address rather than a node id. */
     private static final Set<FindingCode> OF_ADDRESS = Set.of(
             FindingCode.SEEDS_NOT_FOUND,
             FindingCode.OTHER_CLUSTER,
@@ -44,46 +43,46 @@ final class FindingLogger {
             FindingCode.OTHER_KEY,
             FindingCode.OTHER_NETWORK);
 
-    private final LogContext subject;
+    private final LogContext context;
     private final Logger logger;
-    private final Map<Key, Told> told = new HashMap<>();
+    private final Map<Key, Logged> logged = new HashMap<>();
 
-    /** What one finding is, however its fact reads now. */
+    /** Identifies a finding independently of its current text. */
     private record Key(FindingCode code, String subject) {
-        /** Some are about several nodes at once, who come and go; and what is wrong with this node is so whoever says it. */
+        /** Ignores the subject if it can change while the problem stays the same. */
         static Key of(final Finding finding) {
-            final boolean isOne = finding.isCollective() || OF_SELF.contains(finding.code());
-            return new Key(finding.code(), isOne ? "" : finding.subject());
+            final boolean ignoresSubject = finding.isCollective() || OF_SELF.contains(finding.code());
+            return new Key(finding.code(), ignoresSubject ? "" : finding.subject());
         }
     }
 
-    private static final class Told {
+    private static final class Logged {
         private long atNs;
         private boolean isOpen;
     }
 
-    FindingLogger(final LogContext subject, final Logger logger) {
-        this.subject = subject;
+    FindingLogger(final LogContext context, final Logger logger) {
+        this.context = context;
         this.logger = logger;
     }
 
-    /** The node has stopped: nothing is wrong any more, and nothing has become better. */
+    /** Clears the state when the node stops, without logging the findings as resolved. */
     void end() {
-        told.clear();
+        logged.clear();
     }
 
     void logDue(final long nowNs) {
-        final List<Finding> findings = subject.findings();
+        final List<Finding> findings = context.findings();
         final Set<Key> open = new HashSet<>();
         for (final Finding finding : findings) {
             final Key key = Key.of(finding);
             open.add(key);
-            final Told last = told.get(key);
+            final Logged last = logged.get(key);
             if (last == null && isFull(finding.code(), nowNs)) {
                 continue;
             }
             if (last == null || nowNs >= dueNs(key, last)) {
-                final Told now = told.computeIfAbsent(key, same -> new Told());
+                final Logged now = logged.computeIfAbsent(key, same -> new Logged());
                 now.atNs = nowNs;
                 now.isOpen = true;
                 write(finding);
@@ -93,21 +92,21 @@ final class FindingLogger {
     }
 
     private boolean isFull(final FindingCode code, final long nowNs) {
-        return told.entrySet().stream()
+        return logged.entrySet().stream()
                         .filter(entry -> entry.getKey().code() == code && nowNs - entry.getValue().atNs < MINUTE_NS)
                         .count()
                 >= MAX_PER_CODE;
     }
 
-    /** One that comes and goes has a line a minute, and another when it is over. */
-    private static long dueNs(final Key key, final Told last) {
-        return last.atNs + (last.isOpen && SELDOM.contains(key.code()) ? HOUR_NS : MINUTE_NS);
+    /** Returns when the finding may be logged again. One that ends and reappears is logged at most once a minute. */
+    private static long dueNs(final Key key, final Logged last) {
+        return last.atNs + (last.isOpen && HOURLY.contains(key.code()) ? HOUR_NS : MINUTE_NS);
     }
 
     private void endOthers(final Collection<Key> open, final long nowNs) {
-        for (final Iterator<Map.Entry<Key, Told>> all = told.entrySet().iterator(); all.hasNext(); ) {
-            final Map.Entry<Key, Told> entry = all.next();
-            final Told last = entry.getValue();
+        for (final Iterator<Map.Entry<Key, Logged>> all = logged.entrySet().iterator(); all.hasNext(); ) {
+            final Map.Entry<Key, Logged> entry = all.next();
+            final Logged last = entry.getValue();
             if (open.contains(entry.getKey())) {
                 continue;
             }
@@ -125,7 +124,7 @@ final class FindingLogger {
         if (logger.isLoggable(level)) {
             logger.log(
                     level,
-                    about(new LogLine(words(finding.code())), finding.code(), finding.subject())
+                    about(new LogLine(keyword(finding.code())), finding.code(), finding.subject())
                             .because(finding.fact() + "; " + finding.remedy())
                             .toString());
         }
@@ -140,25 +139,27 @@ final class FindingLogger {
         }
     }
 
-    private LogLine about(final LogLine line, final FindingCode code, final String whom) {
+    private LogLine about(final LogLine line, final FindingCode code, final String subject) {
         final boolean isOfSelf = OF_SELF.contains(code);
-        if (isOfSelf || whom.isEmpty()) {
-            line.with("node", subject.id());
+        if (isOfSelf || subject.isEmpty()) {
+            line.with("node", context.id());
         }
-        return whom.isEmpty() ? line : line.with(isOfSelf || OF_ADDRESS.contains(code) ? "address" : "node", whom);
+        return subject.isEmpty()
+                ? line
+                : line.with(isOfSelf || OF_ADDRESS.contains(code) ? "address" : "node", subject);
     }
 
-    /** @return the first words of its lines, for ever */
-    private static String words(final FindingCode code) {
+    /** Returns the keyword that starts the code's lines, which is stable across releases. */
+    private static String keyword(final FindingCode code) {
         return code == FindingCode.NOT_REACHED || code == FindingCode.MEMBER_NOT_REACHED
                 ? "cannot be reached"
                 : code.text().replace('-', ' ');
     }
 
-    /** @return when {@link #logDue} is due, besides whenever the findings are others */
+    /** Returns when {@link #logDue} should next be called if the findings do not change. */
     long dueNs() {
         long earliestNs = Long.MAX_VALUE;
-        for (final Map.Entry<Key, Told> entry : told.entrySet()) {
+        for (final Map.Entry<Key, Logged> entry : logged.entrySet()) {
             earliestNs = Math.min(earliestNs, dueNs(entry.getKey(), entry.getValue()));
         }
         return earliestNs;

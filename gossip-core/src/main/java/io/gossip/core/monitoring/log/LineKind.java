@@ -2,7 +2,7 @@ package io.gossip.core.monitoring.log;
 
 import java.lang.System.Logger.Level;
 
-/** Lines about one node at a time, with the words that each begins with for ever. */
+/** The kinds of event line, each with its level and a keyword that is stable across releases. */
 enum LineKind {
     JOINED("member joined", Level.INFO),
     BACK("member back", Level.INFO),
@@ -14,15 +14,15 @@ enum LineKind {
     QUORUM_LOST("quorum lost", Level.WARNING),
     ID_IN_USE("id in use", Level.ERROR);
 
-    final String words;
+    final String keyword;
     final Level level;
 
-    LineKind(final String words, final Level level) {
-        this.words = words;
+    LineKind(final String keyword, final Level level) {
+        this.keyword = keyword;
         this.level = level;
     }
 
-    /** @return whether the last of these says how things stand, so that it must be told in the end */
+    /** Returns whether the line reports a lasting state, so that the latest one must eventually be logged. */
     boolean isLasting() {
         return this != SUSPECTED && this != REFUTED && this != ID_IN_USE;
     }

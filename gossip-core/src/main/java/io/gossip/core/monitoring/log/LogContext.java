@@ -9,21 +9,21 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The node that the log is about, as it is when a line is written. Any thread, without waiting. */
+/** Gives the log access to the current state of its node. The methods are thread-safe and do not block. */
 public interface LogContext {
-    /** @return who */
+    /** Returns the node's id. */
     NodeId id();
 
-    /** @return where others reach it */
+    /** Returns the advertised address. */
     NodeAddress address();
 
-    /** @return how its quorum stands; may throw what a quorum provider throws */
+    /** Returns the quorum status, and propagates any exception of the quorum provider. */
     QuorumStatus quorum();
 
-    /** @return how it does */
+    /** Returns the node's health. */
     NodeHealth health();
 
-    /** @return what is wrong */
+    /** Returns the active findings. */
     List<Finding> findings();
 
     /** Returns the problems that modules and the application report. The same object is returned until they change. */
@@ -32,9 +32,9 @@ public interface LogContext {
     /** Returns whether only a starting module keeps the node from being ready. */
     boolean isWaitingForModule();
 
-    /** @return where another node is or was; empty when that is not held any more */
+    /** Returns a member's last known address, or empty if the member is unknown. */
     Optional<NodeAddress> addressOf(NodeId node);
 
-    /** @return since when nothing was heard of another node; empty when nothing is held of it */
+    /** Returns the time since a member's last update, or empty if the member is unknown. */
     Optional<Duration> silenceOf(NodeId node);
 }

@@ -6,8 +6,8 @@ import io.gossip.spi.PlainText;
 import java.util.Collection;
 
 /**
- * One line of the log: words that never change, then {@code name=value}, then perhaps a sentence. What other nodes can choose is
- * escaped, and in quotes where it could pass for more than a value. One thread.
+ * Builds a log line from a keyword, {@code name=value} pairs and an optional explanation. Values may come from peers, so they are
+ * escaped, and quoted if they contain separators. Not thread-safe.
  */
 final class LogLine {
     private static final int MAX_NAMES = 10;
@@ -15,20 +15,20 @@ final class LogLine {
     private final StringBuilder text;
     private String separator = ", ";
 
-    LogLine(final String words) {
-        text = new StringBuilder(words);
+    LogLine(final String keyword) {
+        text = new StringBuilder(keyword);
     }
 
     LogLine with(final String name, final Object value) {
         return append(name, quoted(String.valueOf(value)));
     }
 
-    /** Nothing when there is none. */
+    /** Appends a count, unless it is zero. */
     LogLine withCount(final String name, final int value) {
         return value == 0 ? this : with(name, value);
     }
 
-    /** The first names, and how many more there are. */
+    /** Appends the first few ids, followed by the number omitted. */
     LogLine withNames(final String name, final Collection<NodeId> nodes) {
         final StringBuilder names = new StringBuilder();
         int count = 0;
@@ -43,12 +43,12 @@ final class LogLine {
         return names.isEmpty() ? this : append(name, names.toString());
     }
 
-    /** How many are up, and of how many. */
+    /** Appends the number of members that are up, and the total. */
     LogLine withNumbers(final QuorumStatus quorum) {
         return with("up", quorum.up()).with("members", quorum.members());
     }
 
-    /** The same, how many it takes, and who is not there. */
+    /** Appends the member counts, the quorum size and the missing members. */
     LogLine withQuorum(final QuorumStatus quorum) {
         return withNumbers(quorum)
                 .with("needed", quorum.needed())
@@ -61,7 +61,7 @@ final class LogLine {
         return this;
     }
 
-    /** The end of the line. */
+    /** Appends the explanation, which ends the line. */
     LogLine because(final String sentence) {
         text.append(": ").append(PlainText.of(sentence));
         return this;
@@ -72,7 +72,7 @@ final class LogLine {
         return isPlain(value) ? shown : '\'' + shown.replace("'", "\\u0027") + '\'';
     }
 
-    /** A loop, as every node writes a line while it starts: the first stream of a process takes milliseconds. */
+    /** Uses a loop because this runs at start-up, and the first stream in a process takes milliseconds. */
     private static boolean isPlain(final String value) {
         for (int i = 0; i < value.length(); i++) {
             final char c = value.charAt(i);

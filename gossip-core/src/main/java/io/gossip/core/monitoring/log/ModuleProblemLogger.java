@@ -18,14 +18,14 @@ final class ModuleProblemLogger {
     /** Bounds lines and memory if an application invents a new code for each report. */
     private static final int MAX_CODES = 256;
 
-    private final LogContext subject;
+    private final LogContext context;
     private final Logger logger;
     private final Map<String, Logged> logged = new LinkedHashMap<>();
 
     private record Logged(long atNs, boolean isOpen) {}
 
-    ModuleProblemLogger(final LogContext subject, final Logger logger) {
-        this.subject = subject;
+    ModuleProblemLogger(final LogContext context, final Logger logger) {
+        this.context = context;
         this.logger = logger;
     }
 
@@ -37,7 +37,7 @@ final class ModuleProblemLogger {
     /** Writes the lines that are due. */
     void logDue(final long nowNs) {
         final Map<String, List<Problem>> byCode = new LinkedHashMap<>();
-        for (final Problem problem : subject.moduleProblems()) {
+        for (final Problem problem : context.moduleProblems()) {
             byCode.computeIfAbsent(problem.code(), any -> new ArrayList<>()).add(problem);
         }
         for (final Map.Entry<String, Logged> entry : logged.entrySet()) {
@@ -57,7 +57,7 @@ final class ModuleProblemLogger {
                 write(
                         Level.WARNING,
                         new LogLine(first.code().replace('-', ' '))
-                                .with("node", subject.id())
+                                .with("node", context.id())
                                 .withCount("count", problems.size() == 1 ? 0 : problems.size())
                                 .because(first.fact() + "; " + first.remedy() + '.'));
             }

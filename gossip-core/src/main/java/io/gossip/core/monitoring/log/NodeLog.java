@@ -9,11 +9,11 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 
 /**
- * What a node writes to the log, for people who were not there: that it began and ended, who came and went, the quorum, what is wrong.
- * Told of everything in order by one thread, which may be another than the node's, and asked to {@link #logDue} in between.
+ * Writes a node's log: starts and stops, membership and quorum changes, and problems. The caller passes events in order and calls
+ * {@link #logDue} between them. Not thread-safe, but it need not run on the protocol thread.
  */
 public final class NodeLog {
-    private final LogContext subject;
+    private final LogContext context;
     private final Logger logger;
     private final EventLogger events;
     private final FindingLogger findings;
@@ -22,20 +22,17 @@ public final class NodeLog {
     private boolean isRunning;
     private boolean hasLeft;
 
-    /**
-     * @param subject the node
-     * @param logger where its lines go
-     */
-    public NodeLog(final LogContext subject, final Logger logger) {
-        this.subject = subject;
+    /** Creates the log of the node that the context describes. */
+    public NodeLog(final LogContext context, final Logger logger) {
+        this.context = context;
         this.logger = logger;
-        this.events = new EventLogger(subject, logger);
-        this.findings = new FindingLogger(subject, logger);
-        this.moduleProblems = new ModuleProblemLogger(subject, logger);
-        this.readiness = new ReadinessLogger(subject, logger);
+        this.events = new EventLogger(context, logger);
+        this.findings = new FindingLogger(context, logger);
+        this.moduleProblems = new ModuleProblemLogger(context, logger);
+        this.readiness = new ReadinessLogger(context, logger);
     }
 
-    /** A run has begun. */
+    /** Logs that the node has started. */
     public void onStart() {
         isRunning = true;
         hasLeft = false;
@@ -43,12 +40,12 @@ public final class NodeLog {
         write("started");
     }
 
-    /** Others are told another address than before. */
+    /** Logs that the advertised address has changed. */
     public void onMoved() {
         write("moved");
     }
 
-    /** It has ended. */
+    /** Logs that the node has stopped or left. */
     public void onEnd() {
         if (isRunning) {
             isRunning = false;
@@ -59,29 +56,25 @@ public final class NodeLog {
         }
     }
 
-    private void write(final String words) {
+    private void write(final String keyword) {
         if (logger.isLoggable(Level.INFO)) {
             logger.log(
                     Level.INFO,
-                    new LogLine(words)
-                            .with("node", subject.id())
-                            .with("address", subject.address())
+                    new LogLine(keyword)
+                            .with("node", context.id())
+                            .with("address", context.address())
                             .toString());
         }
     }
 
-    /**
-     * Something happened.
-     *
-     * @param nowNs the present, monotonic
-     */
+    /** Logs an event, subject to throttling. */
     public void onEvent(final GossipEvent event, final long nowNs) {
         if (event instanceof SelfStatusChanged change) {
             hasLeft |= isRunning && change.after() == NodeStatus.DOWN;
         } else if (event instanceof Snapshot) {
             events.begin();
         } else if (!hasLeft) {
-            // What is lost by leaving is no loss.
+            // A node that leaves is expected to lose its members and its quorum.
             events.onEvent(event, nowNs);
             if (event instanceof QuorumChanged change && !change.quorum().inQuorum()) {
                 readiness.onQuorumLost(nowNs);
@@ -89,11 +82,7 @@ public final class NodeLog {
         }
     }
 
-    /**
-     * Writes what is due: when the findings are others, after events, and at {@link #dueNs}.
-     *
-     * @param nowNs the present, monotonic
-     */
+    /** Writes the lines that are due. Call this after events, when the findings change, and at {@link #dueNs}. */
     public void logDue(final long nowNs) {
         if (isWriting()) {
             events.logDue(nowNs);
@@ -103,12 +92,12 @@ public final class NodeLog {
         }
     }
 
-    /** Not while nobody reads even errors. */
+    /** Returns whether the node is running and the logger is enabled. */
     private boolean isWriting() {
         return isRunning && !hasLeft && logger.isLoggable(Level.ERROR);
     }
 
-    /** @return when {@link #logDue} is due; {@link Long#MAX_VALUE} when nothing is */
+    /** Returns when {@link #logDue} should next be called, or {@link Long#MAX_VALUE} for never. */
     public long dueNs() {
         return isWriting()
                 ? Math.min(

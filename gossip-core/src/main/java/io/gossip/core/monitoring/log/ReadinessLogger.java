@@ -7,26 +7,26 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 
-/** Says for as long as a node is not ready that it is not, and why: often at first, then once a minute. One thread. */
+/** Logs why a node is not ready: every ten seconds in the first minute, and then once a minute. Not thread-safe. */
 final class ReadinessLogger {
-    /** A node that starts finds the others in less, as a rule. */
+    /** Delay of the first warning. A starting node usually joins within this time. */
     static final long START_NS = TimeUnit.SECONDS.toNanos(3);
 
-    private static final long OFTEN_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long SELDOM_NS = TimeUnit.MINUTES.toNanos(1);
+    private static final long SHORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long LONG_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
     private static final long NEVER = Long.MAX_VALUE;
 
-    private final LogContext subject;
+    private final LogContext context;
     private final Logger logger;
     private long sinceNs;
     private long dueNs = NEVER;
 
-    ReadinessLogger(final LogContext subject, final Logger logger) {
-        this.subject = subject;
+    ReadinessLogger(final LogContext context, final Logger logger) {
+        this.context = context;
         this.logger = logger;
     }
 
-    /** @return why a node is not ready, and what to do */
+    /** Returns the health summary without its "Not ready" prefix. */
     static String sentence(final NodeHealth health) {
         final String summary = health.summary();
         return summary.startsWith(HealthEvaluator.NOT_READY)
@@ -34,29 +34,29 @@ final class ReadinessLogger {
                 : summary;
     }
 
-    /** The quorum was lost, and there is a line about that. */
+    /** Postpones the first warning, because the loss of the quorum has its own line. */
     void onQuorumLost(final long nowNs) {
         if (dueNs == NEVER) {
             sinceNs = nowNs;
-            dueNs = nowNs + OFTEN_NS;
+            dueNs = nowNs + SHORT_INTERVAL_NS;
         }
     }
 
-    /** Nobody expects it to be ready. */
+    /** Cancels the warnings when the node stops. */
     void end() {
         dueNs = NEVER;
     }
 
     void logDue(final long nowNs) {
-        final NodeHealth health = subject.health();
+        final NodeHealth health = context.health();
         if (health.ready()) {
             dueNs = NEVER;
         } else if (dueNs == NEVER) {
             sinceNs = nowNs;
             dueNs = nowNs + START_NS;
-        } else if (nowNs >= dueNs && nowNs - sinceNs < OFTEN_NS && subject.isWaitingForModule()) {
+        } else if (nowNs >= dueNs && nowNs - sinceNs < SHORT_INTERVAL_NS && context.isWaitingForModule()) {
             // A voter needs a few seconds at every start, which is no reason for a warning.
-            dueNs = sinceNs + OFTEN_NS;
+            dueNs = sinceNs + SHORT_INTERVAL_NS;
         } else if (nowNs >= dueNs) {
             dueNs = nowNs + pauseNs(health, nowNs);
             if (logger.isLoggable(Level.WARNING)) {
@@ -65,24 +65,26 @@ final class ReadinessLogger {
         }
     }
 
-    /** One that waits for its failure domain does as it is told. */
+    /** Returns the time until the next warning. A standby in an inactive failure domain warns only once an hour. */
     private long pauseNs(final NodeHealth health, final long nowNs) {
         final boolean isStandby = health.problems().stream()
                 .anyMatch(problem -> problem.code().equals(FindingCode.DOMAIN_INACTIVE.text()));
-        return isStandby ? TimeUnit.HOURS.toNanos(1) : nowNs - sinceNs < SELDOM_NS ? OFTEN_NS : SELDOM_NS;
+        return isStandby
+                ? TimeUnit.HOURS.toNanos(1)
+                : nowNs - sinceNs < LONG_INTERVAL_NS ? SHORT_INTERVAL_NS : LONG_INTERVAL_NS;
     }
 
     private LogLine line(final NodeHealth health) {
         final LogLine line = new LogLine("not ready");
         try {
-            line.withQuorum(subject.quorum());
+            line.withQuorum(context.quorum());
         } catch (final RuntimeException e) {
-            line.with("node", subject.id());
+            line.with("node", context.id());
         }
         return line.because(sentence(health));
     }
 
-    /** @return when {@link #logDue} is due */
+    /** Returns when {@link #logDue} should next be called. */
     long dueNs() {
         return dueNs;
     }

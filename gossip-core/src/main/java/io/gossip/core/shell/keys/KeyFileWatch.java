@@ -16,19 +16,20 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Has a key file read again and again, by a thread that may wait. What is in it counts, not when it was written: platforms exchange the
- * links on the way to it. One that is gone, empty or wrong changes nothing, and is a finding.
+ * Reloads the key file every ten seconds on a background thread. It compares contents rather than modification times, because
+ * platforms replace secrets by swapping symbolic links. A missing, empty or invalid file leaves the keys unchanged and causes a
+ * finding.
  */
 final class KeyFileWatch implements KeySupply, Runnable {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long PLAIN_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long PLAIN_WARNING_NS = TimeUnit.DAYS.toNanos(1);
 
     final KeyFile file;
     private final NodeMemory memory;
     private final Executor threads;
-    private final AtomicBoolean isUnderWay = new AtomicBoolean();
+    private final AtomicBoolean isReading = new AtomicBoolean();
     private final AtomicReference<KeySet> next = new AtomicReference<>();
-    /** As read last. Of the reading thread. */
+    /** The last valid contents. Only the reading thread uses this field. */
     private KeyList last;
 
     private volatile Finding problem;
@@ -64,14 +65,14 @@ final class KeyFileWatch implements KeySupply, Runnable {
     }
 
     private void read() {
-        if (!isUnderWay.compareAndSet(false, true)) {
+        if (!isReading.compareAndSet(false, true)) {
             return;
         }
         try {
             threads.execute(this);
         } catch (final RuntimeException | Error e) {
-            // No thread to be had, a thread factory that fails, or closed: another time.
-            isUnderWay.set(false);
+            // No thread could be started, or the executor is shut down. The next interval tries again.
+            isReading.set(false);
         }
     }
 
@@ -80,11 +81,11 @@ final class KeyFileWatch implements KeySupply, Runnable {
         reported = found;
         if (found != null) {
             memory.openFindings().report(found, nowNs);
-        } else if (nowNs - plainSinceNs > PLAIN_NS) {
+        } else if (nowNs - plainSinceNs > PLAIN_WARNING_NS) {
             memory.openFindings()
                     .report(
                             finding(
-                                    "packets that are not sealed have been taken for more than a day",
+                                    "unencrypted packets have been accepted for more than a day",
                                     "remove plain from the key files when all nodes have a key"),
                             nowNs);
         } else {
@@ -96,7 +97,7 @@ final class KeyFileWatch implements KeySupply, Runnable {
         return new Finding(FindingCode.KEY_FILE, "", fact, remedy);
     }
 
-    /** On a thread that may wait. */
+    /** Reads the file on the background thread. */
     @Override
     public void run() {
         try {
@@ -111,10 +112,10 @@ final class KeyFileWatch implements KeySupply, Runnable {
         } catch (final RuntimeException e) {
             memory.counters().increment(NodeCounter.KEY_FILES_REFUSED);
             problem = finding(
-                    "the key file is wrong, and the keys are as before: " + e.getMessage(),
+                    "the key file is invalid, so the previous keys stay in use: " + e.getMessage(),
                     FindingCode.KEY_FILE.remedy());
         } finally {
-            isUnderWay.set(false);
+            isReading.set(false);
         }
     }
 }

@@ -33,28 +33,32 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
-/** The keys of one node over all its runs, from its program or from a file, and what they are put to use by. */
+/** Implements {@link GossipKeys}: owns a node's key ring, and adds encryption to each transport that the node opens. */
 public final class NodeKeys implements GossipKeys {
-    /** Longer than it takes until the files of all nodes have changed, where a platform hands them out. */
+    /** Longer than a platform such as Kubernetes takes to update the key files of all nodes. */
     private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(10);
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final GossiperConfiguration configuration;
     private final Surroundings surroundings;
     private final NodeMemory memory;
     private final Lifecycle lifecycle;
     private final Optional<KeyFileWatch> file;
-    /** Handed over by any thread, for the one that seals. */
-    private final AtomicReference<KeySet> given = new AtomicReference<>();
+    /** Passes replacement keys from any thread to the protocol thread. */
+    private final AtomicReference<KeySet> replacement = new AtomicReference<>();
 
     private final KeyRing ring;
-    private final StrangeKeys strange;
-    private volatile SealedTransport present;
+    private final StrangeKeys reporter;
+    private volatile SealedTransport transport;
 
-    /** What there is to begin with, read before anything else is opened. */
+    /** The initial keys, which are read before any other resource is opened. */
     public record First(Optional<KeyFile> file, KeyList list, KeySet ciphers) {
-        /** @throws GossipException when there is no key, a line is wrong, or this JVM's ciphers are no good */
+        /**
+         * Loads the configured keys.
+         *
+         * @throws GossipException if there is no key, a line is invalid, or the JVM's AES fails its test
+         */
         public static First of(final NodeAccess access) {
             final Optional<KeyFile> file = KeyFile.of(access);
             final KeyList list = file.isPresent() ? file.get().read() : KeyList.parse(String.join("\n", access.keys()));
@@ -62,7 +66,7 @@ public final class NodeKeys implements GossipKeys {
         }
     }
 
-    /** @param threads may be made to wait */
+    /** Creates the key ring. The executor reads the key file, so it must tolerate blocking. */
     public NodeKeys(
             final First first,
             final GossiperConfiguration configuration,
@@ -74,37 +78,38 @@ public final class NodeKeys implements GossipKeys {
         this.surroundings = surroundings;
         this.memory = memory;
         this.lifecycle = lifecycle;
-        this.strange = new StrangeKeys(memory.openFindings());
+        this.reporter = new StrangeKeys(memory.openFindings());
         this.file = first.file().map(read -> new KeyFileWatch(read, first.list(), memory, threads));
-        final KeySupply supply = file.isPresent() ? file.get() : nowNs -> given.getAndSet(null);
+        final KeySupply supply = file.isPresent() ? file.get() : nowNs -> replacement.getAndSet(null);
         this.ring = new KeyRing(first.ciphers(), supply, GRACE_NS);
     }
 
-    /** @return the keys of a node, which may have none: then nothing is loaded of what they need */
+    /** Returns the API for a node's keys. For a node without keys, no cryptographic class is loaded. */
     public static GossipKeys of(final Optional<NodeKeys> keys, final NodeId node, final Lifecycle lifecycle) {
         return keys.isPresent() ? keys.get() : new None(node, lifecycle);
     }
 
-    /** @return the same, with all that passes its transports sealed */
+    /** Wraps a provider so that its transports encrypt all packets. */
     public TransportProvider sealing(final TransportProvider provider) {
         return new LayeredProvider(provider, this::seal);
     }
 
     private Transport seal(final Transport opened) {
-        // A generator of its own for each number: its state must not come from a memory that was copied.
+        // Use a new generator for each value, because a snapshot of the machine would duplicate the state of a shared
+        // one.
         final LongSupplier entropy = () -> surroundings.randomness().get().nextLong();
-        present = new SealedTransport(
+        transport = new SealedTransport(
                 opened,
                 ring,
                 SealSettings.of(configuration.node()),
                 surroundings.monotonicClock(),
                 entropy,
                 memory.counters(),
-                strange);
-        return present;
+                reporter);
+        return transport;
     }
 
-    /** @return the same, which tell the transport of suspensions, too */
+    /** Returns surroundings that also notify the transport of suspensions and clock jumps. */
     public Surroundings watched() {
         return new Surroundings(
                 surroundings.monotonicClock(), surroundings.wallClock(), this::suspendedNs, surroundings.randomness());
@@ -112,7 +117,7 @@ public final class NodeKeys implements GossipKeys {
 
     private long suspendedNs(final long nowNs) {
         final long spanNs = surroundings.suspensions().spanNs(nowNs);
-        final SealedTransport sealed = present;
+        final SealedTransport sealed = transport;
         if (spanNs > 0 && sealed != null) {
             sealed.onSuspended(spanNs);
         } else if (sealed != null && surroundings.suspensions().hasLeapt()) {
@@ -126,9 +131,9 @@ public final class NodeKeys implements GossipKeys {
         final KeyList list = KeyList.parse(String.join("\n", Arguments.notNull(lines, "keys")));
         if (file.isPresent()) {
             throw new GossipException(
-                    "the keys of this node come from a file: change that, keyFile=" + file.get().file);
+                    "the keys of this node come from a file: edit the file instead, keyFile=" + file.get().file);
         }
-        given.set(KeySet.checked(list));
+        replacement.set(KeySet.checked(list));
     }
 
     @Override
@@ -137,12 +142,12 @@ public final class NodeKeys implements GossipKeys {
         run.driver().checkMayWait();
         return run.answerOf(
                 run.ask((node, nowNs) -> usesNow()),
-                PATIENCE_NS,
+                TIMEOUT_NS,
                 "nodeId=" + memory.store().nodeId());
     }
 
     private List<KeyUse> usesNow() {
-        final SealedTransport sealed = present;
+        final SealedTransport sealed = transport;
         return sealed == null ? List.of() : sealed.keyUses(memory.store().nodeId(), others());
     }
 
@@ -155,12 +160,12 @@ public final class NodeKeys implements GossipKeys {
         return others;
     }
 
-    /** Those of a node that has none: nothing of what ciphers need is loaded. */
+    /** The API of a node without keys. */
     record None(NodeId node, Lifecycle lifecycle) implements GossipKeys {
         @Override
         public void replace(final String... lines) {
             throw new GossipException(
-                    "this node was built without keys: give it some by keys(…) or keyFile(…), nodeId=" + node);
+                    "this node was built without keys: configure them with keys(…) or keyFile(…), nodeId=" + node);
         }
 
         @Override

@@ -24,61 +24,59 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Takes what a node tells from the protocol thread to the log, which may be slow, or stuck: on a thread of the callbacks, all of a
- * cycle at once.
+ * Queues a node's log events and writes them on a callback thread, so that a slow or failing logger cannot affect the protocol
+ * thread.
  *
- * <p>Guarantees: lines are written in order and by one thread at a time; no more than {@value #CAPACITY} events wait, what is beyond
- * has no line; the protocol thread neither waits for the logger nor meets what it throws.
+ * <p>Lines are written in order, by one thread at a time. At most {@value #CAPACITY} events are queued, and further ones are
+ * dropped.
  */
 public final class AsyncNodeLog implements SerialExecutor.Work {
     static final int CAPACITY = 8_192;
 
-    /**
-     * So long a new process has better things to do: a logger takes as much time to begin as a node does to join. A run that is over
-     * by then leaves no lines.
-     */
+    /** Delays logging, because initialising a logger takes as long as joining a cluster. A node that stops sooner logs nothing. */
     static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long PATIENCE_MS = 500;
+    private static final long FLUSH_TIMEOUT_MS = 500;
 
     private final Supplier<System.Logger> loggers;
-    private final LogContext subject;
+    private final LogContext context;
     private final NanoClock clock;
     private final SerialExecutor writer;
     private final Queue<Item> items = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
-    private final ReentrantLock turn = new ReentrantLock();
+    private final ReentrantLock lock = new ReentrantLock();
     private volatile long dueNs = Long.MAX_VALUE;
     private List<Finding> seen = List.of();
     private List<NodeHealth.Problem> seenOfModules = List.of();
-    /** Before that nothing is written of a run that goes on. */
+    /** The end of the initial delay. */
     private long beginNs;
-    /** Made with the first line. */
+    /** Created lazily for the first line. */
     private NodeLog log;
 
-    /** Something for the log. */
+    /** A queued log event. */
     private interface Item {
         void writeTo(NodeLog log, long nowNs);
     }
 
     /**
-     * @param subject the node
-     * @param loggers finds the logger, once
-     * @param clock the one that the node goes by
-     * @param threads may be made to wait
+     * Creates the log.
+     *
+     * @param loggers supplies the logger on first use
+     * @param clock the node's monotonic clock
+     * @param threads runs the logger, and must tolerate blocking
      */
     public AsyncNodeLog(
-            final LogContext subject,
+            final LogContext context,
             final Supplier<System.Logger> loggers,
             final NanoClock clock,
             final Executor threads) {
-        this.subject = subject;
+        this.context = context;
         this.loggers = loggers;
         this.clock = clock;
         this.writer = new SerialExecutor(threads, this);
     }
 
-    /** What the log has to know of a node. */
+    /** The log context of a real node. */
     public record Node(NodeMemory memory, EpochClock clock, ReportedHealth check) implements LogContext {
         @Override
         public NodeId id() {
@@ -129,24 +127,24 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
         }
     }
 
-    /** A run is about to begin; written with its first cycle. */
+    /** Queues the line for the node's start, and begins the initial delay. */
     public void onStart() {
         beginNs = clock.nanoTime() + DELAY_NS;
         add((log, nowNs) -> log.onStart());
     }
 
-    /** Others are told another address of this node. */
+    /** Queues the line for a change of the advertised address. */
     public void onMoved() {
         add((log, nowNs) -> log.onMoved());
     }
 
-    /** It did not, or not for long. */
+    /** Discards the queued events after a failed start or a very short run. */
     public void forget() {
         items.clear();
         count.set(0);
     }
 
-    /** Protocol thread only. */
+    /** Queues an event. Protocol thread only. */
     public void onEvent(final GossipEvent event) {
         if (count.get() < CAPACITY) {
             add((log, nowNs) -> log.onEvent(event, nowNs));
@@ -158,10 +156,10 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
         items.add(item);
     }
 
-    /** A cycle is over. Protocol thread only. */
+    /** Schedules the writer if any line is due. The protocol thread calls this after every duty cycle. */
     public void onCycle(final long nowNs) {
-        final List<Finding> findings = subject.findings();
-        final List<NodeHealth.Problem> ofModules = subject.moduleProblems();
+        final List<Finding> findings = context.findings();
+        final List<NodeHealth.Problem> ofModules = context.moduleProblems();
         final boolean isDue = findings != seen || ofModules != seenOfModules || nowNs >= dueNs || count.get() > 0;
         if (isDue && nowNs >= beginNs) {
             seen = findings;
@@ -170,7 +168,7 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
         }
     }
 
-    /** The run has ended. */
+    /** Queues the line for the node's stop, and schedules the writer. */
     public void onEnd() {
         if (clock.nanoTime() < beginNs) {
             forget();
@@ -183,28 +181,28 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
     /** Writes the queued lines. If no thread is available, the next cycle or {@link #flush} tries again. */
     @Override
     public boolean runNext() {
-        turn.lock();
+        lock.lock();
         try {
             write();
             return false;
         } finally {
-            turn.unlock();
+            lock.unlock();
         }
     }
 
-    /** Writes the last lines before the process may end; not where the logger is stuck. */
+    /** Writes the remaining lines on the calling thread. Gives up if another thread is blocked in the logger. */
     public void flush() {
-        boolean isMine = false;
+        boolean isLocked = false;
         try {
-            isMine = turn.tryLock(PATIENCE_MS, TimeUnit.MILLISECONDS);
-            if (isMine) {
+            isLocked = lock.tryLock(FLUSH_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            if (isLocked) {
                 write();
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            if (isMine) {
-                turn.unlock();
+            if (isLocked) {
+                lock.unlock();
             }
         }
     }
@@ -215,7 +213,7 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
         }
         try {
             if (log == null) {
-                log = new NodeLog(subject, loggers.get());
+                log = new NodeLog(context, loggers.get());
             }
             final long nowNs = clock.nanoTime();
             for (Item item = items.poll(); item != null; item = items.poll()) {
@@ -225,7 +223,7 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
             log.logDue(nowNs);
             dueNs = log.dueNs();
         } catch (final RuntimeException | Error e) {
-            // A logger that fails cannot be told that it does. What is left follows with the next cycle.
+            // A failure of the logger cannot be logged. The remaining events are written after the next cycle.
             dueNs = Long.MAX_VALUE;
         }
     }

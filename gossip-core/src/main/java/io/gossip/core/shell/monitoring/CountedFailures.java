@@ -7,8 +7,8 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Failures of one kind that a thread outlives: each is counted, and the first is logged. Any thread. Throws nothing, not even where a
- * logger of the application's fails, or there is no memory to count: whoever has caught something goes on.
+ * Counts recoverable failures of one kind, and logs the first. Thread-safe. It never throws, even if the logger fails or memory is
+ * exhausted, so it is safe to call from a catch block.
  */
 public final class CountedFailures {
     private final NodeId node;
@@ -18,7 +18,7 @@ public final class CountedFailures {
     private final String fact;
     private final AtomicBoolean isLogged = new AtomicBoolean();
 
-    /** @param fact what has failed and what becomes of it, in words */
+    /** Creates an instance that logs {@code fact}, which should state the failure and its consequence. */
     public CountedFailures(
             final NodeId node,
             final NodeCounters counters,
@@ -32,21 +32,24 @@ public final class CountedFailures {
         this.fact = fact;
     }
 
-    /** Duty cycles that threw, which is a bug here, in a transport or in a user's quorum provider, or a lack of memory. */
+    /**
+     * Returns an instance for duty cycles that throw, because of a lack of memory or a bug in the core, a transport or a quorum
+     * provider.
+     */
     public static CountedFailures ofCycles(final NodeId node, final NodeCounters counters) {
         return new CountedFailures(
                 node,
                 counters,
                 NodeCounter.CYCLES_FAILED,
                 Level.ERROR,
-                "a duty cycle failed; further ones are only counted");
+                "a duty cycle failed; further failures are counted but not logged");
     }
 
     public void onFailure(final Throwable cause) {
         try {
             counters.increment(counter);
             if (!isLogged.getAndSet(true)) {
-                // Not looked up before there is something to log: that alone is a tenth of a small node's start-up.
+                // The logger is looked up lazily, because the lookup takes a tenth of a small node's start-up time.
                 System.getLogger("io.gossip").log(level, fact + ", nodeId=" + node, cause);
             }
         } catch (final Throwable e) {
@@ -54,7 +57,7 @@ public final class CountedFailures {
         }
     }
 
-    /** It works again: the next failure is a first one. */
+    /** Records a recovery, so that the next failure is logged again. */
     public void onSuccess() {
         isLogged.set(false);
     }

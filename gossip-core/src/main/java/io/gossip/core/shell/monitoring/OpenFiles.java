@@ -9,26 +9,26 @@ import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Finds out whether this process may still open something, by doing so now and then: connections, look-ups of names, key files and the
- * journal all fail without that, each with words of its own. One thread.
+ * Detects that the process has run out of file descriptors, by opening a socket periodically. Connections, name lookups, key files
+ * and the journal would otherwise each fail with a different message. Not thread-safe.
  */
 public final class OpenFiles implements Supplier<Finding> {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long INTERVAL_IN_TROUBLE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final NanoClock clock;
     private final Opening opening;
-    private boolean hasLooked;
-    private long lookedNs;
+    private boolean hasChecked;
+    private long checkedNs;
     private Finding problem;
 
-    /** Opens something, and closes it again. */
+    /** Opens and closes a file descriptor. */
     @FunctionalInterface
     interface Opening {
         void run() throws IOException;
     }
 
-    /** @param clock monotonic */
+    /** Creates a check that uses the given monotonic clock. */
     public OpenFiles(final NanoClock clock) {
         this(clock, new Datagrams());
     }
@@ -45,13 +45,13 @@ public final class OpenFiles implements Supplier<Finding> {
         this.opening = opening;
     }
 
-    /** @return null while it may */
+    /** Returns the finding, or null if descriptors are available. */
     @Override
     public Finding get() {
         final long nowNs = clock.nanoTime();
-        if (!hasLooked || nowNs - lookedNs >= (problem == null ? INTERVAL_NS : INTERVAL_IN_TROUBLE_NS)) {
-            hasLooked = true;
-            lookedNs = nowNs;
+        if (!hasChecked || nowNs - checkedNs >= (problem == null ? INTERVAL_NS : RETRY_INTERVAL_NS)) {
+            hasChecked = true;
+            checkedNs = nowNs;
             problem = problemOrNull();
         }
         return problem;
@@ -65,7 +65,7 @@ public final class OpenFiles implements Supplier<Finding> {
             return new Finding(
                     FindingCode.TOO_MANY_FILES,
                     "",
-                    "this process may open no more files and connections: " + e.getMessage());
+                    "this process cannot open more files or connections: " + e.getMessage());
         }
     }
 }

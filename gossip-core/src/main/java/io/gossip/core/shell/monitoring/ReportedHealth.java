@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
-/** How a node does, and after that what modules and the application have found wrong, each under a name of its own. Any thread. */
+/** Combines a node's own health with the problems and readiness delays that modules and the application report. Thread-safe. */
 public final class ReportedHealth implements Supplier<NodeHealth> {
-    /** Of one source: more than anybody reads. */
+    /** Further problems of a source are dropped. */
     static final int MAX_PER_SOURCE = 32;
 
     private final Supplier<NodeHealth> own;
@@ -61,7 +61,7 @@ public final class ReportedHealth implements Supplier<NodeHealth> {
         }
     }
 
-    /** The sentence is about the first problem of others only where the node has nothing to say. */
+    /** Returns the combined health. The summary names a module's problem only if the node has none of its own. */
     @Override
     public NodeHealth get() {
         final NodeHealth health = own.get();

@@ -6,26 +6,26 @@ import java.util.logging.Handler;
 import java.util.logging.Logger;
 
 /**
- * Lets a node log its good-bye when the JVM ends. {@code java.util.logging}, which writes where a program has chosen nothing else, closes its
- * handlers as soon as that begins, and not after the last line. What it would have written to the console goes there directly then.
+ * Keeps a node's last log lines visible during JVM shutdown. {@code java.util.logging} closes its handlers as soon as the shutdown
+ * begins, so this wrapper then prints console lines directly to standard error.
  */
 public final class ShutdownLogger implements System.Logger {
     private static volatile boolean isJvmEnding;
 
     private final System.Logger logger;
-    private final Level least;
+    private final Level minLevel;
 
-    private ShutdownLogger(final System.Logger logger, final Level least) {
+    private ShutdownLogger(final System.Logger logger, final Level minLevel) {
         this.logger = logger;
-        this.least = least;
+        this.minLevel = minLevel;
     }
 
-    /** From now on lines may come after the last handler has gone. */
+    /** Signals that the JVM is shutting down, so that the handlers may be closed at any time. */
     public static void onJvmEnding() {
         isJvmEnding = true;
     }
 
-    /** {@return the logger of that name; around it one of these where the console is written to by the JDK} */
+    /** {@return the named logger, wrapped if it writes to the console through {@code java.util.logging}} */
     public static System.Logger named(final String name) {
         final System.Logger logger = System.getLogger(name);
         final boolean isOfJdk = logger.getClass().getModule() == Logger.class.getModule();
@@ -60,8 +60,8 @@ public final class ShutdownLogger implements System.Logger {
 
     @Override
     public boolean isLoggable(final Level level) {
-        // Without its handlers the JDK's logger also forgets its levels.
-        return isJvmEnding ? level.getSeverity() >= least.getSeverity() : logger.isLoggable(level);
+        // The JDK also resets the levels during shutdown.
+        return isJvmEnding ? level.getSeverity() >= minLevel.getSeverity() : logger.isLoggable(level);
     }
 
     @Override

@@ -47,7 +47,7 @@ class BacklogCheckTest {
                 outbox.send(Lane.BEST_EFFORT, Cluster.address(1));
             }
             counters.onLatePublish(70 * Cluster.MS);
-            backlog.check(nowNs);
+            backlog.look(nowNs);
         }
         return findings.shown().stream()
                 .map(finding -> finding.fact() + "; " + finding.remedy())
@@ -59,8 +59,8 @@ class BacklogCheckTest {
         begin(2_000, true);
         assertEquals(
                 List.of(
-                        "more is written than maxByteBudget=2000 lets this node send, and values of others come 70 ms late on average;"
-                                + " write less, or set maxByteBudget to 8000 on all nodes, if the network carries it"),
+                        "the write rate exceeds what maxByteBudget=2000 lets this node send, and the values of peers arrive 70 ms late on average;"
+                                + " write less, or set maxByteBudget to 8000 on all nodes, if the network has the capacity"),
                 after(true));
         assertEquals(List.of(), after(false));
     }
@@ -70,9 +70,9 @@ class BacklogCheckTest {
         begin(2_000, false);
         assertEquals(
                 List.of(
-                        "more is written than byteBudget=1000 lets this node send while members of an older release are present,"
-                                + " and values of others come 70 ms late on average;"
-                                + " upgrade them, write less, or set byteBudget to 4000 on all nodes, if the network carries it"),
+                        "the write rate exceeds what byteBudget=1000 lets this node send while members of an older release are present,"
+                                + " and the values of peers arrive 70 ms late on average;"
+                                + " upgrade them, write less, or set byteBudget to 4000 on all nodes, if the network has the capacity"),
                 after(true));
     }
 }

@@ -73,8 +73,8 @@ class HealthEvaluatorTest {
         assertTrue(managed.live());
         assertFalse(managed.ready());
         assertEquals(
-                "Not ready: 1 of 3 members up, 2 needed, missing b, c; start the missing nodes, or declare the members"
-                        + " anew by updateCluster.",
+                "Not ready: 1 of 3 members up, 2 needed, missing b, c; start the missing nodes, or change the declared"
+                        + " members with updateCluster.",
                 managed.summary());
         assertEquals(List.of("no-quorum"), codes(managed));
         assertEquals(
@@ -86,7 +86,7 @@ class HealthEvaluatorTest {
                                 MembershipMode.OPEN)
                         .summary());
         assertEquals(
-                "Not ready: 1 of 3 members up, 2 needed; start the others and give them a seed in common, or lower"
+                "Not ready: 1 of 3 members up, 2 needed; start the other nodes with a common seed, or lower"
                         + " expectedMembers.",
                 health(NodeStatus.NOT_IN_QUORUM, lost(3, 2), MembershipMode.OPEN)
                         .summary());
@@ -151,7 +151,7 @@ class HealthEvaluatorTest {
                 health(NodeStatus.NOT_IN_QUORUM, lost(0, 1), MembershipMode.MANAGED)
                         .summary());
         assertEquals(
-                "Not ready: this node is leaving the others; start it again when it has stopped.",
+                "Not ready: this node is leaving the cluster; start it again when it has stopped.",
                 health(NodeStatus.DOWN, lost(3, 2), MembershipMode.OPEN).summary());
         assertEquals(
                 "Not ready: the failure domain of this node is not active, clusterDomain='east'; activate it by"

@@ -110,7 +110,7 @@ class KeyFileWatchTest {
     @CsvSource({
         "rw-r--r--, every user of this machine can read the keys",
         "rw-rw-rw-, every user of this machine can change the keys",
-        "rw-rw----, the whole group of the file can change the keys"
+        "rw-rw----, every user in the file's group can change the keys"
     })
     @DisabledOnOs(OS.WINDOWS)
     void shouldWarnUntilItsAdviceIsFollowedWhenOthersCanUseTheFile(final String permissions, final String fact)
@@ -157,7 +157,7 @@ class KeyFileWatchTest {
         final Finding expected = new Finding(
                 FindingCode.KEY_FILE,
                 "",
-                "packets that are not sealed have been taken for more than a day",
+                "unencrypted packets have been accepted for more than a day",
                 "remove plain from the key files when all nodes have a key");
         assertEquals(List.of(expected), memory.findings());
         Files.writeString(file, SECOND);

@@ -23,7 +23,7 @@ public final class StolenKey {
         if (!cipher.tryOpen(lane, text, text.length) || envelope.read(NioBuffer.wrapping(text), text.length) < 0) {
             throw new IllegalArgumentException("not sealed under this key");
         }
-        return envelope.run;
+        return envelope.sessionId;
     }
 
     /** @return an empty packet in the name of a run, after which it has no numbers left */

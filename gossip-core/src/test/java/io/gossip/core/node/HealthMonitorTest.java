@@ -18,7 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** What a node finds to be wrong around it, in virtual time. */
-class SurveyTest {
+class HealthMonitorTest {
     private final Net net = new Net();
 
     private static NodeConfig open(final int n) {
@@ -78,7 +78,7 @@ class SurveyTest {
                 FindingCode.DATAGRAMS_LOST,
                 "node-1",
                 "datagrams between this node and node-1 at " + Cluster.address(1)
-                        + " get lost, while the reliable lane works");
+                        + " are lost, while the reliable lane works");
         net.isDeaf = false;
         net.run(Duration.ofSeconds(20));
         assertEquals(List.of(), own.memory.findings());
@@ -107,12 +107,13 @@ class SurveyTest {
                 old,
                 FindingCode.OTHER_VERSION,
                 Cluster.address(2).toString(),
-                "nodes of another gossipVersion answer at " + Cluster.address(2) + ", while that of this node is 'v1'");
+                "nodes with a different gossipVersion answer at " + Cluster.address(2)
+                        + ", while that of this node is 'v1'");
         assertFound(
                 late,
                 FindingCode.CLUSTER_FULL,
                 Cluster.address(3).toString(),
-                "the cluster has no place for another member, says " + Cluster.address(3));
+                "the cluster has reached its limit of members, as reported by " + Cluster.address(3));
     }
 
     @Test
@@ -122,7 +123,7 @@ class SurveyTest {
         assertEquals(List.of(), own.memory.findings());
         net.run(Duration.ofSeconds(2));
         final String both = Cluster.address(1) + "," + Cluster.address(2);
-        assertFound(own, FindingCode.NOBODY_ANSWERS, both, "nobody answers at " + both.replace(",", ", "));
+        assertFound(own, FindingCode.NOBODY_ANSWERS, both, "no seed answers at " + both.replace(",", ", "));
         net.start(1, open(1));
         net.run(Duration.ofSeconds(10));
         assertEquals(List.of(), own.memory.findings());
@@ -156,7 +157,7 @@ class SurveyTest {
                 own,
                 FindingCode.NOBODY_ANSWERS,
                 "[fd77::1]:7946",
-                "nobody can be reached at [fd77::1]:7946 by a node that is bound to " + Cluster.address(0));
+                "no seed can be reached at [fd77::1]:7946 by a node that is bound to " + Cluster.address(0));
         assertTrue(own.memory.findings().get(0).remedy().contains("set bind to [::]"));
     }
 
@@ -171,7 +172,7 @@ class SurveyTest {
                 own,
                 FindingCode.NOBODY_ANSWERS,
                 "shpo.example:7946",
-                "no address that this node can reach is known for shpo.example:7946");
+                "no reachable address is known for shpo.example:7946");
         final String remedy = own.memory.findings().get(0).remedy();
         assertTrue(remedy.startsWith("correct the name") && remedy.contains("set bind to [::]"), remedy);
     }
@@ -185,7 +186,7 @@ class SurveyTest {
         own.transport.refuse(known, Transport.UNREACHABLE);
         own.node.start(net.nowNs, List.of(known));
         net.run(Duration.ofSeconds(10));
-        assertFound(own, FindingCode.NOBODY_ANSWERS, "shop.example:7946", "nobody answers at shop.example:7946");
+        assertFound(own, FindingCode.NOBODY_ANSWERS, "shop.example:7946", "no seed answers at shop.example:7946");
     }
 
     @Test
@@ -198,7 +199,7 @@ class SurveyTest {
                     own,
                     FindingCode.DEFAULT_CLUSTER,
                     "",
-                    "the cluster id is \"default\", as in each program that sets none");
+                    "the cluster id is \"default\", which all programs use unless they set one");
         }
         net.kill(other);
         net.run(Duration.ofMinutes(2));

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A node says what it has no room for, for as long as that is so; in virtual time. */
-class ShortagesTest {
+class CapacityCheckTest {
     private static final StoreKey<byte[]> SHORT = StoreKey.bytes("k");
     private static final StoreKey<byte[]> LONG = StoreKey.bytes("longer");
 
