@@ -177,6 +177,31 @@ public interface SelfWriter {
     /** {@return number of the last write of the present life, 0 before the first} */
     long version();
 
+    /** {@return the version that the {@link Replica} offers to peers: {@link #version} without the overwrites that await a fold} */
+    default long foldedVersion() {
+        return version();
+    }
+
+    /**
+     * Moves the lock-free overwrites into the log, from which peers are served. For the merging thread; never waits.
+     *
+     * @return whether the log has every write that returned before this call; if not, another thread holds the writers' lock
+     */
+    default boolean tryFold() {
+        return true;
+    }
+
+    /**
+     * Chooses when overwrites are folded. By default the {@link Replica} folds each time it reads this record. For the
+     * merging thread.
+     *
+     * @param isExplicit whether the caller takes over, by calling {@link #tryFold} at its own pace
+     */
+    default void foldExplicitly(final boolean isExplicit) {}
+
+    /** Lets writers reuse the memory that the {@link Replica} read last. For the merging thread, before it sleeps. */
+    default void unpin() {}
+
     /**
      * Whether a purge up to a version would do something. An owner notes its {@link #version} now and after the grace
      * time asks this with the number it noted. Merging thread.

@@ -100,6 +100,11 @@ public final class Broadcaster implements TimedTask {
         return !treeByHash.isEmpty();
     }
 
+    /** {@return whether a local write would have to wait for the next batch or for flow control} */
+    public boolean isHoldingBack() {
+        return coalescer.isOpen() || isWaiting;
+    }
+
     /** Notes that a member has joined, returned or changed its zone. */
     public void onJoined(final long nowNs) {
         unsettledUntilNs = nowNs + UNSETTLED_NS;

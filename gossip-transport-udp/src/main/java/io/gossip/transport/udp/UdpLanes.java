@@ -24,7 +24,6 @@ import java.nio.channels.SelectionKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 
@@ -37,7 +36,7 @@ import org.agrona.DirectBuffer;
  * about to: that takes a system call here and another one there. Whoever waits says so before it looks at the flag, so one of the two sees
  * the other.
  */
-final class UdpLanes implements Transport, Consumer<SelectionKey> {
+final class UdpLanes implements Transport {
     /** A deadline that does not come. */
     static final long NEVER = Long.MAX_VALUE;
 
@@ -282,20 +281,10 @@ final class UdpLanes implements Transport, Consumer<SelectionKey> {
     private void select(final long timeoutMs) {
         ready.clear();
         try {
-            if (timeoutMs > 0) {
-                sockets.selector().select(this, timeoutMs);
-            } else {
-                sockets.selector().selectNow(this);
-            }
+            sockets.select(ready, timeoutMs);
         } catch (final IOException e) {
             counters.increment(UdpCounter.SELECT_ERRORS);
         }
-    }
-
-    /** Called by the selector for each channel that is ready. */
-    @Override
-    public void accept(final SelectionKey key) {
-        ready.add(key);
     }
 
     /** A close from another thread shows here as keys and selectors that are gone; nothing else may. */
@@ -338,7 +327,7 @@ final class UdpLanes implements Transport, Consumer<SelectionKey> {
         isWakeupPending = true;
         // Whoever else has raised the flag may not have got to this yet.
         if (isWaiting) {
-            sockets.selector().wakeup();
+            sockets.wakeup();
         }
     }
 

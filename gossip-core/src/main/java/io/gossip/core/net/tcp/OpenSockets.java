@@ -2,12 +2,15 @@ package io.gossip.core.net.tcp;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.Pipe;
 import java.nio.channels.SelectableChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -23,9 +26,34 @@ public final class OpenSockets {
     private final Set<SelectableChannel> channels = Collections.newSetFromMap(new IdentityHashMap<>());
     private volatile boolean isClosed;
 
-    private OpenSockets(final Selector selector, final Consumer<SocketEvent> events) {
+    private final WakeupPipe wakeupPipe;
+    private final SelectionKey wakeupKey;
+    private final Consumer<SelectionKey> collector = new Collector();
+    // Used by the selecting thread.
+    private List<SelectionKey> selected = List.of();
+
+    private OpenSockets(final Selector selector, final Consumer<SocketEvent> events) throws IOException {
         this.selector = selector;
         this.events = events;
+        try {
+            final Pipe pipe = Pipe.open();
+            channels.add(pipe.sink());
+            channels.add(pipe.source());
+            pipe.sink().configureBlocking(false);
+            this.wakeupKey = pipe.source().configureBlocking(false).register(selector, SelectionKey.OP_READ);
+            this.wakeupPipe = new WakeupPipe(pipe);
+        } catch (final IOException | RuntimeException | Error e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** A class, because a lambda would slow down the start of the first node. */
+    private final class Collector implements Consumer<SelectionKey> {
+        @Override
+        public void accept(final SelectionKey key) {
+            selected.add(key);
+        }
     }
 
     /**
@@ -43,6 +71,39 @@ public final class OpenSockets {
     /** {@return the selector} */
     public Selector selector() {
         return selector;
+    }
+
+    /**
+     * Waits for a ready channel or a {@link #wakeup}. May return early. For the driving thread.
+     *
+     * @param ready receives the keys of the ready channels
+     * @param timeoutMs the longest wait, or 0 for none
+     * @throws IOException when the selector fails
+     */
+    public void select(final List<SelectionKey> ready, final long timeoutMs) throws IOException {
+        selected = ready;
+        if (timeoutMs > 0) {
+            // A thread that is descheduled in a wake-up makes those of other threads ineffective, so poll meanwhile.
+            selector.select(collector, wakeupPipe.isWriting() ? 1 : timeoutMs);
+        } else {
+            selector.selectNow(collector);
+        }
+        try {
+            if (ready.remove(wakeupKey)) {
+                wakeupPipe.drain();
+            }
+        } catch (final ClosedChannelException e) {
+            // Another thread has closed this object.
+        }
+    }
+
+    /** Ends the current or the next {@link #select}. Any thread. The caller and the selecting thread never wait for each other. */
+    public void wakeup() {
+        try {
+            wakeupPipe.signal();
+        } catch (final IOException e) {
+            selector.wakeup(); // the pipe is closed or broken
+        }
     }
 
     /** {@return whether {@link #close()} has been called} */

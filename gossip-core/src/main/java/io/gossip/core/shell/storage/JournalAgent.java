@@ -113,7 +113,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
 
     @Override
     public void onChange() {
-        if (!isDirty.getAndSet(true)) {
+        if (!isDirty.get() && !isDirty.getAndSet(true)) {
             LockSupport.unpark(thread);
         }
     }

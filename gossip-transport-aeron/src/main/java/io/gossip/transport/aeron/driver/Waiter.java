@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -29,7 +28,6 @@ public final class Waiter {
     private final LongSupplier clock;
     private final DriverEvents events;
     private final List<SelectionKey> ready = new ArrayList<>();
-    private final Consumer<SelectionKey> collector = ready::add;
     private final ReadyListener driverListener = (operations, nowNs) -> isDriverReadable = true;
     private volatile SelectionKey driverKey;
     private volatile boolean isSignalled;
@@ -55,7 +53,7 @@ public final class Waiter {
     public void signal() {
         isSignalled = true;
         if (isSelecting) {
-            sockets.selector().wakeup();
+            sockets.wakeup();
         } else {
             LockSupport.unpark(parked);
         }
@@ -111,11 +109,7 @@ public final class Waiter {
     private void collect(final long timeoutMs) {
         ready.clear();
         try {
-            if (timeoutMs > 0) {
-                sockets.selector().select(collector, timeoutMs);
-            } else {
-                sockets.selector().selectNow(collector);
-            }
+            sockets.select(ready, timeoutMs);
         } catch (final IOException e) {
             events.onDriverError(e);
         }

@@ -1,0 +1,114 @@
+package io.gossip.core.node;
+
+import io.gossip.Generation;
+import io.gossip.core.task.TimedTask;
+import io.gossip.store.SelfWriter;
+
+/**
+ * Hands this node's new writes to dissemination and to the listeners. A lone write wakes the protocol thread and leaves at
+ * once. While writes stream in, or their broadcast would wait anyway, this task polls once a millisecond and leaves the
+ * {@link WriteSignal} raised, so that writers make no system call. Protocol thread only.
+ */
+final class WritePickup implements TimedTask {
+    private static final long POLL_NS = 1_000_000;
+
+    /** Writes count as a stream if this many closely follow the previous pick-up. */
+    private static final int MIN_STREAM_WRITES = 16;
+
+    private final NodeParts parts;
+    private final SelfWriter self;
+    private final WriteSignal signal;
+    private final boolean sendsImmediately;
+
+    // Null until the first pick-up.
+    private Generation generation;
+    private long version;
+    private long lastPickupNs;
+    private long pollNs = NEVER;
+    private boolean isStream;
+
+    WritePickup(final NodeMemory memory, final NodeParts parts) {
+        this.parts = parts;
+        this.self = memory.self();
+        this.signal = memory.writeSignal;
+        this.sendsImmediately = memory.config.immediateSends();
+    }
+
+    @Override
+    public long deadlineNs() {
+        return pollNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        pickUp(nowNs);
+    }
+
+    /** Returns whether there are writes that no poll is scheduled for. */
+    boolean hasNewWrites() {
+        return pollNs == NEVER && (self.version() != version || isNewGeneration());
+    }
+
+    /** Returns whether the writes up to a version have been picked up. */
+    boolean hasReached(final long wanted) {
+        return version >= wanted;
+    }
+
+    /** Picks up new writes unless they belong to a stream whose next poll is not due. Returns whether there were any. */
+    boolean pickUpIfDue(final long nowNs) {
+        return (!isStream || nowNs >= pollNs) && pickUp(nowNs);
+    }
+
+    /** Picks up new writes, and returns whether there were any. */
+    boolean pickUp(final long nowNs) {
+        if (generation == null) {
+            self.foldExplicitly(true);
+            signal.onProtocolStarted();
+        }
+        final boolean isFolded = self.tryFold();
+        final long latest = self.foldedVersion();
+        final boolean isNewGeneration = isNewGeneration();
+        final boolean isChanged = isNewGeneration || latest != version;
+        isStream = !isNewGeneration
+                && latest - version >= MIN_STREAM_WRITES
+                && (isStream || nowNs - lastPickupNs <= POLL_NS);
+        if (isChanged) {
+            spread(isNewGeneration, nowNs);
+            generation = parts.self.incarnation().generation();
+            version = latest;
+            lastPickupNs = nowNs;
+        }
+        final boolean isHeldBack = parts.broadcaster.isHoldingBack() && nowNs - lastPickupNs < POLL_NS;
+        pollNs = !isFolded || isStream || isHeldBack ? nowNs + POLL_NS : NEVER;
+        if (pollNs == NEVER) {
+            signal.lower();
+        }
+        return isChanged;
+    }
+
+    private boolean isNewGeneration() {
+        return !parts.self.incarnation().generation().equals(generation);
+    }
+
+    private void spread(final boolean isNewGeneration, final long nowNs) {
+        final long fromVersionExclusive = isNewGeneration ? 0 : version;
+        signal.announce();
+        parts.events.onWrite(nowNs);
+        if (parts.zones.lookAtSelf()) {
+            parts.broadcaster.onJoined(nowNs);
+        }
+        parts.broadcaster.onPublish(parts.self.hash(), fromVersionExclusive, isNewGeneration, nowNs);
+        if (sendsImmediately && parts.broadcaster.hasPeers()) {
+            parts.broadcaster.spread(parts.self.hash(), nowNs);
+        } else {
+            parts.rumorQueue.onWrite(parts.self.hash(), fromVersionExclusive, isNewGeneration);
+            parts.rumors.onWrite(nowNs);
+        }
+    }
+
+    /** Leaves the announcements to the writers again. */
+    void end() {
+        self.foldExplicitly(false);
+        signal.onProtocolEnded();
+    }
+}
