@@ -1,32 +1,29 @@
 package io.gossip.spring;
 
-import io.gossip.ClusterView;
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
-import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
 import io.gossip.spi.address.HostName;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Fails the start of an application whose node id defaults to the host name, if another process in the cluster has the same id. Otherwise
- * only one of two applications on a machine would be visible to the cluster.
+ * Names the setting to change when the node id defaults to the host name and another process has the same id. The start does not fail,
+ * because the other process may be a predecessor that is about to stop.
  */
 final class NodeIdCheck implements SmartLifecycle {
-    /** Directly after {@link GossipLifecycle} has started the nodes, and before the web server starts. */
+    /** Directly after {@link GossipLifecycle} has started the nodes. */
     private static final int PHASE = 1;
 
-    private static final int DEFAULT_PORT = 7946;
-
-    /** The other process defends its id within a probe interval or two. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final long REPEAT_NS = Duration.ofMinutes(10).toNanos();
 
     private final Collection<Gossiper> nodes;
     private final Map<String, String> variables;
-    private volatile boolean isChecked;
+    private volatile List<Poller> pollers = List.of();
 
     /**
      * @param nodes the nodes whose id may be the default
@@ -39,34 +36,41 @@ final class NodeIdCheck implements SmartLifecycle {
 
     @Override
     public void start() {
-        nodes.forEach(this::check);
-        isChecked = true;
+        pollers = nodes.stream()
+                .map(node -> Poller.start("gossip-node-id", INTERVAL, new ConflictWarning(node)))
+                .toList();
     }
 
-    private void check(final Gossiper node) {
-        if ((isIdInUse(node) || mayShareItsHost(node))
-                && hasHostNameAsId(node)
-                && node.await(store -> isIdInUse(node), TIMEOUT)) {
-            throw new InvalidValueException("another process in the cluster has this node's id, which is the host name"
-                    + " unless set: give each application on this machine its own gossip.node-id, nodeId="
-                    + node.nodeId());
+    /** Warns when a conflict is first seen, and again at long intervals while it lasts. */
+    private final class ConflictWarning implements Runnable {
+        private final Gossiper node;
+        private long seenConflicts;
+        private long nextWarningNs = System.nanoTime();
+
+        ConflictWarning(final Gossiper node) {
+            this.node = node;
+        }
+
+        @Override
+        public void run() {
+            final long conflicts = node.counters().getOrDefault(NodeCounter.CONFLICTS.label(), 0L);
+            final boolean isNewConflict = conflicts > seenConflicts;
+            seenConflicts = conflicts;
+            if (System.nanoTime() - nextWarningNs >= 0 && (isNewConflict || isIdInUse(node)) && hasHostNameAsId(node)) {
+                nextWarningNs = System.nanoTime() + REPEAT_NS;
+                System.getLogger("io.gossip")
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "another process has this node's id, which defaults to the host name, so the cluster sees only"
+                                        + " one of them: unless one is replacing the other, give each application its own"
+                                        + " gossip.node-id, nodeId=" + node.nodeId());
+            }
         }
     }
 
     private static boolean isIdInUse(final Gossiper node) {
-        return node.counters().getOrDefault(NodeCounter.CONFLICTS.label(), 0L) > 0
-                || node.health().problems().stream()
-                        .anyMatch(problem -> problem.code().equals("id-in-use"));
-    }
-
-    /** A node that is alone on its host, as in a container, must not start more slowly because of this check. */
-    private static boolean mayShareItsHost(final Gossiper node) {
-        final NodeAddress own = node.address();
-        final ClusterView view = node.view();
-        return view.up().stream()
-                .filter(peer -> !peer.equals(view.self()))
-                .flatMap(peer -> view.members().get(peer).address().stream())
-                .anyMatch(peer -> own.port() != DEFAULT_PORT || peer.host().equals(own.host()));
+        return node.health().problems().stream()
+                .anyMatch(problem -> problem.code().equals("id-in-use"));
     }
 
     private boolean hasHostNameAsId(final Gossiper node) {
@@ -78,13 +82,15 @@ final class NodeIdCheck implements SmartLifecycle {
         }
     }
 
-    /** The check stays done: a conflict after the first start is the fault of the process that came later. */
     @Override
-    public void stop() {}
+    public void stop() {
+        pollers.forEach(Poller::close);
+        pollers = List.of();
+    }
 
     @Override
     public boolean isRunning() {
-        return isChecked;
+        return !pollers.isEmpty();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.gossip.services.Endpoint;
 import io.gossip.services.Services;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -20,6 +21,7 @@ final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<Avai
     private static final int PHASE = Integer.MAX_VALUE - 512;
 
     private static final Duration HEALTH_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration WARNING_DELAY = Duration.ofSeconds(10);
 
     private final Services services;
     private final ApplicationEndpoint application;
@@ -36,6 +38,8 @@ final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<Avai
     private boolean isAcceptingTraffic;
     private boolean isHealthy;
     private boolean isOffered;
+    /** Completes when it is time to warn. The first offer and the stop cancel it. */
+    private CompletableFuture<Void> warningTimer = new CompletableFuture<>();
 
     private volatile CompletableFuture<Void> drained = CompletableFuture.completedFuture(null);
     private volatile boolean isRunning;
@@ -64,8 +68,30 @@ final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<Avai
             if (endpoint != null && healthGroup != null) {
                 healthPoller = Poller.start("gossip-readiness", HEALTH_INTERVAL, this::checkHealth);
             }
+            warningTimer = new CompletableFuture<Void>()
+                    .completeOnTimeout(null, WARNING_DELAY.toNanos(), TimeUnit.NANOSECONDS);
+            final Object unused = warningTimer.thenRunAsync(this::warnIfNotOffered);
         });
         isRunning = true;
+    }
+
+    private void warnIfNotOffered() {
+        lock.lock();
+        try {
+            if (endpoint != null && !isOffered) {
+                final String reason = isAcceptingTraffic
+                        ? "the readiness health group is not UP; see /actuator/health/readiness"
+                        : "the readiness state is not ACCEPTING_TRAFFIC; if an ApplicationRunner or"
+                                + " CommandLineRunner never returns, move its work to another thread";
+                System.getLogger("io.gossip")
+                        .log(
+                                System.Logger.Level.WARNING,
+                                "the service is not offered because the application is not ready, service=" + service
+                                        + " waited=" + WARNING_DELAY.toSeconds() + "s: " + reason);
+            }
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void checkHealth() {
@@ -90,6 +116,7 @@ final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<Avai
             isNewOffer = isReady && !isOffered;
             if (isNewOffer) {
                 services.offer(service, endpoint);
+                warningTimer.cancel(false);
             } else if (!isReady && isOffered) {
                 drained = services.drain(service);
             }
@@ -112,6 +139,7 @@ final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<Avai
 
     private void clearOffer() {
         endpoint = null;
+        warningTimer.cancel(false);
         if (healthPoller != null) {
             healthPoller.close();
             healthPoller = null;

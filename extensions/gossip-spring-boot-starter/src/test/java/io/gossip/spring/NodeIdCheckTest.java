@@ -1,7 +1,7 @@
 package io.gossip.spring;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
@@ -20,7 +20,6 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.StandardEnvironment;
 
 @Timeout(120)
@@ -30,7 +29,7 @@ class NodeIdCheckTest {
     @ImportAutoConfiguration({GossipAutoConfiguration.class, ServiceAutoConfiguration.class})
     static class Application {}
 
-    private static ConfigurableApplicationContext run(final String name, final NodeAddress seed, final String nodeId) {
+    private static ConfigurableApplicationContext run(final String name, final NodeAddress seed) {
         return new SpringApplicationBuilder(Application.class)
                 .environment(new StandardEnvironment() {
                     @Override
@@ -46,31 +45,25 @@ class NodeIdCheckTest {
                         "--management.health.gossip.enabled=false",
                         "--gossip.bind=127.0.0.1:0",
                         "--gossip.seeds=" + seed,
-                        "--gossip.expected-members=2",
-                        "--gossip.node-id=" + nodeId);
+                        "--gossip.expected-members=2");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void shouldRefuseASecondApplicationWithTheHostNameAsItsId(final boolean isSeededByTheFirst) {
-        try (Gossiper peer = Gossiper.node("peer").bind("127.0.0.1:0").build()) {
+    void shouldStartASuccessorBesideItsPredecessorAndNameTheSetting(final boolean isSeededByTheFirst) {
+        try (LogCapture log = new LogCapture();
+                Gossiper peer = Gossiper.node("peer").bind("127.0.0.1:0").build()) {
             peer.start();
             final Services services = Services.of(peer);
-            try (ConfigurableApplicationContext orders = run("orders", peer.address(), "")) {
-                final Gossiper first = orders.getBean(Gossiper.class);
+            try (ConfigurableApplicationContext predecessor = run("shop-v1", peer.address())) {
+                final Gossiper first = predecessor.getBean(Gossiper.class);
                 assertEquals("laptop", first.nodeId().value());
-                final NodeAddress seed = isSeededByTheFirst ? first.address() : peer.address();
-                final Throwable cause = NestedExceptionUtils.getMostSpecificCause(assertThrows(
-                        RuntimeException.class, () -> run("billing", seed, "").close()));
-                assertTrue(cause.getMessage().contains("gossip.node-id, nodeId=laptop"), cause::toString);
-
-                try (ConfigurableApplicationContext billing = run("billing", seed, "billing")) {
-                    assertTrue(billing.isRunning());
-                    assertTrue(
-                            peer.await(
-                                    store -> services.names().equals(Set.of("orders", "billing")),
-                                    Duration.ofSeconds(20)),
-                            () -> services.names() + " " + peer.view());
+                try (ConfigurableApplicationContext successor =
+                        run("shop-v2", isSeededByTheFirst ? first.address() : peer.address())) {
+                    log.awaitMessage("gossip.node-id, nodeId=laptop");
+                    predecessor.stop();
+                    await().atMost(Duration.ofSeconds(40)).until(services::names, Set.of("shop-v2")::equals);
+                    assertTrue(successor.isRunning());
                 }
             }
         }

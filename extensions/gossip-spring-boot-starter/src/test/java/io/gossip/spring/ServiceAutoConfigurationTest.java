@@ -21,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.ApplicationRunner;
@@ -322,6 +323,20 @@ class ServiceAutoConfigurationTest {
         }
         try (ConfigurableApplicationContext context = run("spring.cloud.loadbalancer.cache.enabled=true")) {
             assertEquals("true", context.getEnvironment().getProperty("spring.cloud.loadbalancer.cache.enabled"));
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldLogWhyAnApplicationThatStaysUnreadyIsNotOffered() {
+        try (LogCapture log = new LogCapture()) {
+            final ApplicationRunner blocking = arguments ->
+                    log.awaitMessage("service=Orders waited=10s: the readiness state is not ACCEPTING_TRAFFIC");
+            try (ConfigurableApplicationContext context = run(
+                    starting -> starting.getBeanFactory().registerSingleton("loop", blocking),
+                    "local.server.port=8123")) {
+                assertEquals(1, offered(context), "it is offered once the runner returns");
+            }
         }
     }
 }
