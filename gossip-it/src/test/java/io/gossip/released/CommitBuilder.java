@@ -83,10 +83,8 @@ final class CommitBuilder {
         final Path sources = Files.createTempDirectory("gossip-" + commit);
         try {
             export(sources);
-            final Path pom = sources.resolve("pom.xml");
-            Files.writeString(
-                    pom, COMPILER_CHECKS.matcher(Files.readString(pom)).replaceAll(""));
-            requireSuccess(FinishedProcess.run(maven().directory(sources.toFile())));
+            requireSuccess(FinishedProcess.run(
+                    maven(sources, "--projects=:gossip-cli", "--also-make", "-Dmaven.test.skip=true", "package")));
             final Path partial = jars.resolveSibling(commit + ".partial");
             Files.createDirectories(partial);
             collectJars(sources, partial);
@@ -96,32 +94,28 @@ final class CommitBuilder {
         }
     }
 
-    private void export(final Path sources) throws IOException {
+    /** Writes the sources of the commit into an empty folder. */
+    void export(final Path sources) throws IOException {
         final Path zip = sources.resolve("sources.zip");
         requireSuccess(git("archive", "--format=zip", "-0", "--output=" + zip, commit));
-        try (FileSystem archive = FileSystems.newFileSystem(zip);
-                Stream<Path> entries = Files.walk(archive.getPath("/"))) {
-            for (final Path entry : entries.filter(Files::isRegularFile).toList()) {
-                final Path file = sources.resolve(entry.toString().substring(1));
-                Files.createDirectories(file.getParent());
-                Files.copy(entry, file);
-            }
+        try (FileSystem archive = FileSystems.newFileSystem(zip)) {
+            copy(archive.getPath("/"), sources);
         }
+        final Path pom = sources.resolve("pom.xml");
+        Files.writeString(pom, COMPILER_CHECKS.matcher(Files.readString(pom)).replaceAll(""));
     }
 
-    private ProcessBuilder maven() {
+    /** Returns a Maven command for exported sources. */
+    ProcessBuilder maven(final Path sources, final String... arguments) {
         final String wrapper = System.getProperty("os.name").startsWith("Windows") ? "mvnw.cmd" : "mvnw";
         final ProcessBuilder maven = new ProcessBuilder(
                 checkout.resolve(wrapper).toString(),
                 "--batch-mode",
                 "--quiet",
-                "--projects=:gossip-cli",
-                "--also-make",
-                "-Dmaven.test.skip=true",
                 "-Denforcer.skip=true",
                 "-Dspotless.skip=true",
-                "-Djavac.doclint=-Xdoclint:none",
-                "package");
+                "-Djavac.doclint=-Xdoclint:none");
+        maven.directory(sources.toFile()).command().addAll(List.of(arguments));
         // Surefire and Failsafe set this property to the repository of the outer build.
         final String repository = System.getProperty("localRepository");
         if (repository != null) {
@@ -150,14 +144,29 @@ final class CommitBuilder {
         return FinishedProcess.run(new ProcessBuilder(command).directory(checkout.toFile()));
     }
 
-    private static void requireSuccess(final FinishedProcess process) {
+    static void requireSuccess(final FinishedProcess process) {
         assertEquals(0, process.exitCode(), () -> process.command() + "\n" + process.output() + process.errors());
     }
 
-    private static void delete(final Path folder) throws IOException {
+    /** Deletes a folder with its contents, if it exists. */
+    static void delete(final Path folder) throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
         try (Stream<Path> files = Files.walk(folder)) {
             for (final Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);
+            }
+        }
+    }
+
+    /** Copies the files below a folder, which may be in another file system. */
+    static void copy(final Path from, final Path to) throws IOException {
+        try (Stream<Path> entries = Files.walk(from)) {
+            for (final Path entry : entries.filter(Files::isRegularFile).toList()) {
+                final Path file = to.resolve(from.relativize(entry).toString());
+                Files.createDirectories(file.getParent());
+                Files.copy(entry, file);
             }
         }
     }

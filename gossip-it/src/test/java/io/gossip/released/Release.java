@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** The commits that count as released, the oldest first. What each has stored is a folder of resources with the commit's name. */
@@ -20,6 +22,14 @@ enum Release {
 
     Release(final String commit) {
         this.commit = commit;
+    }
+
+    static Release of(final String commit) {
+        return Stream.of(values())
+                .filter(release -> release.commit.equals(commit))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "not a release, commit=" + commit + " releases=" + List.of(values())));
     }
 
     String commit() {
@@ -58,7 +68,8 @@ enum Release {
     }
 
     private InputStream open(final String name) {
-        return Release.class.getResourceAsStream(commit + "/" + name);
+        final String path = commit + "/" + name;
+        return Objects.requireNonNull(Release.class.getResourceAsStream(path), "no such resource: " + path);
     }
 
     /** For the names of tests. */
