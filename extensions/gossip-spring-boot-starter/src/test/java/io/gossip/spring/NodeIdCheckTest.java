@@ -1,7 +1,6 @@
 package io.gossip.spring;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
@@ -11,9 +10,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -48,23 +46,29 @@ class NodeIdCheckTest {
                         "--gossip.expected-members=2");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void shouldStartASuccessorBesideItsPredecessorAndNameTheSetting(final boolean isSeededByTheFirst) {
-        try (LogCapture log = new LogCapture();
-                Gossiper peer = Gossiper.node("peer").bind("127.0.0.1:0").build()) {
+    @Test
+    void shouldStartASuccessorBesideItsPredecessor() {
+        try (Gossiper peer = Gossiper.node("peer").bind("127.0.0.1:0").build()) {
             peer.start();
-            final Services services = Services.of(peer);
-            try (ConfigurableApplicationContext predecessor = run("shop-v1", peer.address())) {
-                final Gossiper first = predecessor.getBean(Gossiper.class);
-                assertEquals("laptop", first.nodeId().value());
-                try (ConfigurableApplicationContext successor =
-                        run("shop-v2", isSeededByTheFirst ? first.address() : peer.address())) {
-                    log.awaitMessage("gossip.node-id, nodeId=laptop");
-                    predecessor.stop();
-                    await().atMost(Duration.ofSeconds(40)).until(services::names, Set.of("shop-v2")::equals);
-                    assertTrue(successor.isRunning());
-                }
+            try (ConfigurableApplicationContext predecessor = run("shop-v1", peer.address());
+                    LogCapture log = new LogCapture();
+                    ConfigurableApplicationContext successor = run("shop-v2", peer.address())) {
+                log.awaitMessage("gossip.node-id, nodeId=laptop");
+                predecessor.stop();
+                await().atMost(Duration.ofSeconds(40)).until(Services.of(peer)::names, Set.of("shop-v2")::equals);
+                assertTrue(successor.isRunning());
+            }
+        }
+    }
+
+    @Test
+    void shouldNameTheSettingWhenTheOnlySeedHasTheSameId() {
+        try (Gossiper first = Gossiper.node("laptop").bind("127.0.0.1:0").build()) {
+            first.start();
+            try (LogCapture log = new LogCapture();
+                    ConfigurableApplicationContext second = run("billing", first.address())) {
+                log.awaitMessage("gossip.node-id, nodeId=laptop");
+                assertTrue(second.isRunning());
             }
         }
     }
