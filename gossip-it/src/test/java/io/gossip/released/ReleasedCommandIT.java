@@ -158,7 +158,7 @@ class ReleasedCommandIT {
         assertTrue(command.run("members" + toFirst).out().contains("  LINK  WIRE\n"));
         final BuiltCommand.Result refused = command.run("forget present" + toFirst);
         assertEquals(1, refused.exitCode());
-        assertTrue(refused.err().startsWith("gossip: the agent is of an earlier release, "), refused::err);
+        assertTrue(refused.err().startsWith("gossip: the agent runs an earlier release "), refused::err);
         assertEquals(
                 refused.err().replace("FORGET", "PUBLISH"),
                 command.run("publish news hello" + toFirst).err());

@@ -42,7 +42,7 @@ public final class AgentAdapter implements RequestHandler {
     private final Semaphore lasting = new Semaphore(MAX_LASTING);
     private final Gossiper gossiper;
     private final ClientListeners listeners;
-    private final ClientQuestions questions;
+    private final ClientQueries questions;
     private final BooleanSupplier leave;
     private final Runnable end;
 
@@ -54,7 +54,7 @@ public final class AgentAdapter implements RequestHandler {
     public AgentAdapter(final Gossiper gossiper, final BooleanSupplier leave, final Runnable end) {
         this.gossiper = gossiper;
         this.listeners = new ClientListeners(gossiper.messenger());
-        this.questions = new ClientQuestions(gossiper);
+        this.questions = new ClientQueries(gossiper);
         this.leave = leave;
         this.end = end;
     }
@@ -81,7 +81,8 @@ public final class AgentAdapter implements RequestHandler {
     private void serveLasting(final RequestHandler handler, final FieldReader request, final Reply reply)
             throws IOException {
         if (!lasting.tryAcquire()) {
-            throw new ControlException("too many listen or wait for answers already, limit=" + MAX_LASTING);
+            throw new ControlException(
+                    "too many listen and ask commands are running: stop one of them, limit=" + MAX_LASTING);
         }
         try {
             handler.handle(request, reply);

@@ -14,10 +14,10 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells clients what members publish, for as long as they stay. Any number of threads. */
+/** Streams published events to {@code gossip listen} clients until they disconnect. Thread-safe. */
 final class ClientListeners {
-    /** Few, as each may be long: what comes next is kept in the records of members. */
-    private static final int WAITING = 4;
+    /** The queue is short because events can be large. Further events stay in their publishers' records. */
+    private static final int QUEUE_CAPACITY = 4;
 
     private final Messenger messenger;
 
@@ -26,21 +26,23 @@ final class ClientListeners {
     }
 
     /**
-     * @param request topics, none for all
-     * @throws IOException when the client is gone, which is how this ends
+     * Serves one client.
+     *
+     * @param request the topics, or none for all topics
+     * @throws IOException when the client disconnects, which is the normal end
      */
     void serve(final FieldReader request, final Reply reply) throws IOException {
         final Set<String> topics = new HashSet<>();
         while (request.hasMore()) {
             topics.add(request.text());
         }
-        try (RowFeed rows = new RowFeed(reply, WAITING)) {
-            tell(topics, rows);
+        try (RowFeed rows = new RowFeed(reply, QUEUE_CAPACITY)) {
+            stream(topics, rows);
         }
     }
 
-    private void tell(final Set<String> topics, final RowFeed rows) throws IOException {
-        final Subscription subscription = messenger.subscribeToAll(new Ear(topics, rows));
+    private void stream(final Set<String> topics, final RowFeed rows) throws IOException {
+        final Subscription subscription = messenger.subscribeToAll(new Forwarder(topics, rows));
         try {
             rows.send(Long.MAX_VALUE);
         } finally {
@@ -48,8 +50,8 @@ final class ClientListeners {
         }
     }
 
-    /** While the client is slow this waits, and is told later what it missed. */
-    private record Ear(Set<String> topics, RowFeed rows) implements MessageListener<byte[]> {
+    /** Blocks while the client is slow. Events that expire in the meantime are reported as missed. */
+    private record Forwarder(Set<String> topics, RowFeed rows) implements MessageListener<byte[]> {
         @Override
         public void onMessage(final Message<byte[]> message) {
             final String topic = message.topic().name();

@@ -9,16 +9,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * With whom an agent confirms who has which duty. It has none itself.
+ * Configures an agent as a voter for leases. An agent never holds a lease itself.
  *
- * @param voters ids of all who confirm, this agent's among them; none where it does not
- * @param dutyTime how long a duty stays with a member that is silent, unless that is the usual time
+ * @param voters the ids of all voters, including this agent; empty if it does not vote
+ * @param dutyTime the lease duration, or empty for the default
  */
 public record DutySettings(List<String> voters, Optional<Duration> dutyTime) {
-    /** It confirms nothing. */
+    /** The settings of an agent that does not vote. */
     public static final DutySettings NONE = new DutySettings(List.of(), Optional.empty());
 
-    /** @throws InvalidValueException when a name is none, or the time out of range */
+    /**
+     * Applies the settings.
+     *
+     * @throws InvalidValueException if an id is invalid or the duration is out of range
+     */
     void applyTo(final GossiperBuilder builder) {
         if (!voters.isEmpty()) {
             builder.voters(voters.toArray(String[]::new));
@@ -27,18 +31,18 @@ public record DutySettings(List<String> voters, Optional<Duration> dutyTime) {
     }
 
     /**
-     * @param node not started yet
-     * @return what answers, to be closed before the node is; empty where it does not
-     * @throws InvalidValueException when the agent is not among the voters
+     * Creates the voter, if voters are configured. It must be closed before the node.
+     *
+     * @param node a node that has not been started
+     * @throws InvalidValueException if the agent is not one of the voters
      */
     static Optional<Duties> open(final Gossiper node) {
         if (node.moduleSupport().voters().isEmpty()) {
             return Optional.empty();
         }
         if (!node.moduleSupport().voters().contains(node.nodeId())) {
-            throw new InvalidValueException(
-                    "an agent can only confirm duties, so it has to be among the voters, nodeId=" + node.nodeId()
-                            + " voters=" + node.moduleSupport().voters());
+            throw new InvalidValueException("an agent can only vote, so its id must be among the voters, nodeId="
+                    + node.nodeId() + " voters=" + node.moduleSupport().voters());
         }
         return Optional.of(Duties.of(node));
     }

@@ -45,7 +45,7 @@ final class EventNotices {
         }
         final GossipEvent.IdentityConflict conflict = (GossipEvent.IdentityConflict) event;
         return new Notice(
-                "another process claims this id, its life " + conflict.claimed() + ", own " + conflict.own(),
+                "another process claims this id, its generation " + conflict.claimed() + ", own " + conflict.own(),
                 node("identity-conflict", conflict.node())
                         .put("claimed", conflict.claimed().toString())
                         .put("own", conflict.own().toString()));

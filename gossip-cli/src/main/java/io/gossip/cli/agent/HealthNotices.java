@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says how a node does whenever something else is wrong than before. What is over with the next look is not told: while a node joins,
- * much is so for a moment. One thread.
+ * Produces a notice when a node's readiness or problem codes change. A state must last for two checks, which hides the transient
+ * problems of a joining node. Not thread-safe.
  */
 final class HealthNotices {
     private final NodeId node;
-    private State told = new State(true, List.of());
-    private State last = told;
+    private State reported = new State(true, List.of());
+    private State last = reported;
 
-    /** What is wrong, however it is worded now. */
+    /** The part of the health that is compared. It omits the message texts. */
     private record State(boolean isReady, List<String> codes) {
         static State of(final NodeHealth health) {
             return new State(
@@ -31,15 +31,15 @@ final class HealthNotices {
         this.node = node;
     }
 
-    /** @return what to print now that the node does like that */
+    /** Returns the notice to print for the latest health, if any. */
     Optional<Notice> next(final NodeHealth health) {
         final State now = State.of(health);
-        final boolean isNews = now.equals(last) && !now.equals(told);
+        final boolean isChanged = now.equals(last) && !now.equals(reported);
         last = now;
-        if (!isNews) {
+        if (!isChanged) {
             return Optional.empty();
         }
-        told = now;
+        reported = now;
         return Optional.of(new Notice(
                 health.summary(),
                 Notice.event("health")

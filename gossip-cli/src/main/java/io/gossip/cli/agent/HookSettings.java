@@ -12,16 +12,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What an agent runs on what members say.
+ * The shell commands that an agent runs for events and queries.
  *
- * @param onEvent line for the shell, run for each event
- * @param answers lines for the shell by topics of questions
+ * @param onEvent the command for every event
+ * @param answers the command for each query topic
  */
 public record HookSettings(Optional<String> onEvent, Map<String, String> answers) {
-    /** None. */
+    /** Settings without any command. */
     public static final HookSettings NONE = new HookSettings(Optional.empty(), Map.of());
 
-    /** @throws InvalidValueException when a topic is none, or a line is blank, most likely a variable that was not set */
+    /**
+     * Validates the settings.
+     *
+     * @throws InvalidValueException if a topic is invalid or a command is blank, as it is when a shell variable was not set
+     */
     public HookSettings {
         onEvent.ifPresent(line -> requireCommand(line, "onEvent"));
         answers = Map.copyOf(new TreeMap<>(answers));
@@ -34,7 +38,7 @@ public record HookSettings(Optional<String> onEvent, Map<String, String> answers
         }
     }
 
-    /** From now on. */
+    /** Registers the hooks with the messenger. */
     void run(final Messenger messenger, final HookListener listener) {
         onEvent.ifPresent(line -> messenger.subscribeToAll(new EventHook(line, listener)));
         answers.forEach((name, line) -> {

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.logging.LogManager;
 
 /**
- * Keeps the log of an agent's process to errors: the agent prints itself what happens. Made by the JDK when something is logged for the
- * first time, so that it costs a start nothing.
+ * Restricts an agent's log to errors, because the agent prints events itself. The JDK instantiates this class on the first use of
+ * logging, so it does not delay start-up.
  */
 public final class QuietLog {
     private static final String CLASS = "java.util.logging.config.class";
@@ -15,16 +15,16 @@ public final class QuietLog {
     private static final String CONFIGURATION = "handlers=java.util.logging.ConsoleHandler\n.level=SEVERE\n";
 
     /**
-     * Called by the JDK, which leaves it to this to configure the log.
+     * Configures logging. Called by the JDK.
      *
-     * @throws IOException never: it reads from memory
+     * @throws IOException never, because the configuration is in memory
      */
     public QuietLog() throws IOException {
         LogManager.getLogManager()
                 .readConfiguration(new ByteArrayInputStream(CONFIGURATION.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
-    /** To be called before anything is logged; who configures the log himself by a property of the JVM has his way. */
+    /** Installs this configuration, unless a system property names another. Call this before anything is logged. */
     public static void install() {
         if (System.getProperty(CLASS) == null && System.getProperty(FILE) == null) {
             System.setProperty(CLASS, QuietLog.class.getName());

@@ -9,7 +9,7 @@ import io.gossip.LifecycleException;
 import io.gossip.NodeAddress;
 import io.gossip.cli.control.ControlServer;
 import io.gossip.cli.control.RunDirectory;
-import io.gossip.cli.hook.Occasion;
+import io.gossip.cli.hook.HookTrigger;
 import io.gossip.core.monitoring.export.Json;
 import io.gossip.duties.Duties;
 import java.time.Duration;
@@ -129,16 +129,16 @@ public final class RunningAgent implements AutoCloseable {
     }
 
     /** Likewise after the start. */
-    private void onHookFailure(final Occasion occasion, final String fact) {
+    private void onHookFailure(final HookTrigger trigger, final String fact) {
         try {
             hasStarted.await();
             if (!hasLeft()) {
                 printer.print(new Notice(
-                        fact + ", from=" + occasion.from() + " topic=" + occasion.topic(),
+                        fact + ", from=" + trigger.from() + " topic=" + trigger.topic(),
                         Notice.event("command-failed")
                                 .put("node", gossiper.nodeId().value())
-                                .put("from", occasion.from().value())
-                                .put("topic", occasion.topic())
+                                .put("from", trigger.from().value())
+                                .put("topic", trigger.topic())
                                 .put("fact", fact)));
             }
         } catch (final InterruptedException e) {
@@ -213,7 +213,7 @@ public final class RunningAgent implements AutoCloseable {
 
     private Notice farewell() {
         return new Notice(
-                gossiper.nodeId() + (leave() ? " left" : " left, but not all others could be told in time"),
+                gossiper.nodeId() + (leave() ? " left" : " left, but not all members could be notified in time"),
                 Notice.event("left").put("node", gossiper.nodeId().value()).put("toldAll", leave()));
     }
 

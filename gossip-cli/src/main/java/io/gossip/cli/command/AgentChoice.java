@@ -21,7 +21,7 @@ final class AgentChoice {
     @Option(
             names = "--agent",
             paramLabel = "ID",
-            description = "Agent on this machine to ask; needed where you run several.")
+            description = "The agent on this machine to use; required if several are running.")
     private Optional<NodeId> agent;
 
     @Option(names = "--json", description = "Print one JSON object instead of text.")

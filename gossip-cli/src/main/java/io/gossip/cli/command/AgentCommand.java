@@ -44,28 +44,29 @@ final class AgentCommand implements Callable<Integer> {
     @Option(
             names = "--id",
             paramLabel = "ID",
-            description = "Its id, unique in the cluster, the same after a restart. Default: the host name.")
+            description = "The node id, unique in the cluster and stable across restarts. Default: the host name.")
     private Optional<NodeId> node;
 
     @Option(
             names = "--bind",
             paramLabel = "HOST:PORT",
             defaultValue = "127.0.0.1:0",
-            description = "Where to listen; port 0 is any free one. Default: ${DEFAULT-VALUE}.")
+            description = "The address to listen on; port 0 picks a free port. Default: ${DEFAULT-VALUE}.")
     private NodeAddress bind;
 
     @Option(
             names = "--advertise",
             paramLabel = "HOST:PORT",
-            description = "The address that others are given instead. Needed with 0.0.0.0 and nobody to join.")
+            description =
+                    "The address at which peers reach this agent. Required when binding to 0.0.0.0 without --join.")
     private Optional<NodeAddress> advertise;
 
     @Option(
             names = "--join",
             arity = "1..*",
             paramLabel = "SEED",
-            description = "Members to join through, tried again until they answer: HOST:PORT, or with --expect also"
-                    + " dnssrv+NAME or file:PATH.")
+            description =
+                    "Seeds to join through, retried until they answer: HOST:PORT, or with --expect also dnssrv+NAME or file:PATH.")
     private List<String> join = new ArrayList<>();
 
     @Option(
@@ -79,14 +80,14 @@ final class AgentCommand implements Callable<Integer> {
             names = "--cluster",
             paramLabel = "ID",
             defaultValue = "default",
-            description = "Id of its cluster; nodes of others are refused. Default: ${DEFAULT-VALUE}.")
+            description = "The cluster id; nodes with a different one are refused. Default: ${DEFAULT-VALUE}.")
     private String clusterId;
 
     @Option(
             names = "--preset",
             paramLabel = "NAME",
             defaultValue = "lan",
-            description = "Its rhythm: lan, wan, local or reference. Default: ${DEFAULT-VALUE}.")
+            description = "The protocol intervals: lan, wan, local or reference. Default: ${DEFAULT-VALUE}.")
     private Preset preset;
 
     @Mixin
@@ -95,36 +96,36 @@ final class AgentCommand implements Callable<Integer> {
     @Option(
             names = "--keys",
             paramLabel = "FILE",
-            description = "Key file, as keygen makes it, the same for all nodes; read again every 10 s.")
+            description = "A key file from keygen, the same on all nodes. It is reloaded every 10 s.")
     private Optional<Path> keyFile;
 
     @Option(
             names = "--durable-directory",
             paramLabel = "DIR",
-            description = "Keep this agent's values and known peers there, and load them after a restart.")
+            description = "The directory that keeps this agent's values and known peers across restarts.")
     private Optional<Path> durableDirectory;
 
     @Option(
             names = "--on-event",
             paramLabel = "COMMAND",
-            description = "Run by sh for each event that a member publishes. The value is standard input; MESSAGE_FROM,"
-                    + " MESSAGE_TOPIC, MESSAGE_NUMBER and MESSAGE_MISSED say the rest.")
+            description =
+                    "A shell command to run for each event. It gets the value on standard input, and the variables "
+                            + "MESSAGE_FROM, MESSAGE_TOPIC, MESSAGE_NUMBER and MESSAGE_MISSED.")
     private Optional<String> onEvent;
 
     @Option(
             names = "--answer",
             paramLabel = "TOPIC=COMMAND",
             description =
-                    "Run by sh for each question on that topic. Standard output is the answer; any exit code but 0"
-                            + " refuses.")
+                    "A shell command to run for each request on the topic. Its standard output is the answer; a non-zero "
+                            + "exit code refuses the request.")
     private Map<String, String> answers = new TreeMap<>();
 
     @Option(
             names = "--http",
             paramLabel = "[HOST:]PORT",
             description =
-                    "Where to answer over HTTP: a page of the cluster, /live, /ready and /metrics. A port alone is"
-                            + " open to this machine only.")
+                    "The address for the status page, /live, /ready and /metrics. Without a host, only this machine can connect.")
     private Optional<String> http;
 
     @Option(
@@ -132,32 +133,31 @@ final class AgentCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "ID",
             description =
-                    "Confirm who has which duty, with these: three or five ids, this agent's among them, the same everywhere;"
-                            + " shop-[0-2] stands for three.")
+                    "The voters that grant leases: three or five ids including this agent's, the same on all nodes. "
+                            + "shop-[0-2] expands to three ids.")
     private List<String> voters = new ArrayList<>();
 
     @Option(
             names = "--duty-time",
             paramLabel = "TIME",
             converter = TimeSpan.class,
-            description = "How long a duty stays with a member that is silent, the same everywhere. Default: 3s.")
+            description = "The lease duration, such as 10s or PT10S, the same on all nodes. Default: 3s.")
     private Optional<Duration> dutyTime;
 
     private final Map<String, String> values = new TreeMap<>();
 
-    @Option(names = "--json", description = "Print one JSON object a line instead of phrases.")
+    @Option(names = "--json", description = "Print one JSON object per line instead of text.")
     private boolean isJson;
 
     @Option(
             names = "--until-eof",
-            description =
-                    "Also leave when standard input closes, as it does when the program ends that started the agent.")
+            description = "Also leave when standard input closes, for example because the parent process exits.")
     private boolean isUntilEof;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "A first key and value of its own. Others see all of them from the start.")
+            description = "An initial key and value; can be repeated. Peers see them as soon as the agent joins.")
     void set(final Map<String, String> pairs) {
         pairs.forEach((key, value) -> {
             try {
@@ -208,7 +208,8 @@ final class AgentCommand implements Callable<Integer> {
         if (!sources.isEmpty() && expectedMembers == 0) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "without --expect an agent that finds nobody takes itself for the whole cluster, join=" + sources);
+                    "these seeds require --expect, because an agent that finds no peer would form a cluster of its own, join="
+                            + sources);
         }
         final RunDirectory directory = RootCommand.directories(spec).forAgent();
         try {

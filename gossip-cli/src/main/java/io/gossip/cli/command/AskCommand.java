@@ -18,12 +18,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
-/** Lets an agent ask members, and prints what they answer. */
+/** Sends a query to members through an agent, and prints their responses. */
 @Command(
         name = "ask",
         description = {
             "Send a request to all members including the agent, or to the named ones, and print each answer.",
-            "Fails when somebody has not answered in time, 10 s unless set, and says who, and why."
+            "Fails if a member does not answer within the timeout, and prints the member and the reason."
         })
 final class AskCommand implements Callable<Integer> {
     private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
@@ -39,10 +39,13 @@ final class AskCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "VALUE",
             defaultValue = "",
-            description = "What is asked, as UTF-8.")
+            description = "The payload of the request, as UTF-8.")
     private String value;
 
-    @Option(names = "--node", paramLabel = "ID", description = "Member to ask, repeatable, in place of all.")
+    @Option(
+            names = "--node",
+            paramLabel = "ID",
+            description = "A member to ask; can be repeated. Default: all members.")
     private List<NodeId> nodes = new ArrayList<>();
 
     @Option(
@@ -50,7 +53,7 @@ final class AskCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "10s",
             converter = TimeSpan.class,
-            description = "Longest wait, to 1h. Default: ${DEFAULT-VALUE}.")
+            description = "How long to wait for answers, at most 1h. Default: ${DEFAULT-VALUE}.")
     private Duration timeout;
 
     private final List<AnswerRow> missing = new ArrayList<>();
@@ -72,7 +75,7 @@ final class AskCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** @return whether anybody reads it */
+    /** Handles a response or a heartbeat, and returns whether standard output is still open. */
     private boolean take(final Optional<AnswerRow> next) {
         if (next.isPresent()) {
             asked++;

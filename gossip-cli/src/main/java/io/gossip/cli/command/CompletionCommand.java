@@ -5,7 +5,7 @@ import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** Prints what lets a shell complete commands and options. */
+/** Prints a shell completion script. */
 @Command(name = "completion", description = "Print a script that completes this command in bash and zsh.")
 final class CompletionCommand implements Callable<Integer> {
     @CommandLine.Spec

@@ -21,7 +21,7 @@ import picocli.CommandLine.ParameterException;
         description = {
             "Start a cluster of agents on this machine, replicate a value, kill one agent and restart it. Print how "
                     + "long each step took.",
-            "All times are measured by asking the agents continuously."
+            "All times are measured by polling the agents."
         })
 final class DemoCommand implements Callable<Integer> {
     @CommandLine.Spec
@@ -31,14 +31,14 @@ final class DemoCommand implements Callable<Integer> {
             names = "--nodes",
             paramLabel = "N",
             defaultValue = "5",
-            description = "How many processes, 3 to 32. Default: ${DEFAULT-VALUE}.")
+            description = "The number of processes, 3 to 32. Default: ${DEFAULT-VALUE}.")
     private int nodes;
 
     @Option(
             names = "--preset",
             paramLabel = "NAME",
             defaultValue = "lan",
-            description = "Their rhythm: lan, wan, local or reference. Default: ${DEFAULT-VALUE}.")
+            description = "The protocol intervals: lan, wan, local or reference. Default: ${DEFAULT-VALUE}.")
     private Preset preset;
 
     @Mixin
@@ -47,7 +47,7 @@ final class DemoCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print one JSON object at the end, and nothing else.")
     private boolean isJson;
 
-    @Option(names = "--keep", description = "Let the agents run on after the last step, until a signal (Ctrl-C).")
+    @Option(names = "--keep", description = "Keep the agents running after the last step, until Ctrl-C.")
     private boolean isKept;
 
     @Override
@@ -61,7 +61,8 @@ final class DemoCommand implements Callable<Integer> {
 
     private DemoSettings settings() {
         if (isJson && isKept) {
-            throw new ParameterException(spec.commandLine(), "--json prints at the end, and --keep has none");
+            throw new ParameterException(
+                    spec.commandLine(), "--json cannot be combined with --keep, because it prints when the demo ends");
         }
         try {
             return new DemoSettings(nodes, preset, transport.settings());

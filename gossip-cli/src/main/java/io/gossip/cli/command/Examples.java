@@ -2,7 +2,7 @@ package io.gossip.cli.command;
 
 import java.util.Map;
 
-/** A line for each command that a user can copy; at the end of its help. */
+/** The example at the end of each command's help. */
 final class Examples {
     /** By the name of the command. */
     static final Map<String, String> ALL = Map.ofEntries(

@@ -14,15 +14,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Tells the cluster that a member is gone for good. */
+/** Removes a permanently failed member from the quorum. */
 @Command(
         name = "forget",
         description = {
-            "Declare a DOWN node gone for good. The quorum no longer counts it, unless it comes back by itself.",
-            "Fails when it is not DOWN, or not known. Names members of the first release, which take this for a good-bye."
+            "Declare that a DOWN node is permanently gone. The quorum no longer counts it, unless it rejoins.",
+            "Fails if the node is unknown or not DOWN. Lists any members of the first release, which treat this "
+                    + "as a graceful leave."
         })
 final class ForgetCommand implements Callable<Integer> {
-    /** Of nodes that know no more of a departure than that somebody has told it. */
+    /** The wire version of nodes that cannot distinguish {@code forget} from a graceful leave. */
     private static final long FIRST_RELEASE = 0;
 
     @Mixin
@@ -53,11 +54,11 @@ final class ForgetCommand implements Callable<Integer> {
     }
 
     private String text(final ForgetRow result, final List<String> old) {
-        final String done = node + " is forgotten and counts for no quorum any more; the quorum is "
+        final String done = node + " is forgotten and no longer counts for the quorum; the quorum is "
                 + (result.inQuorum() ? "held, " : "lost, ") + result.up() + " of " + result.members() + " up, "
                 + result.needed() + " needed";
         final String warning =
-                "warning: nodes of the first release take it for gone at once, even where they still reach it: "
+                "warning: nodes of the first release treat it as having left, even if they can still reach it: "
                         + String.join(", ", old);
         return Printable.text(done) + "\n" + (old.isEmpty() ? "" : Printable.text(warning) + "\n");
     }

@@ -23,7 +23,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Print each node's value of a key, or all values if no key is given. With --node, print only that node's, "
                     + "without a heading.",
-            "Fails when there is none. Values are never cut; bytes that are not UTF-8 are printed as 0x and digits."
+            "Fails if there is no value. Values are never truncated, and are printed in hexadecimal after 0x if "
+                    + "they are not UTF-8."
         })
 final class GetCommand implements Callable<Integer> {
     @Mixin

@@ -32,17 +32,21 @@ final class GridOptions {
             paramLabel = "NAME",
             split = ",",
             defaultValue = "write,crash",
-            description = "What happens, of the list below. Default: ${DEFAULT-VALUE}; with --rate sustained.")
+            description =
+                    "The scenarios to run, from the list below. Default: ${DEFAULT-VALUE}, or sustained with --rate.")
     private List<Scenario> scenarios;
 
     @Option(
             names = "--rate",
             paramLabel = "COUNT",
             split = ",",
-            description = "Writes a second in the whole cluster, for sustained. Default: 100.")
+            description = "Writes per second in the whole cluster, for the scenario sustained. Default: 100.")
     private List<Integer> rates;
 
-    @Option(names = "--value-length", paramLabel = "BYTES", description = "How long its values are. Default: 64.")
+    @Option(
+            names = "--value-length",
+            paramLabel = "BYTES",
+            description = "The length of each value, for the scenario sustained. Default: 64.")
     private Optional<Integer> valueLength;
 
     @Option(
@@ -58,7 +62,7 @@ final class GridOptions {
             paramLabel = "SHARE",
             split = ",",
             defaultValue = "0",
-            description = "Share of all packets that is lost, 0 to 1. Default: ${DEFAULT-VALUE}.")
+            description = "The fraction of packets that is lost, 0 to 1. Default: ${DEFAULT-VALUE}.")
     private List<Double> losses;
 
     @Option(
@@ -67,8 +71,8 @@ final class GridOptions {
             split = ",",
             defaultValue = "lan",
             description =
-                    "Rhythm of the protocol: lan, wan (with latencies of 20 to 80 ms instead of 0.1 to 1 ms), local or"
-                            + " reference. Default: ${DEFAULT-VALUE}.")
+                    "The protocol intervals: lan, wan (with latencies of 20 to 80 ms instead of 0.1 to 1 ms), local or "
+                            + "reference. Default: ${DEFAULT-VALUE}.")
     private List<Preset> presets;
 
     @Option(
@@ -78,20 +82,20 @@ final class GridOptions {
             split = ",",
             converter = OnOff.class,
             defaultValue = "on",
-            description = "Whether a write leaves at once, and not with the next tick. Default: ${DEFAULT-VALUE}.")
+            description = "Whether a write is sent immediately instead of at the next tick. Default: ${DEFAULT-VALUE}.")
     private List<Boolean> immediateSends;
 
     @Option(
             names = "--affected",
             paramLabel = "N",
-            description = "To how many nodes it happens. Default: the scenario's.")
+            description = "The number of nodes that the scenario affects. Default: the scenario's.")
     private Optional<Integer> affected;
 
     @Option(
             names = "--duration",
             paramLabel = "TIME",
             converter = TimeSpan.class,
-            description = "For how long in virtual time, as 500ms, 60s, 10m or 2h. Default: the scenario's.")
+            description = "The duration in virtual time, such as 500ms, 60s, 10m or 2h. Default: the scenario's.")
     private Optional<Duration> duration;
 
     @Option(
@@ -99,36 +103,35 @@ final class GridOptions {
             paramLabel = "COUNT",
             defaultValue = "1",
             description =
-                    "Regions of equally many nodes, whose ids begin with the region: r0/n0. Default: ${DEFAULT-VALUE}.")
+                    "The number of equally large regions. Node ids begin with the region, as in r0/n0. Default: ${DEFAULT-VALUE}.")
     private int regions;
 
     @Option(
             names = "--round-trip",
             paramLabel = "TIME",
             converter = TimeSpan.class,
-            description = "Between two regions, and up to a fifth on top. Default: 80ms.")
+            description = "The round-trip time between regions; jitter adds up to a fifth. Default: 80ms.")
     private Optional<Duration> roundTrip;
 
     @Option(
             names = "--bandwidth",
             paramLabel = "KBIT",
-            description = "What the link of the last region carries each way, in kbit a second. Default: all.")
+            description = "The bandwidth of the last region's link in each direction, in kbit/s. Default: unlimited.")
     private Optional<Integer> bandwidth;
 
     @Option(
             names = "--queue",
             paramLabel = "TIME",
             converter = TimeSpan.class,
-            description =
-                    "How long a packet waits there at the most; one that would wait longer is lost. Default: 500ms.")
+            description = "The longest queueing delay on that link, beyond which packets are dropped. Default: 500ms.")
     private Optional<Duration> queue;
 
     private Layout layout() {
         if (regions == 1 && (roundTrip.isPresent() || bandwidth.isPresent())) {
-            throw new InvalidValueException("--round-trip and --bandwidth are for several regions, regions=1");
+            throw new InvalidValueException("--round-trip and --bandwidth require several regions, regions=1");
         }
         if (queue.isPresent() && bandwidth.isEmpty()) {
-            throw new InvalidValueException("--queue is for a link with a --bandwidth");
+            throw new InvalidValueException("--queue requires --bandwidth");
         }
         final Bandwidth link = bandwidth.map(Bandwidth::ofKilobits).orElse(Bandwidth.UNLIMITED);
         return regions == 1

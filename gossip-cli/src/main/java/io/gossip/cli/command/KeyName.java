@@ -3,17 +3,17 @@ package io.gossip.cli.command;
 import io.gossip.StoreKey;
 
 /**
- * A key as a user types it.
+ * A validated store key from the command line.
  *
- * @param text its name, which is one
+ * @param text the name of the key
  */
 record KeyName(String text) {
     static final String DESCRIPTION = "The key, 1 to 255 bytes of UTF-8.";
 
     /**
-     * @param text anything
-     * @return the key of that name
-     * @throws io.gossip.InvalidValueException when no key can have it
+     * Parses an argument.
+     *
+     * @throws io.gossip.InvalidValueException if it is not a valid key name
      */
     static KeyName parse(final String text) {
         return new KeyName(StoreKey.bytes(text).name());

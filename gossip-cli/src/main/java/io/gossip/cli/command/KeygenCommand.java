@@ -15,7 +15,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** Makes a key. */
+/** Generates an encryption key. */
 @Command(
         name = "keygen",
         description = "Generate a key for agent --keys. Print it, or write it to a new file that only you can read.")
@@ -23,7 +23,7 @@ final class KeygenCommand implements Callable<Integer> {
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "Where to put it; must not be there yet.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create; it must not exist.")
     private Optional<Path> file;
 
     @Override
@@ -42,13 +42,14 @@ final class KeygenCommand implements Callable<Integer> {
     private static void write(final Path file, final String key) {
         final Path folder = file.toAbsolutePath().getParent();
         if (folder != null && !Files.isDirectory(folder)) {
-            throw new InvalidValueException("no such folder, make it first, folder='" + folder + "'");
+            throw new InvalidValueException("no such folder, create it first, folder='" + folder + "'");
         }
         try {
             OwnerOnly.createFile(file);
             Files.writeString(file, "# newest first\n" + key + "\n");
         } catch (final FileAlreadyExistsException e) {
-            throw new InvalidValueException("there is a file already, its keys may be in use, file='" + file + "'", e);
+            throw new InvalidValueException(
+                    "the file already exists and its keys may be in use: choose another name, file='" + file + "'", e);
         } catch (final IOException e) {
             throw new GossipException(
                     "cannot be written: " + e.getClass().getSimpleName() + ", file='" + file + "'", e);

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** Prints who has which key, and which can go. */
+/** Lists the encryption keys with the members that hold and need them. */
 @Command(
         name = "keys",
         description = "List the encryption keys, the nodes that hold each, and the nodes that still need it.")
@@ -28,7 +28,7 @@ final class KeysCommand implements Callable<Integer> {
                 () -> Json.object()
                         .put("keys", keys.stream().map(KeysCommand::json).toList()),
                 () -> keys.isEmpty()
-                        ? "no keys: packets are not sealed\n"
+                        ? "no keys: packets are not encrypted\n"
                         : table(keys).toString());
         return 0;
     }
@@ -49,11 +49,11 @@ final class KeysCommand implements Callable<Integer> {
 
     private static Table table(final List<KeyRow> keys) {
         final Table table = new Table("KEY", "HERE", "HELD BY", "LAST PACKET", "NEEDED BY");
-        int place = 1;
+        int position = 1;
         for (final KeyRow key : keys) {
             table.row(
                     key.id(),
-                    key.isListed() ? String.valueOf(place++) : "ends in " + DurationText.of(key.endsInNs()),
+                    key.isListed() ? String.valueOf(position++) : "ends in " + DurationText.of(key.endsInNs()),
                     key.holders().size() + " of " + key.members(),
                     key.idleNs() == KeyRow.NEVER ? "-" : DurationText.of(key.idleNs()) + " ago",
                     needed(key.users()));

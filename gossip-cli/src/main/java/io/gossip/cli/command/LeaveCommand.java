@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
         name = "leave",
         description = {
             "Make the agent leave the cluster gracefully and exit.",
-            "Fails when not all others could be told in 2 s: to them it will have failed."
+            "Fails if some members could not be notified within 2 s. They will see the agent as failed."
         })
 final class LeaveCommand implements Callable<Integer> {
     @Mixin
@@ -23,7 +23,7 @@ final class LeaveCommand implements Callable<Integer> {
         choice.print(() -> Json.object().put("toldAll", wereAllTold), () -> "");
         if (!wereAllTold) {
             throw new ControlException(
-                    "it left, but not all others could be told in time: to them it will have failed");
+                    "the agent left, but not all members could be notified in time: the rest will see it as failed");
         }
         return 0;
     }

@@ -11,18 +11,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Prints what members publish. */
+/** Prints the events that members publish. */
 @Command(
         name = "listen",
         description = {
             "Print each new event on one line with its publisher, topic and value.",
-            "Missed ones are reported on standard error. Fails when the agent has ended."
+            "Missed events are reported on standard error. Fails when the agent exits."
         })
 final class ListenCommand implements Callable<Integer> {
     @Mixin
     private AgentChoice choice;
 
-    @Parameters(arity = "0..*", paramLabel = "TOPIC", description = "What to listen to; all without any.")
+    @Parameters(arity = "0..*", paramLabel = "TOPIC", description = "The topics to print. Default: all topics.")
     private List<String> topics = new ArrayList<>();
 
     private boolean hasBegun;
@@ -34,7 +34,7 @@ final class ListenCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** @return whether anybody reads it */
+    /** Handles an event or a heartbeat, and returns whether standard output is still open. */
     private boolean print(final Optional<EventRow> event) {
         if (event.isPresent()) {
             print(event.get());

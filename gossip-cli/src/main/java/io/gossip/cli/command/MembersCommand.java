@@ -27,9 +27,9 @@ import picocli.CommandLine.Mixin;
         name = "members",
         description = {
             "List the members that an agent sees. In a terminal, show their values too.",
-            "STATUS is the agent's opinion, SINCE when it is up or missing. REPORTS is what the node last said of its own "
-                    + "quorum. LINK is how the agent reaches it: RELIABLE_ONLY when datagrams get lost. WIRE is the version of its "
-                    + "packets, 0 in the first release."
+            "STATUS is the agent's view of the member, and SINCE is how long it has been up or missing. REPORTS "
+                    + "is the status that the member last reported itself. LINK is RELIABLE_ONLY if datagrams to it are "
+                    + "lost. WIRE is its wire format version."
         })
 final class MembersCommand implements Callable<Integer> {
     /** Of what a member says; the rest is told by {@code get}. */

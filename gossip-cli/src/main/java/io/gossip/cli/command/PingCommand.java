@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "ping",
         description = {
             "Ping a node from the agent. Only the node with that id answers. A known node needs no address.",
-            "Fails when nobody answered three times."
+            "Fails after three attempts without an answer."
         })
 final class PingCommand implements Callable<Integer> {
     @Mixin
@@ -30,7 +30,7 @@ final class PingCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "HOST:PORT",
-            description = "Where; not needed for a node that the agent knows.")
+            description = "The node's address; optional if the agent knows the node.")
     private Optional<NodeAddress> address;
 
     @Override

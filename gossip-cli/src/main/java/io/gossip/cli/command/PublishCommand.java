@@ -7,12 +7,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** Lets an agent tell all members something. */
+/** Publishes an event through an agent. */
 @Command(
         name = "publish",
         description = {
             "Publish an event to all members; see listen.",
-            "Fails while earlier events need their place, and says for how long."
+            "Fails while the agent's event log is full, and prints when to try again."
         })
 final class PublishCommand implements Callable<Integer> {
     @Mixin
@@ -21,7 +21,7 @@ final class PublishCommand implements Callable<Integer> {
     @Mixin
     private TopicArgument topic;
 
-    @Parameters(index = "1", paramLabel = "VALUE", description = "What they are told, as UTF-8.")
+    @Parameters(index = "1", paramLabel = "VALUE", description = "The payload of the event, as UTF-8.")
     private String value;
 
     @Override

@@ -24,7 +24,7 @@ import picocli.CommandLine.TypeConversionException;
 /** The command without a subcommand: prints what there is. */
 @Command(
         name = "gossip",
-        description = "Shows which processes of a cluster are alive, and what they say about themselves.",
+        description = "Shows which processes of a cluster are alive, and the values that they share.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             DemoCommand.class,
@@ -47,7 +47,7 @@ import picocli.CommandLine.TypeConversionException;
             CompletionCommand.class
         },
         versionProvider = RootCommand.Version.class,
-        footer = {"", "Exit codes: 0 done, 1 could not be done, 2 wrong usage."})
+        footer = {"", "Exit codes: 0 success, 1 failure, 2 usage error."})
 public final class RootCommand implements Runnable {
     private static final int MOST_COLUMNS = 80;
 
@@ -160,7 +160,7 @@ public final class RootCommand implements Runnable {
     private static int onWrongUsage(final ParameterException e, final String[] arguments) {
         final CommandLine command = e.getCommandLine();
         printError(
-                command, WrongUsage.of(e) + " (see " + command.getCommandSpec().qualifiedName() + " --help)");
+                command, UsageErrors.of(e) + " (see " + command.getCommandSpec().qualifiedName() + " --help)");
         return CommandLine.ExitCode.USAGE;
     }
 

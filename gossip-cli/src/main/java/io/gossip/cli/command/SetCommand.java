@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "set",
         description = {
             "Write or delete a key in the agent's own record.",
-            "Fails when the value is too long, there are too many keys, or there is none to delete."
+            "Fails if the value is too long, there are too many keys, or the key to delete does not exist."
         })
 final class SetCommand implements Callable<Integer> {
     @Mixin
@@ -29,13 +29,13 @@ final class SetCommand implements Callable<Integer> {
     @Parameters(index = "1", arity = "0..1", paramLabel = "VALUE", description = "The value, as UTF-8.")
     private Optional<String> value;
 
-    @Option(names = "--delete", description = "Delete the key; there is no value then.")
+    @Option(names = "--delete", description = "Delete the key instead of writing a value.")
     private boolean isDelete;
 
     @Override
     public Integer call() {
         if (isDelete == value.isPresent()) {
-            throw new ParameterException(choice.command(), "either a value or --delete, key='" + key.text() + "'");
+            throw new ParameterException(choice.command(), "give either a value or --delete, key='" + key.text() + "'");
         }
         final AgentProxy agent = choice.agent();
         if (isDelete && !agent.delete(key.text())) {

@@ -40,7 +40,7 @@ final class SimCommand implements Callable<Integer> {
             names = "--seed",
             paramLabel = "SEED",
             defaultValue = "1",
-            description = "The first seed; everything random follows from it. Default: ${DEFAULT-VALUE}.")
+            description = "The first random seed, which determines the whole run. Default: ${DEFAULT-VALUE}.")
     private long seed;
 
     @Option(
@@ -54,7 +54,8 @@ final class SimCommand implements Callable<Integer> {
             names = "--jobs",
             paramLabel = "COUNT",
             defaultValue = "1",
-            description = "Runs at a time; each takes a processor and its memory. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Number of parallel runs; each needs a processor and its own memory. Default: ${DEFAULT-VALUE}.")
     private int jobs;
 
     @Option(
@@ -64,7 +65,7 @@ final class SimCommand implements Callable<Integer> {
                             + "write, sustained, burst and quiet; another scenario may come last.")
     private boolean isOneCluster;
 
-    @Option(names = "--html", paramLabel = "FILE", description = "Write a page with plots, too.")
+    @Option(names = "--html", paramLabel = "FILE", description = "Also write an HTML report with plots.")
     private Optional<Path> html;
 
     @Option(names = "--json", description = "Print one JSON object at the end, and nothing else.")
@@ -78,7 +79,10 @@ final class SimCommand implements Callable<Integer> {
                         scenario.name(), scenario.summary(), affected(scenario), TimeSpan.text(scenario.duration())))
                 // The library formats it once more.
                 .map(line -> line.replace("%", "%%"));
-        return Stream.of(Stream.of("", "Scenarios, and how long they go on:"), lines, Stream.of(Examples.footer("sim")))
+        return Stream.of(
+                        Stream.of("", "Scenarios, with their default durations:"),
+                        lines,
+                        Stream.of(Examples.footer("sim")))
                 .flatMap(part -> part)
                 .toArray(String[]::new);
     }

@@ -24,8 +24,7 @@ final class StatCommand implements Callable<Integer> {
             defaultValue = "0",
             fallbackValue = "1",
             description =
-                    "Print it again every so many seconds (1 when none are given) with how fast counters rise, until the"
-                            + " agent has ended.")
+                    "Repeat at this interval in seconds (default 1), with the rates of the counters, until the agent exits.")
     private int watchS;
 
     @Override

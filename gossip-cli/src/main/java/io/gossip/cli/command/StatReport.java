@@ -184,11 +184,11 @@ record StatReport(CountersReading reading, Optional<CountersReading> before, lon
     private String stateInWords() {
         return switch (state()) {
             case RUNNING -> "running";
-            case NOT_RUNNING -> "there, but its node does not run";
+            case NOT_RUNNING -> "alive, but its node is not running";
             case HANGS ->
-                "hangs: no sign of life for "
+                "hangs: no heartbeat for "
                         + DurationText.of(TimeUnit.MILLISECONDS.toNanos(nowMs - reading.heartbeatMs()));
-            case DEAD -> "dead: these are its last values, of " + Instant.ofEpochMilli(reading.heartbeatMs());
+            case DEAD -> "dead: these are its last values, from " + Instant.ofEpochMilli(reading.heartbeatMs());
         };
     }
 

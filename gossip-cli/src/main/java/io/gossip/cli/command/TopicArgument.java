@@ -13,7 +13,7 @@ final class TopicArgument {
 
     private String name;
 
-    @Parameters(index = "0", paramLabel = "TOPIC", description = "What it is about, 1 to 64 bytes of UTF-8.")
+    @Parameters(index = "0", paramLabel = "TOPIC", description = "The topic, 1 to 64 bytes of UTF-8.")
     void name(final String value) {
         name = checked(value, spec.commandLine());
     }

@@ -11,13 +11,13 @@ final class TransportOptions {
             names = "--transport",
             paramLabel = "NAME",
             defaultValue = "udp",
-            description = "What carries packets: udp or aeron. Default: ${DEFAULT-VALUE}.")
+            description = "The transport: udp or aeron. Default: ${DEFAULT-VALUE}.")
     private String name;
 
     @Option(
             names = "--transport-option",
             paramLabel = "KEY=VALUE",
-            description = "A setting of the transport's own, for example aeronDirectory=/dev/shm/driver.")
+            description = "An option of the transport, for example aeronDirectory=/dev/shm/driver.")
     private Map<String, String> options = new TreeMap<>();
 
     TransportSettings settings() {

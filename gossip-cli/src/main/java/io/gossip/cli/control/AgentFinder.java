@@ -71,7 +71,7 @@ public final class AgentFinder {
     static String placesOf(final List<RunDirectory> looked) {
         return "directory='"
                 + looked.stream().map(directory -> directory.path().toString()).collect(Collectors.joining("' or '"))
-                + "'; one that runs elsewhere is found by its own user, with the XDG_RUNTIME_DIR it was started with";
+                + "'; run this command as the agent's user, with the XDG_RUNTIME_DIR it was started with";
     }
 
     /**

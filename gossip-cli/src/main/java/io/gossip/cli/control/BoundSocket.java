@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 
 /**
- * A socket that listens, and its file, which others may remove or put another one's in its place.
+ * A listening Unix domain socket, which can detect that its file has been removed or replaced.
  *
- * @param path of the file
- * @param identity of the file, the same for as long as it is this one
- * @param channel listens
+ * @param path the socket file
+ * @param identity the file key at the time of binding
+ * @param channel the listening channel
  */
 record BoundSocket(Path path, Object identity, ServerSocketChannel channel) {
     static BoundSocket of(final Path path, final ServerSocketChannel channel) throws IOException {
@@ -26,7 +26,7 @@ record BoundSocket(Path path, Object identity, ServerSocketChannel channel) {
         return attributes.fileKey() == null ? attributes.creationTime() : attributes.fileKey();
     }
 
-    /** Whether it listens, and the file is there and is this socket's. */
+    /** Returns whether the channel is open and the path still refers to it. */
     boolean isThere() {
         try {
             return channel.isOpen() && identity.equals(identityOf(path));

@@ -172,7 +172,7 @@ public final class ControlServer implements AutoCloseable {
         } catch (final GossipException e) {
             channel.send(FrameKind.FAILED, new FieldWriter().text(String.valueOf(e.getMessage())));
         } catch (final RuntimeException e) {
-            channel.send(FrameKind.FAILED, new FieldWriter().text("defect of the agent, cause=" + e));
+            channel.send(FrameKind.FAILED, new FieldWriter().text("internal error in the agent, cause=" + e));
         } finally {
             reply.runAfterwards();
         }

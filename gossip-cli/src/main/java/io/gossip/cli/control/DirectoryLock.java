@@ -62,7 +62,7 @@ final class DirectoryLock {
         final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         while (file.tryLock() == null) {
             if (System.nanoTime() - deadlineNs >= 0) {
-                throw new ControlException("another process keeps the lock, directory='" + directory + "'");
+                throw new ControlException("another process holds the lock, directory='" + directory + "'");
             }
             LockSupport.parkNanos(RETRY_NS);
         }

@@ -59,7 +59,7 @@ public final class FieldReader {
     public int count() {
         final long value = int64();
         if (value < 0 || value > Integer.MAX_VALUE) {
-            throw new ControlException("field is no count, value=" + value);
+            throw new ControlException("field is not a valid count, value=" + value);
         }
         return (int) value;
     }
@@ -68,7 +68,7 @@ public final class FieldReader {
     public boolean flag() {
         final byte value = fixed(1)[0];
         if (value != 0 && value != 1) {
-            throw new ControlException("field is no truth value, value=" + value);
+            throw new ControlException("field is not a boolean, value=" + value);
         }
         return value == 1;
     }
@@ -76,7 +76,7 @@ public final class FieldReader {
     private byte[] fixed(final int length) {
         final byte[] value = bytes();
         if (value.length != length) {
-            throw new ControlException("field of another length, length=" + value.length + " expected=" + length);
+            throw new ControlException("field has the wrong length, length=" + value.length + " expected=" + length);
         }
         return value;
     }

@@ -55,8 +55,8 @@ final class FrameChannel implements Closeable {
             throw new ControlException("not a gossip control connection");
         }
         if (preamble.get(3) != VERSION) {
-            throw new ControlException("the other side is of another version, version=" + (preamble.get(3) & 0xFF)
-                    + " expected=" + VERSION);
+            throw new ControlException("the other side uses a different control protocol, version="
+                    + (preamble.get(3) & 0xFF) + " expected=" + VERSION);
         }
     }
 

@@ -7,35 +7,37 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Rows that come one by one, from any thread, for a client that may be slow or gone. A row without fields goes first, and each second while
- * there are no others: by it the client sees that the agent lives, and the agent that the client is gone.
+ * Streams rows from any thread to a client, with back pressure. An empty row is sent as a heartbeat at the start and after each idle
+ * second, so that each side notices when the other is gone.
  */
 public final class RowFeed implements AutoCloseable {
-    private static final long BEAT_MS = 1_000;
+    private static final long HEARTBEAT_MS = 1_000;
 
-    private static final FieldWriter NOTHING = new FieldWriter();
+    private static final FieldWriter HEARTBEAT = new FieldWriter();
 
-    /** For a client that stands still, as in a terminal where somebody reads. */
-    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    /** Long enough for a client whose output is paused in a pager. */
+    private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(10);
 
     private final BlockingQueue<FieldWriter> rows;
     private final Reply reply;
     private volatile boolean isClosed;
 
     /**
-     * @param reply where the rows go; used by nobody else meanwhile
-     * @param capacity how many rows may wait, from 1; who has more waits itself
+     * Creates a feed.
+     *
+     * @param reply receives the rows, and must not be used otherwise meanwhile
+     * @param capacity the number of rows that can be queued before {@link #put} blocks, at least 1
      */
     public RowFeed(final Reply reply, final int capacity) {
         this.reply = reply;
         this.rows = new ArrayBlockingQueue<>(capacity);
     }
 
-    /** Any thread; waits while the client is slow, and returns at once after {@link #close}. */
+    /** Queues a row from any thread. Blocks while the queue is full, and returns immediately after {@link #close}. */
     public void put(final FieldWriter row) {
         try {
-            while (!isClosed && !rows.offer(row, BEAT_MS, TimeUnit.MILLISECONDS)) {
-                // Slow, or gone meanwhile.
+            while (!isClosed && !rows.offer(row, HEARTBEAT_MS, TimeUnit.MILLISECONDS)) {
+                // Check again whether the feed was closed.
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -43,33 +45,33 @@ public final class RowFeed implements AutoCloseable {
     }
 
     /**
-     * Sends what comes, and first that it begins. By the thread that serves the client.
+     * Sends rows and heartbeats on the thread that serves the client.
      *
-     * @param count how many rows there will be
-     * @throws IOException when the client is gone, or has taken nothing for long
+     * @param count the number of rows after which to return
+     * @throws IOException if the client disconnects or the write times out
      */
     public void send(final long count) throws IOException {
-        reply.within(PATIENCE);
-        reply.row(NOTHING);
+        reply.within(WRITE_TIMEOUT);
+        reply.row(HEARTBEAT);
         long left = count;
         while (left > 0) {
             final FieldWriter next = nextOrNull();
-            reply.within(PATIENCE);
-            reply.row(next == null ? NOTHING : next);
+            reply.within(WRITE_TIMEOUT);
+            reply.row(next == null ? HEARTBEAT : next);
             left -= next == null ? 0 : 1;
         }
     }
 
     private FieldWriter nextOrNull() {
         try {
-            return rows.poll(BEAT_MS, TimeUnit.MILLISECONDS);
+            return rows.poll(HEARTBEAT_MS, TimeUnit.MILLISECONDS);
         } catch (final InterruptedException e) {
-            // That means nothing here.
+            // Only the end of the connection stops the feed.
             return null;
         }
     }
 
-    /** Nobody waits for room any more. Idempotent. */
+    /** Releases blocked producers. Idempotent. */
     @Override
     public void close() {
         isClosed = true;

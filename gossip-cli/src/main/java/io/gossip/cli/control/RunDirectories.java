@@ -16,44 +16,41 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Where the agents of one user have their sockets. That follows from the environment an agent was started in, and a service, a login and a scheduled
- * job have different ones. So there is a directory that depends on the user only: an agent that has its socket elsewhere leaves a link to
- * that place there, and commands look there, too.
+ * Locates the directories that hold a user's agent sockets. An agent's directory depends on its environment, which differs between
+ * services, logins and scheduled jobs. Each agent therefore links its directory from a common one that depends only on the user, and
+ * commands follow those links.
  *
- * <p>Who names a folder of his own by {@code XDG_RUNTIME_DIR} keeps his agents apart: commands with that folder see no others once an agent
- * was started there. The folder of a login's session, below {@code /run/user}, is not of that kind. Immutable; any thread.
+ * <p>A custom {@code XDG_RUNTIME_DIR} isolates agents: once an agent has started there, commands with the same value see no others.
+ * This does not apply to the session directories under {@code /run/user}. Immutable.
  */
 public final class RunDirectories {
     private static final Path SESSIONS = Path.of("/run/user");
     private static final Pattern PLAIN_USER = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9._@+ \\\\-]*");
     private static final String LINK_PREFIX = "elsewhere-";
 
-    /** Empty when the environment names none that is there. */
+    /** The directory under {@code XDG_RUNTIME_DIR}, or empty if that is unset or does not exist. */
     private final Optional<Path> named;
 
-    private final Path usual;
+    private final Path fallback;
     private final Path common;
 
     /**
-     * Takes what it depends on.
+     * Creates a locator.
      *
-     * @param environment the process's
-     * @param temporary the JVM's directory for temporary files
-     * @param shared the system's, whatever the JVM was told
-     * @param user a name for this user that is the same in every environment
+     * @param temporary the JVM's temporary directory
+     * @param shared the system's temporary directory, regardless of JVM options
+     * @param user a user name that is the same in every environment
      */
     RunDirectories(final Map<String, String> environment, final Path temporary, final Path shared, final String user) {
         this.named = named(environment.getOrDefault("XDG_RUNTIME_DIR", ""));
-        this.usual = temporary.toAbsolutePath().resolve("gossip-" + user);
-        this.common = Files.isDirectory(shared) ? shared.resolve("gossip-" + user) : usual;
+        this.fallback = temporary.toAbsolutePath().resolve("gossip-" + user);
+        this.common = Files.isDirectory(shared) ? shared.resolve("gossip-" + user) : fallback;
     }
 
     /**
-     * Those of the user who runs this process.
+     * Returns the locator for the user of this process, without creating any directory.
      *
-     * @param environment the process's
-     * @return where they are; nothing has been made
-     * @throws ControlException when the environment names something that is no path
+     * @throws ControlException if {@code XDG_RUNTIME_DIR} is not a valid path
      */
     public static RunDirectories ofUser(final Map<String, String> environment) {
         return new RunDirectories(environment, Path.of(System.getProperty("java.io.tmpdir")), Path.of("/tmp"), user());
@@ -68,13 +65,13 @@ public final class RunDirectories {
                     .map(path -> path.toAbsolutePath().resolve("gossip"));
         } catch (final InvalidPathException e) {
             throw new ControlException(
-                    "no path in this locale, set LC_ALL=C.UTF-8 or another XDG_RUNTIME_DIR, XDG_RUNTIME_DIR='" + folder
-                            + "'",
+                    "the path is invalid in this locale, set LC_ALL=C.UTF-8 or another XDG_RUNTIME_DIR, XDG_RUNTIME_DIR='"
+                            + folder + "'",
                     e);
         }
     }
 
-    /** The JVM reads names by the locale, and has none for users that the system does not list: then it is the number. */
+    /** Returns the user name, or the numeric id if the name is missing or could depend on the locale. */
     private static String user() {
         final String name = System.getProperty("user.name");
         return PLAIN_USER.matcher(name).matches() ? name : number().orElse(name);
@@ -94,17 +91,18 @@ public final class RunDirectories {
     }
 
     /**
-     * Where an agent makes its socket: {@code gossip} in {@code XDG_RUNTIME_DIR}, else {@code gossip-USER} in the directory for temporary files.
+     * Returns the directory for an agent's socket, creating it if necessary. It is {@code gossip} in {@code XDG_RUNTIME_DIR}, or
+     * else {@code gossip-USER} in the temporary directory.
      *
-     * @return the directory, made when missing and checked
-     * @throws ControlException when it cannot be made, or others could reach what is in it
+     * @throws ControlException if it cannot be created, or other users can access it
      */
     public RunDirectory forAgent() {
-        final Optional<RunDirectory> meeting = commonIfUsable();
-        final RunDirectory own = RunDirectory.open(
-                named.filter(path -> !isAnothers(path.getParent(), meeting)).orElse(usual));
+        final Optional<RunDirectory> linkDirectory = commonIfUsable();
+        final RunDirectory own =
+                RunDirectory.open(named.filter(path -> !belongsToAnotherUser(path.getParent(), linkDirectory))
+                        .orElse(fallback));
         if (!own.path().equals(common)) {
-            meeting.ifPresent(directory -> link(directory, own.path()));
+            linkDirectory.ifPresent(directory -> link(directory, own.path()));
         }
         return own;
     }
@@ -113,13 +111,13 @@ public final class RunDirectories {
         try {
             return Optional.of(RunDirectory.open(common));
         } catch (final ControlException e) {
-            // Somebody else may have taken the name first. Who needs the directory will be told.
+            // Another user may own the path. That is reported only if the directory is needed for the socket.
             return Optional.empty();
         }
     }
 
-    /** As root keeps the environment of the user it was by some ways of becoming root: what it made there would lock that user out. */
-    private static boolean isAnothers(final Path folder, final Optional<RunDirectory> own) {
+    /** Detects another user's private directory, which root can inherit through {@code su}. Files of root would lock that user out. */
+    private static boolean belongsToAnotherUser(final Path folder, final Optional<RunDirectory> own) {
         try {
             return own.isPresent()
                     && Files.getPosixFilePermissions(folder).equals(PosixFilePermissions.fromString("rwx------"))
@@ -129,71 +127,70 @@ public final class RunDirectories {
         }
     }
 
-    private static void link(final RunDirectory meeting, final Path place) {
-        final Path link = meeting.path().resolve(LINK_PREFIX + SocketName.hash(place.toString()));
+    private static void link(final RunDirectory linkDirectory, final Path target) {
+        final Path link = linkDirectory.path().resolve(LINK_PREFIX + SocketName.hash(target.toString()));
         try {
             if (!Files.isSymbolicLink(link)) {
-                Files.createSymbolicLink(link, place);
+                Files.createSymbolicLink(link, target);
             }
         } catch (final IOException | UnsupportedOperationException e) {
-            // It is found by who has the same environment.
+            // Commands with the same environment still find the agent.
             return;
         }
     }
 
     /**
-     * Where a command looks. Nothing is made.
+     * Returns the directories that a command searches, starting with its own. They need not exist, and are not created.
      *
-     * @return the command's own directory first; some may not be there
-     * @throws ControlException when none can be used, and others could reach what is in one of them
+     * @throws ControlException if one is unsafe and no other exists
      */
     public List<RunDirectory> forCommand() {
-        final Set<Path> paths = new LinkedHashSet<>(List.of(named.orElse(usual)));
-        final boolean isApart = named.isPresent() && !named.get().startsWith(SESSIONS);
-        if (!isApart || !Files.exists(named.get())) {
-            paths.add(usual);
+        final Set<Path> paths = new LinkedHashSet<>(List.of(named.orElse(fallback)));
+        final boolean isIsolated = named.isPresent() && !named.get().startsWith(SESSIONS);
+        if (!isIsolated || !Files.exists(named.get())) {
+            paths.add(fallback);
             paths.add(common);
         }
-        if (!isApart) {
+        if (!isIsolated) {
             paths.addAll(linked());
         }
         return usable(paths);
     }
 
     private List<Path> linked() {
-        final List<Path> places = new ArrayList<>();
+        final List<Path> targets = new ArrayList<>();
         try (DirectoryStream<Path> links = Files.newDirectoryStream(common, LINK_PREFIX + "*")) {
             for (final Path link : links) {
-                final Path place = Files.readSymbolicLink(link);
-                if (Files.isDirectory(place)) {
-                    places.add(place);
-                } else if (!place.startsWith(SESSIONS)) {
-                    // That of a session is there again with the next one, and so is the socket of an agent that has
-                    // outlived it.
+                final Path target = Files.readSymbolicLink(link);
+                if (Files.isDirectory(target)) {
+                    targets.add(target);
+                } else if (!target.startsWith(SESSIONS)) {
+                    // Links to session directories stay: the next login recreates the directory, and a surviving agent
+                    // its socket.
                     Files.deleteIfExists(link);
                 }
             }
         } catch (final IOException | DirectoryIteratorException e) {
-            // There is no such directory, it is another user's, or another command tidies up.
-            return places;
+            // The directory is missing, belongs to another user, or is being cleaned up by another command.
+            return targets;
         }
-        return places;
+        return targets;
     }
 
-    /** One that others could reach is passed over while there is another. */
+    /** Skips unsafe directories, provided that a safe one exists. */
     private static List<RunDirectory> usable(final Set<Path> paths) {
         final List<RunDirectory> usable = new ArrayList<>();
         ControlException refusal = null;
-        boolean isSomethingThere = false;
+        boolean anyExists = false;
         for (final Path path : paths) {
             try {
                 usable.add(RunDirectory.at(path));
-                isSomethingThere |= Files.exists(path);
+                anyExists |= Files.exists(path);
             } catch (final ControlException e) {
                 refusal = refusal == null ? e : refusal;
             }
         }
-        if (refusal != null && !isSomethingThere) {
+        if (refusal != null && !anyExists) {
             throw refusal;
         }
         return usable;

@@ -49,7 +49,8 @@ public final class RunDirectory {
         } catch (final FileAlreadyExistsException e) {
             directory.check();
         } catch (final IOException | UnsupportedOperationException e) {
-            throw new ControlException("cannot make the directory for sockets, directory='" + path + "' cause=" + e, e);
+            throw new ControlException(
+                    "cannot create the directory for sockets, directory='" + path + "' cause=" + e, e);
         }
         return directory;
     }
@@ -133,7 +134,7 @@ public final class RunDirectory {
                 return bind(socket);
             });
         } catch (final IOException e) {
-            throw new ControlException("cannot make the control socket, socket='" + socket + "' cause=" + e, e);
+            throw new ControlException("cannot create the control socket, socket='" + socket + "' cause=" + e, e);
         }
     }
 
@@ -144,7 +145,8 @@ public final class RunDirectory {
     public void requireFree(final NodeId node) {
         final Path socket = socketOf(node);
         if (isListenedOn(socket)) {
-            throw new ControlException("an agent of that id runs already, id='" + node + "' socket='" + socket + "'");
+            throw new ControlException(
+                    "an agent with this id is already running, id='" + node + "' socket='" + socket + "'");
         }
     }
 

@@ -73,7 +73,7 @@ final class TimedChannel implements Closeable {
     private void await(final int operation) throws IOException {
         final long leftMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - System.nanoTime());
         if (leftMs <= 0) {
-            throw new SocketTimeoutException("no progress in time");
+            throw new SocketTimeoutException("the control connection timed out");
         }
         key.interestOps(operation);
         selector.select(leftMs);

@@ -80,7 +80,8 @@ public final class Demo {
 
     /** Until this process is ended, and the agents with it. */
     private void keep() throws InterruptedException {
-        screen.begin("all run on until Ctrl-C; look: XDG_RUNTIME_DIR=" + fleet.folder + " ./gossip members --agent n1");
+        screen.begin(
+                "the agents run until Ctrl-C; try: XDG_RUNTIME_DIR=" + fleet.folder + " ./gossip members --agent n1");
         while (true) {
             TimeUnit.MILLISECONDS.sleep(KEEP_MS);
             look();

@@ -55,11 +55,11 @@ final class Fleet implements AutoCloseable {
     /** @throws ControlException when one ended though nobody ended it, or all are being ended by a signal */
     void checkAlive() {
         if (isEnding) {
-            throw new ControlException("ended before its end");
+            throw new ControlException("the demo was stopped before it finished");
         }
         for (final DemoAgent agent : agents) {
             if (agent.hasDied()) {
-                throw new ControlException("a process ended by itself, node='" + agent.node + "' " + agent.life()
+                throw new ControlException("a process exited unexpectedly, node='" + agent.node + "' " + agent.life()
                         + " output=" + agent.lastWords());
             }
         }

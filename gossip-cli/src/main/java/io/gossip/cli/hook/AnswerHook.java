@@ -5,20 +5,16 @@ import io.gossip.Asked;
 import io.gossip.GossipException;
 import java.util.Arrays;
 
-/** Answers questions by what a command prints. One after the other; each for as long as somebody waits for the answer. */
+/** Responds to queries with the output of a shell command. Commands run one at a time, and are killed when their query times out. */
 public final class AnswerHook implements Answerer<byte[], byte[]> {
-    /** What the settings of an agent let through. */
+    /** The longest response that an agent's message limits allow. */
     private static final int MAX_LENGTH = 64 << 10;
 
     private final String topic;
     private final ShellCommand command;
     private final HookListener listener;
 
-    /**
-     * @param topic of the questions
-     * @param line for the shell
-     * @param listener hears when it fails
-     */
+    /** Creates a hook that runs the shell command {@code line} and reports failures to the listener. */
     public AnswerHook(final String topic, final String line, final HookListener listener) {
         this.topic = topic;
         this.command = new ShellCommand(line, MAX_LENGTH);
@@ -30,17 +26,17 @@ public final class AnswerHook implements Answerer<byte[], byte[]> {
         if (asked.left().isZero()) {
             return;
         }
-        final Occasion occasion = new Occasion(asked.from(), topic, "", "");
+        final HookTrigger trigger = new HookTrigger(asked.from(), topic, "", "");
         try {
             asked.answer(withoutLineEnd(
-                    command.run(occasion, asked.value(), () -> !asked.left().isZero())));
+                    command.run(trigger, asked.value(), () -> !asked.left().isZero())));
         } catch (final GossipException e) {
             asked.refuse(e.getMessage());
-            listener.onFailure(occasion, e.getMessage());
+            listener.onFailure(trigger, e.getMessage());
         }
     }
 
-    /** As where a shell takes the output of a command for a value. */
+    /** Removes trailing newlines, as command substitution in a shell does. */
     private static byte[] withoutLineEnd(final byte[] output) {
         int length = output.length;
         while (length > 0 && output[length - 1] == '\n') {

@@ -5,18 +5,15 @@ import io.gossip.MessageListener;
 import io.gossip.NodeId;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a command for each event, and for each gap. One after the other: what comes meanwhile waits, or is missed. */
+/** Runs a shell command for each event and each gap. Commands run one at a time, so a slow one delays events or causes gaps. */
 public final class EventHook implements MessageListener<byte[]> {
-    /** As long as events are kept, by default. */
+    /** The timeout of a command, equal to the default retention time of events. */
     private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final ShellCommand command;
     private final HookListener listener;
 
-    /**
-     * @param line for the shell
-     * @param listener hears when it fails
-     */
+    /** Creates a hook that runs the shell command {@code line} and reports failures to the listener. */
     public EventHook(final String line, final HookListener listener) {
         this.command = new ShellCommand(line, ShellCommand.NO_OUTPUT);
         this.listener = listener;
@@ -25,21 +22,21 @@ public final class EventHook implements MessageListener<byte[]> {
     @Override
     public void onMessage(final Message<byte[]> message) {
         run(
-                new Occasion(message.from(), message.topic().name(), String.valueOf(message.number()), ""),
+                new HookTrigger(message.from(), message.topic().name(), String.valueOf(message.number()), ""),
                 message.value());
     }
 
     @Override
     public void onMissed(final NodeId from, final long atMost) {
-        run(new Occasion(from, "", "", String.valueOf(atMost)), new byte[0]);
+        run(new HookTrigger(from, "", "", String.valueOf(atMost)), new byte[0]);
     }
 
-    private void run(final Occasion occasion, final byte[] value) {
+    private void run(final HookTrigger trigger, final byte[] value) {
         final long startNs = System.nanoTime();
         try {
-            command.run(occasion, value, () -> System.nanoTime() - startNs < LIMIT_NS);
+            command.run(trigger, value, () -> System.nanoTime() - startNs < LIMIT_NS);
         } catch (final HookException e) {
-            listener.onFailure(occasion, e.getMessage());
+            listener.onFailure(trigger, e.getMessage());
         }
     }
 }

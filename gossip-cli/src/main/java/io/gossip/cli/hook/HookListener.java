@@ -1,11 +1,8 @@
 package io.gossip.cli.hook;
 
-/** Hears of commands that failed. Any thread. */
+/** Receives the failures of hook commands, on any thread. */
 @FunctionalInterface
 public interface HookListener {
-    /**
-     * @param occasion why it ran
-     * @param fact what went wrong, in words
-     */
-    void onFailure(Occasion occasion, String fact);
+    /** Called with the trigger of a failed command and a description of the failure. */
+    void onFailure(HookTrigger trigger, String fact);
 }

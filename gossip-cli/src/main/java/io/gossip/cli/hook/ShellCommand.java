@@ -11,18 +11,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * A line for the shell, written by the operator. What members say comes on its standard input and in variables, and is never part of the
- * line. Any thread; a run blocks its caller, for a bounded time.
+ * Runs an operator's shell command with limits on time and output. Data from members is passed on standard input and in environment
+ * variables, never in the command line. Thread-safe.
  */
 final class ShellCommand {
-    /** Nobody wants its standard output. */
+    /** The output limit that discards standard output. */
     static final int NO_OUTPUT = 0;
 
-    /** What is kept of standard error. */
-    private static final int MAX_SAID = 1_000;
+    /** Number of bytes of standard error that are kept for the error message. */
+    private static final int MAX_ERROR_LENGTH = 1_000;
 
-    /** From one look at the output to the next, where there is more of it than a pipe holds. */
-    private static final long LOOK_MS = 10;
+    /** The interval at which the pipes are drained. */
+    private static final long POLL_MS = 10;
 
     private static final int PIPE_LENGTH = 64 << 10;
 
@@ -30,8 +30,9 @@ final class ShellCommand {
     private final int maxOutput;
 
     /**
-     * @param line for the shell
-     * @param maxOutput longest standard output in bytes, or {@link #NO_OUTPUT}
+     * Creates a command.
+     *
+     * @param maxOutput the limit of standard output in bytes, or {@link #NO_OUTPUT}
      */
     ShellCommand(final String line, final int maxOutput) {
         this.line = line;
@@ -39,21 +40,20 @@ final class ShellCommand {
     }
 
     /**
-     * Runs it to its end.
+     * Runs the command and waits for it to exit.
      *
-     * @param occasion what it finds in its environment
-     * @param input what it finds on standard input
-     * @param hasTime whether it may go on; looked at every few milliseconds
-     * @return its standard output
-     * @throws HookException when it cannot be started, ends with another exit code than 0, or was killed since its time was over or
-     *     it printed too much
+     * @param trigger supplies the environment variables
+     * @param input the standard input
+     * @param hasTime polled every few milliseconds; the command is killed once it returns false
+     * @return the standard output
+     * @throws HookException if the command cannot be started, has a non-zero exit code, or exceeds a limit
      */
-    byte[] run(final Occasion occasion, final byte[] input, final BooleanSupplier hasTime) {
-        final Process process = start(occasion, input);
+    byte[] run(final HookTrigger trigger, final byte[] input, final BooleanSupplier hasTime) {
+        final Process process = start(trigger, input);
         try (InputStream out = process.getInputStream();
                 InputStream errors = process.getErrorStream()) {
             final Captured captured = new Captured(out, errors, maxOutput);
-            while (!process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {
+            while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
                 captured.read();
                 if (!hasTime.getAsBoolean()) {
                     throw new HookException("the command took too long and was killed");
@@ -61,12 +61,12 @@ final class ShellCommand {
             }
             captured.read();
             if (process.exitValue() != 0) {
-                throw new HookException(
-                        "the command failed, exitCode=" + process.exitValue() + " said='" + captured.said() + "'");
+                throw new HookException("the command failed, exitCode=" + process.exitValue() + " said='"
+                        + captured.errorOutput() + "'");
             }
             return captured.output.toByteArray();
         } catch (final IOException e) {
-            throw new HookException("the command cannot be heard, cause=" + e, e);
+            throw new HookException("the command's output cannot be read, cause=" + e, e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new HookException("interrupted, so the command was killed", e);
@@ -75,15 +75,15 @@ final class ShellCommand {
         }
     }
 
-    private Process start(final Occasion occasion, final byte[] input) {
-        occasion.variables().forEach(ShellCommand::requireReadable);
+    private Process start(final HookTrigger trigger, final byte[] input) {
+        trigger.variables().forEach(ShellCommand::requireReadable);
         final ProcessBuilder builder = new ProcessBuilder("sh", "-c", line);
-        builder.environment().putAll(occasion.variables());
+        builder.environment().putAll(trigger.variables());
         if (maxOutput == NO_OUTPUT) {
             builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
         }
         try {
-            // A file, as a command that reads nothing would hold up whoever writes to it.
+            // Writing to a pipe would block if the command does not read its input.
             final Path file = Files.createTempFile("gossip-", ".in");
             try {
                 Files.write(file, input);
@@ -97,15 +97,16 @@ final class ShellCommand {
         }
     }
 
-    /** Letters that the locale lacks would all become the same one, and many names one name. */
+    /** Rejects text that the locale cannot encode, because different names could otherwise become equal. */
     private static void requireReadable(final String name, final String value) {
         if (!NativeText.canHold(value)) {
-            throw new HookException("no command can be told this in the agent's locale, set LC_ALL=C.UTF-8, " + name
-                    + "='" + value + "' charset=" + NativeText.charset());
+            throw new HookException(
+                    "the value cannot be passed to a command in the agent's locale, set LC_ALL=C.UTF-8, " + name + "='"
+                            + value + "' charset=" + NativeText.charset());
         }
     }
 
-    /** With what it has started, but for what it has left behind when it ended. */
+    /** Kills a running command and its descendants. Background processes of a command that has exited keep running. */
     private static void kill(final Process process) {
         if (process.isAlive()) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
@@ -113,10 +114,10 @@ final class ShellCommand {
         }
     }
 
-    /** What it has printed until now. Nothing here waits: what a command leaves behind may hold its output open for ever. */
+    /** Collects output without blocking, because a background process of the command may keep the pipes open indefinitely. */
     private static final class Captured {
         private final ByteArrayOutputStream output = new ByteArrayOutputStream();
-        private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+        private final ByteArrayOutputStream errorOutput = new ByteArrayOutputStream();
         private final InputStream out;
         private final InputStream errors;
         private final int maxOutput;
@@ -135,11 +136,11 @@ final class ShellCommand {
                 }
             }
             final byte[] next = errors.readNBytes(Math.min(errors.available(), PIPE_LENGTH));
-            said.write(next, 0, Math.min(next.length, MAX_SAID - said.size()));
+            errorOutput.write(next, 0, Math.min(next.length, MAX_ERROR_LENGTH - errorOutput.size()));
         }
 
-        String said() {
-            return said.toString(StandardCharsets.UTF_8).strip();
+        String errorOutput() {
+            return errorOutput.toString(StandardCharsets.UTF_8).strip();
         }
     }
 }

@@ -206,8 +206,8 @@ public final class AgentProxy {
     private static FieldWriter request(final ControlClient client, final Verb verb, final FieldWriter arguments) {
         if (!verb.isKnownTo(client.requests())) {
             throw new ControlException(
-                    "the agent is of an earlier release, which cannot do that; let it leave, and start it"
-                            + " with this command, nodeId=" + client.node() + " request=" + verb);
+                    "the agent runs an earlier release that does not support this request; restart it with this release, nodeId="
+                            + client.node() + " request=" + verb);
         }
         return new FieldWriter().text(verb.name()).all(arguments);
     }

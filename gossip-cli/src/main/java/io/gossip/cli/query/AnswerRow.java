@@ -6,21 +6,21 @@ import io.gossip.cli.control.FieldWriter;
 import java.util.Optional;
 
 /**
- * What came of asking a member.
+ * One member's result of a query, as the control socket carries it.
  *
- * @param node who
- * @param value what it has answered, not copied; empty when it has not
- * @param reason why not, as {@link io.gossip.NoAnswer} names it; empty when it has, or could not be asked
- * @param mayHaveRun whether it may have acted on the question
- * @param fact why not, in words; empty when it has
+ * @param node the member
+ * @param value the response, not copied; empty on failure
+ * @param reason the name of a {@link io.gossip.NoAnswer}; empty on success, or if the query could not be sent
+ * @param mayHaveRun whether the member may have processed the query
+ * @param fact a description of the failure; empty on success
  */
 public record AnswerRow(NodeId node, Optional<byte[]> value, String reason, boolean mayHaveRun, String fact) {
-    /** @return that it has answered */
+    /** Returns the row for a response. */
     public static AnswerRow answer(final NodeId node, final byte[] value) {
         return new AnswerRow(node, Optional.of(value), "", true, "");
     }
 
-    /** @return the row as fields */
+    /** Encodes the row. */
     public FieldWriter toFields() {
         return new FieldWriter()
                 .text(node.value())
@@ -31,7 +31,7 @@ public record AnswerRow(NodeId node, Optional<byte[]> value, String reason, bool
                 .text(fact);
     }
 
-    /** @return the inverse of {@link #toFields} */
+    /** Decodes the result of {@link #toFields}. */
     public static AnswerRow fromFields(final FieldReader fields) {
         final NodeId node = NodeId.of(fields.text());
         final boolean hasValue = fields.flag();

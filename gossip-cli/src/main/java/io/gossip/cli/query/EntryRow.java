@@ -4,10 +4,10 @@ import io.gossip.cli.control.FieldReader;
 import io.gossip.cli.control.FieldWriter;
 
 /**
- * One value of one node with its key, as an agent holds it.
+ * One key and value of a node, as the control socket carries it.
  *
  * @param key the key
- * @param value whose and what, or as much of its beginning as was wanted
+ * @param value the owner and the value, truncated to the requested length
  */
 public record EntryRow(String key, ValueRow value) {
     /** {@return the row as fields} */

@@ -6,25 +6,25 @@ import io.gossip.cli.control.FieldWriter;
 import java.util.Optional;
 
 /**
- * Something that a member has published, or that events of it were missed.
+ * An event or a gap in a member's events, as the control socket carries it.
  *
- * @param from who
- * @param topic on what; without letters for events that were missed, which may be of any
- * @param number which of its events, 0 for what was told to the agent alone; of missed ones how many at the most, 0 when nobody knows
- * @param value what, not copied; empty for events that were missed
+ * @param from the publisher
+ * @param topic the topic, or empty for a gap
+ * @param number the sequence number, or 0 for a direct message; for a gap, the maximum number of missed events, or 0 if unknown
+ * @param value the payload, not copied; empty for a gap
  */
 public record EventRow(NodeId from, String topic, long number, Optional<byte[]> value) {
-    /** @return that up to so many were missed */
+    /** Returns the row for a gap. */
     public static EventRow missed(final NodeId from, final long atMost) {
         return new EventRow(from, "", atMost, Optional.empty());
     }
 
-    /** @return the row as fields */
+    /** Encodes the row. */
     public FieldWriter toFields() {
         return new FieldWriter().text(from.value()).text(topic).int64(number).bytes(value.orElse(new byte[0]));
     }
 
-    /** @return the inverse of {@link #toFields} */
+    /** Decodes the result of {@link #toFields}. */
     public static EventRow fromFields(final FieldReader fields) {
         final NodeId from = NodeId.of(fields.text());
         final String topic = fields.text();

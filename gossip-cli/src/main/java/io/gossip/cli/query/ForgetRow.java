@@ -6,21 +6,21 @@ import io.gossip.cli.control.FieldWriter;
 import io.gossip.core.monitoring.export.Json;
 
 /**
- * What came of forgetting a node: how the quorum stands without it.
+ * The result of forgetting a node, with the quorum afterwards.
  *
- * @param wasKnown whether there was such a node; if not, nothing has happened
+ * @param wasKnown whether the node was known; if not, nothing has changed
  * @param inQuorum whether the quorum holds
- * @param members how many nodes count
- * @param needed how many of them must be up
- * @param up how many are
+ * @param members the number of members that count for the quorum
+ * @param needed the number that must be up
+ * @param up the number that are up
  */
 public record ForgetRow(boolean wasKnown, boolean inQuorum, int members, int needed, int up) {
-    /** @return the row as an agent sees it now */
+    /** Creates the row from the current quorum status. */
     public static ForgetRow of(final boolean wasKnown, final QuorumStatus quorum) {
         return new ForgetRow(wasKnown, quorum.inQuorum(), quorum.members(), quorum.needed(), quorum.up());
     }
 
-    /** @return the row as fields */
+    /** Encodes the row. */
     public FieldWriter toFields() {
         return new FieldWriter()
                 .flag(wasKnown)
@@ -30,12 +30,12 @@ public record ForgetRow(boolean wasKnown, boolean inQuorum, int members, int nee
                 .int64(up);
     }
 
-    /** @return the inverse of {@link #toFields} */
+    /** Decodes the result of {@link #toFields}. */
     public static ForgetRow fromFields(final FieldReader fields) {
         return new ForgetRow(fields.flag(), fields.flag(), fields.count(), fields.count(), fields.count());
     }
 
-    /** @return the quorum, as other commands print it */
+    /** Returns the quorum in the JSON form that all commands use. */
     public Json quorum() {
         return Json.object()
                 .put("inQuorum", inQuorum)

@@ -10,20 +10,20 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * One key of an agent, without the key.
+ * The usage of one encryption key, as the control socket carries it. It does not contain the secret.
  *
- * @param id as people are told it
- * @param endsInNs how long it can still be used, or {@link #NEVER} while it is listed
- * @param idleNs how long ago a packet came under it, or {@link #NEVER}
- * @param members how many are up
- * @param holders those known to have it
- * @param users those that need it
+ * @param id the formatted key id
+ * @param endsInNs the remaining grace period, or {@link #NEVER} while the key is listed
+ * @param idleNs the time since a packet was received with the key, or {@link #NEVER}
+ * @param members the number of members that are up
+ * @param holders the members known to have the key
+ * @param users the members that need the key
  */
 public record KeyRow(String id, long endsInNs, long idleNs, int members, List<NodeId> holders, List<NodeId> users) {
-    /** No time. */
+    /** Marks an absent duration. */
     public static final long NEVER = -1;
 
-    /** @return the row as an agent sees it now */
+    /** Creates the row from the current usage. */
     public static KeyRow of(final KeyUse use, final int members) {
         return new KeyRow(
                 use.id(),
@@ -34,12 +34,12 @@ public record KeyRow(String id, long endsInNs, long idleNs, int members, List<No
                 List.copyOf(use.users()));
     }
 
-    /** @return whether the key file lists it */
+    /** Returns whether the key file lists the key. */
     public boolean isListed() {
         return endsInNs == NEVER;
     }
 
-    /** @return the row as fields */
+    /** Encodes the row. */
     public FieldWriter toFields() {
         final FieldWriter fields =
                 new FieldWriter().text(id).int64(endsInNs).int64(idleNs).int64(members);
@@ -53,7 +53,7 @@ public record KeyRow(String id, long endsInNs, long idleNs, int members, List<No
         nodes.forEach(node -> fields.text(node.value()));
     }
 
-    /** @return the inverse of {@link #toFields} */
+    /** Decodes the result of {@link #toFields}. */
     public static KeyRow fromFields(final FieldReader fields) {
         return new KeyRow(fields.text(), fields.int64(), fields.int64(), fields.count(), nodes(fields), nodes(fields));
     }
@@ -62,7 +62,7 @@ public record KeyRow(String id, long endsInNs, long idleNs, int members, List<No
         final int count = fields.count();
         final List<NodeId> nodes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            // Ends with an exception where there are fewer.
+            // Throws if the count exceeds the fields that are present.
             nodes.add(NodeId.of(fields.text()));
         }
         return nodes;

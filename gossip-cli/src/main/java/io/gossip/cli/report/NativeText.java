@@ -2,16 +2,16 @@ package io.gossip.cli.report;
 
 import java.nio.charset.Charset;
 
-/** Text as it passes between processes in arguments and variables: in the charset of the locale, which may lack letters. */
+/** Checks text against the locale's charset, in which process arguments and environment variables are encoded. */
 public final class NativeText {
     private NativeText() {}
 
-    /** @return name of the locale's charset */
+    /** Returns the name of the locale's charset. */
     public static String charset() {
         return System.getProperty("native.encoding");
     }
 
-    /** @return whether all letters get through */
+    /** Returns whether that charset can encode the text. */
     public static boolean canHold(final String text) {
         return Charset.forName(charset()).newEncoder().canEncode(text);
     }

@@ -39,8 +39,10 @@ final class HtmlReport {
                 .append(element("style", style()))
                 .append("</head><body><main>\n")
                 .append(element("h1", text(title)))
-                .append(element(
-                        "p", "The protocol as it runs in production, in virtual time. The same again, on any machine:"))
+                .append(
+                        element(
+                                "p",
+                                "The production protocol code, run in virtual time. This command reproduces the results on any machine:"))
                 .append(element("pre", text(settings.command())));
         if (results.size() > 1) {
             final Sheet summary = Summary.of(results);
@@ -63,8 +65,7 @@ final class HtmlReport {
         final StringBuilder out = new StringBuilder("<section>")
                 .append(element("h2", text(cluster)))
                 .append(element(
-                        "p",
-                        text("What happens: " + points.get(0).point.scenario().summary() + ".")))
+                        "p", text("Scenario: " + points.get(0).point.scenario().summary() + ".")))
                 .append("<div class=\"plots\">")
                 .append(plot(
                         points,
@@ -110,7 +111,7 @@ final class HtmlReport {
     private static String sent(final List<PointResult> points) {
         final boolean isSum = points.size() > 1;
         return new LineChart(
-                        isSum ? "What a node has sent" : "What a node sends",
+                        isSum ? "Total traffic sent per node" : "Send rate per node",
                         "s since the beginning",
                         isSum ? "kB, mean of all nodes" : "B per second, mean of all nodes",
                         lines(points, isSum ? PointResult::kilobytesUpTo : PointResult::bytesPerSecondAt, false))

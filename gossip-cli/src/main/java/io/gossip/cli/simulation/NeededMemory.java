@@ -37,7 +37,7 @@ final class NeededMemory {
     }
 
     private static String message(final Point point, final long heapBytes) {
-        return "not enough memory: fewer nodes or jobs, or a larger heap by JAVA_TOOL_OPTIONS=-Xmx..., nodes="
+        return "not enough memory: use fewer nodes or jobs, or enlarge the heap with JAVA_TOOL_OPTIONS=-Xmx..., nodes="
                 + point.nodes() + " heap=" + Numbers.of(heapBytes / BYTES_PER_GB) + " GB";
     }
 }

@@ -29,7 +29,7 @@ final class TextReport {
         final boolean isPart = run.affected() > 0 && run.affected() < run.nodes();
         return Numbers.whole(point.nodes()) + " nodes"
                 + (point.layout().regions() == 1 ? "" : " in " + point.layout().regions() + " regions")
-                + (isPart ? ", it happens to " + Numbers.whole(run.affected()) : "") + ", " + point.conditions()
+                + (isPart ? ", affected " + Numbers.whole(run.affected()) : "") + ", " + point.conditions()
                 + ", preset " + point.preset() + ", "
                 + DurationText.of(run.duration().toNanos()) + ", "
                 + settings.seedWords();

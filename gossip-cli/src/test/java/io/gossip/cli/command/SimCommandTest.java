@@ -114,7 +114,7 @@ class SimCommandTest {
         assertTrue(point.get("measures").get("convergenceMs").get("p50").doubleValue() >= 30, result::out);
         final Result wrong = execute(SMALL + "--bandwidth 256");
         assertEquals(2, wrong.exitCode());
-        assertTrue(wrong.err().contains("are for several regions"), wrong::err);
+        assertTrue(wrong.err().contains("require several regions"), wrong::err);
     }
 
     @Test

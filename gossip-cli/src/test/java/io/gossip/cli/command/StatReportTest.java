@@ -52,7 +52,7 @@ class StatReportTest {
             assertEquals(StatReport.State.RUNNING, StatReport.of(copied, 7_000).state());
             final StatReport silent = StatReport.of(copied, 8_000);
             assertEquals(StatReport.State.HANGS, silent.state());
-            assertTrue(silent.toTable(true).toString().contains("hangs: no sign of life for 6 s"));
+            assertTrue(silent.toTable(true).toString().contains("hangs: no heartbeat for 6 s"));
             assertTrue(Pattern.compile("duty cycle stalls, total +2.5 ms")
                     .matcher(silent.toTable(true).toString())
                     .find());

@@ -65,13 +65,13 @@ class UsageTest {
         agent --epxect-members 3              | option='--epxect-members' (see
         agent --expect-members 3              | did you mean --expect?
         --agent a members                     | option='--agent': options go after the command
-        members all                           | an argument too many, argument='all' (see
+        members all                           | unexpected argument, argument='all' (see
         agent --id                            | --id
         agent --id=                           | must not be empty, nodeId=''
         agent --id a --bind here              | address='here'
         agent --id a --bind 127.0.0.1:70000   | address='127.0.0.1:70000'
         agent --id a --join 127.0.0.1         | address='127.0.0.1'
-        agent --id a --join file:/seeds       | without --expect
+        agent --id a --join file:/seeds       | require --expect
         agent --id a --join x:y --expect 2    | must be host:port, or begin with one of [dns, dnssrv, file]
         agent --id a --expect many            | 'many'
         agent --id a --expect -1              | expectedMembers=-1
@@ -159,7 +159,7 @@ class UsageTest {
         assertEquals(1, execute("keygen " + file));
         assertEquals(written, Files.readString(file));
         assertEquals(1, execute("keygen " + directory.resolve("none").resolve("keys")));
-        assertTrue(err.toString().contains("no such folder, make it first, folder='" + directory.resolve("none")));
+        assertTrue(err.toString().contains("no such folder, create it first, folder='" + directory.resolve("none")));
         assertEquals(0, execute("keygen"));
         assertTrue(out.toString().startsWith("gossip1:"), "a key");
         assertFalse(written.contains(out.toString().strip()), "another one");
@@ -192,6 +192,6 @@ class UsageTest {
                 COMMANDS,
                 List.copyOf(RootCommand.commandLine(Map.of()).getSubcommands().keySet()));
         assertEquals(0, execute("--help"));
-        assertTrue(out.toString().contains("Exit codes: 0 done"), out::toString);
+        assertTrue(out.toString().contains("Exit codes: 0 success"), out::toString);
     }
 }

@@ -159,7 +159,7 @@ class RunDirectoryTest {
         final RunDirectory directory = open();
         try (ControlServer server = serve(directory, "a")) {
             final ControlException e = assertThrows(ControlException.class, () -> serve(directory, "a"));
-            assertTrue(e.getMessage().startsWith("an agent of that id runs already, id='a'"), e.getMessage());
+            assertTrue(e.getMessage().startsWith("an agent with this id is already running, id='a'"), e.getMessage());
             assertTrue(Files.exists(server.socket()));
         }
     }

@@ -33,36 +33,40 @@ class ShellCommandTest {
     }
 
     private static String run(
-            final String line, final Occasion occasion, final byte[] input, final BooleanSupplier hasTime) {
-        return new String(new ShellCommand(line, MAX_OUTPUT).run(occasion, input, hasTime), StandardCharsets.UTF_8);
+            final String line, final HookTrigger trigger, final byte[] input, final BooleanSupplier hasTime) {
+        return new String(new ShellCommand(line, MAX_OUTPUT).run(trigger, input, hasTime), StandardCharsets.UTF_8);
     }
 
     private static String run(final String line) {
-        return run(line, new Occasion(NodeId.of("b"), "t", "1", ""), new byte[0], ShellCommandTest::always);
+        return run(line, new HookTrigger(NodeId.of("b"), "t", "1", ""), new byte[0], ShellCommandTest::always);
     }
 
     private static String failure(final String line, final BooleanSupplier hasTime) {
-        final Occasion occasion = new Occasion(NodeId.of("b"), "t", "1", "");
-        return assertThrows(HookException.class, () -> run(line, occasion, new byte[0], hasTime))
+        final HookTrigger trigger = new HookTrigger(NodeId.of("b"), "t", "1", "");
+        return assertThrows(HookException.class, () -> run(line, trigger, new byte[0], hasTime))
                 .getMessage();
     }
 
     @Test
     void shouldTellWhatMembersSayWithoutMakingItPartOfTheLine() {
         final String evil = "'; echo \"$(echo evil)\" `echo evil` > x #";
-        final Occasion occasion = new Occasion(NodeId.of(evil), evil, "7", "");
+        final HookTrigger trigger = new HookTrigger(NodeId.of(evil), evil, "7", "");
         assertEquals(
                 evil + "|" + evil + "|" + evil + "|7||",
                 run(
                         "cat; printf '|%s|%s|%s|%s|' \"$MESSAGE_FROM\" \"$MESSAGE_TOPIC\" $MESSAGE_NUMBER \"$MESSAGE_MISSED\"",
-                        occasion, utf8(evil), ShellCommandTest::always));
+                        trigger, utf8(evil), ShellCommandTest::always));
     }
 
     @Test
     void shouldEndWhenTheCommandDoesNotReadALongValue() {
         assertEquals(
                 "",
-                run("true", new Occasion(NodeId.of("b"), "t", "1", ""), new byte[1 << 20], ShellCommandTest::always));
+                run(
+                        "true",
+                        new HookTrigger(NodeId.of("b"), "t", "1", ""),
+                        new byte[1 << 20],
+                        ShellCommandTest::always));
     }
 
     @Test
@@ -108,17 +112,17 @@ class ShellCommandTest {
     void shouldRunTheCommandOfEventsForWhatWasMissed() throws IOException {
         final Path file = folder.resolve("missed");
         final String line = "{ cat; echo \"$MESSAGE_FROM|$MESSAGE_TOPIC|$MESSAGE_NUMBER|$MESSAGE_MISSED\"; } > " + file;
-        new EventHook(line, (occasion, fact) -> fail(fact)).onMissed(NodeId.of("b"), 12);
+        new EventHook(line, (trigger, fact) -> fail(fact)).onMissed(NodeId.of("b"), 12);
         assertEquals("b|||12\n", Files.readString(file));
     }
 
     @Test
     void shouldThrowTheOutputAwayWhenNobodyWantsIt() {
-        final Occasion occasion = new Occasion(NodeId.of("b"), "t", "1", "");
+        final HookTrigger trigger = new HookTrigger(NodeId.of("b"), "t", "1", "");
         assertEquals(
                 0,
                 new ShellCommand("head -c 300000 /dev/zero", ShellCommand.NO_OUTPUT)
-                        .run(occasion, new byte[0], ShellCommandTest::always)
+                        .run(trigger, new byte[0], ShellCommandTest::always)
                         .length);
     }
 }

@@ -57,7 +57,7 @@ class CommandIT {
             }
 
             assertFails(cli.runApart("agent", "--id", "b", "--bind", address), "");
-            assertFails(cli.runApart("agent", "--id", "a"), "an agent of that id runs already, id='a'");
+            assertFails(cli.runApart("agent", "--id", "a"), "an agent with this id is already running, id='a'");
             assertEquals(new Cli.Result(0, "v=w\n", ""), cli.run("get", "k", "--node", "a"));
 
             final Cli.Running b = agent(cli, "agent", "--id", "b/ä", "--join", address);

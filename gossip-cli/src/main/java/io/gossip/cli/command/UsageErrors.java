@@ -9,14 +9,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Says what is wrong with a command line, and which command or option was meant. */
-final class WrongUsage {
-    /** Of so many letters one may be wrong. */
-    private static final int LETTERS_PER_SLIP = 3;
+/** Describes a usage error, and suggests the closest command or option. */
+final class UsageErrors {
+    /** A suggestion may differ by one edit per this many letters. */
+    private static final int LETTERS_PER_EDIT = 3;
 
-    private WrongUsage() {}
+    private UsageErrors() {}
 
-    /** @return a sentence without its end */
+    /** Returns the message, without a final full stop. */
     static String of(final ParameterException e) {
         if (!(e instanceof final UnmatchedArgumentException unmatched)) {
             return e.getMessage();
@@ -30,25 +30,25 @@ final class WrongUsage {
             final boolean isOfACommand = commands.values().stream()
                     .anyMatch(sub -> sub.getCommandSpec().optionsMap().containsKey(option));
             return "no such option, option='" + option + "'"
-                    + (isOfACommand ? ": options go after the command" : guess(option, options));
+                    + (isOfACommand ? ": options go after the command" : suggestion(option, options));
         }
         if (commands.isEmpty()) {
-            return "an argument too many, argument='" + typed + "'";
+            return "unexpected argument, argument='" + typed + "'";
         }
         final List<String> names = new ArrayList<>(commands.keySet());
         names.addAll(options);
-        return "no such command, command='" + typed + "'" + guess(typed, names);
+        return "no such command, command='" + typed + "'" + suggestion(typed, names);
     }
 
-    private static String guess(final String typed, final Collection<String> names) {
+    private static String suggestion(final String typed, final Collection<String> names) {
         final String word = bare(typed);
         String best = "";
         int least = Integer.MAX_VALUE;
         for (final String name : names) {
             final String other = bare(name);
-            final int slips = slips(word, other);
-            if (slips < least && slips * LETTERS_PER_SLIP <= Math.max(word.length(), other.length())) {
-                least = slips;
+            final int edits = edits(word, other);
+            if (edits < least && edits * LETTERS_PER_EDIT <= Math.max(word.length(), other.length())) {
+                least = edits;
                 best = name;
             }
         }
@@ -59,16 +59,16 @@ final class WrongUsage {
         return name.replaceFirst("^-+", "").toLowerCase(Locale.ROOT);
     }
 
-    /** A word that goes on, or ends early, is one slip. */
-    private static int slips(final String typed, final String name) {
-        final boolean isBegun = !typed.isEmpty() && name.startsWith(typed);
-        final boolean goesOn = name.length() >= LETTERS_PER_SLIP && typed.startsWith(name);
-        return isBegun || goesOn ? Math.min(1, Math.abs(typed.length() - name.length())) : distance(typed, name);
+    /** Returns the edit distance, counting a missing or extra suffix as one edit. */
+    private static int edits(final String typed, final String name) {
+        final boolean isPrefix = !typed.isEmpty() && name.startsWith(typed);
+        final boolean hasSuffix = name.length() >= LETTERS_PER_EDIT && typed.startsWith(name);
+        return isPrefix || hasSuffix ? Math.min(1, Math.abs(typed.length() - name.length())) : distance(typed, name);
     }
 
     /**
-     * Letters that are left out, added, changed, or swapped with the next one, which are the usual slips of the finger (Damerau, <i>A Technique
-     * for Computer Detection and Correction of Spelling Errors</i>, 1964).
+     * Counts deletions, insertions, substitutions and transpositions of adjacent letters (Damerau, <i>A Technique for Computer
+     * Detection and Correction of Spelling Errors</i>, 1964).
      */
     private static int distance(final String a, final String b) {
         final int[][] steps = new int[a.length() + 1][b.length() + 1];

@@ -20,17 +20,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-/** Asks members for a client, which hears what each answers as it comes. Any number of threads. */
-final class ClientQuestions {
+/** Sends the query of a {@code gossip ask} client to members, and streams their responses back. Thread-safe. */
+final class ClientQueries {
     private final Gossiper gossiper;
 
-    ClientQuestions(final Gossiper gossiper) {
+    ClientQueries(final Gossiper gossiper) {
         this.gossiper = gossiper;
     }
 
     /**
-     * @param request a topic, a value, milliseconds, and whom: all that are up, this node too, without any
-     * @throws IOException when the client is gone; then nobody waits for the answers any more
+     * Serves one client.
+     *
+     * @param request the topic, the value, the timeout in milliseconds, and the members; without members, all that are up are
+     *     queried
+     * @throws IOException if the client disconnects, which cancels the queries
      */
     void serve(final FieldReader request, final Reply reply) throws IOException {
         final Topic<byte[]> topic = Topic.bytes(request.text());
@@ -41,17 +44,17 @@ final class ClientQuestions {
             nodes.add(NodeId.of(request.text()));
         }
         if (nodes.isEmpty() && !nodes.addAll(allUp())) {
-            throw new ControlException("nobody is up, not even this agent, nodeId=" + gossiper.nodeId());
+            throw new ControlException("no member is up, including this agent, nodeId=" + gossiper.nodeId());
         }
         final List<CompletableFuture<byte[]>> answers = new ArrayList<>();
-        // Room for all, since this thread itself puts the row of who cannot be asked.
+        // The queue must hold all rows, because this thread adds those of queries that fail immediately.
         try (RowFeed rows = new RowFeed(reply, nodes.size())) {
             for (final NodeId node : nodes) {
                 final CompletableFuture<byte[]> answer =
                         gossiper.messenger().ask(node, Question.of(topic, topic.codec()), value, limit);
                 answers.add(answer);
-                answers.add(answer.whenComplete(
-                        (said, failure) -> rows.put(row(node, said, failure).toFields())));
+                answers.add(answer.whenComplete((response, failure) ->
+                        rows.put(row(node, response, failure).toFields())));
             }
             rows.send(nodes.size());
         } finally {
@@ -66,9 +69,9 @@ final class ClientQuestions {
                 .toList();
     }
 
-    private static AnswerRow row(final NodeId node, final byte[] said, final Throwable failure) {
+    private static AnswerRow row(final NodeId node, final byte[] response, final Throwable failure) {
         if (failure == null) {
-            return AnswerRow.answer(node, said);
+            return AnswerRow.answer(node, response);
         }
         final String fact = String.valueOf(failure.getMessage());
         return failure instanceof NoAnswerException none
