@@ -5,17 +5,17 @@ import io.gossip.memberlist.wire.Bytes;
 import java.util.Collections;
 import java.util.SortedMap;
 
-/** A member of a cluster as this one sees it at one moment. Immutable. */
+/** An immutable snapshot of a cluster member, as the local node sees it. */
 public final class ClusterMember {
-    /** The state of a member, as this one sees it. */
+    /** The state of a member in the local node's view. */
     public enum Status {
-        /** It answers. */
+        /** The member responds to probes. */
         ALIVE,
-        /** It does not answer, and may still say that it is there. */
+        /** The member has missed a probe, and can still refute the suspicion. */
         SUSPECT,
-        /** It has not said in time that it is there. */
+        /** The member did not refute a suspicion in time. */
         FAILED,
-        /** It has said good-bye. */
+        /** The member has left gracefully. */
         LEFT
     }
 
@@ -43,12 +43,12 @@ public final class ClusterMember {
         return name;
     }
 
-    /** {@return where it is reached} */
+    /** {@return its advertised address} */
     public NodeAddress address() {
         return address;
     }
 
-    /** {@return how its cluster sees it} */
+    /** {@return its state} */
     public Status status() {
         return status;
     }
@@ -58,7 +58,7 @@ public final class ClusterMember {
         return meta.toArray();
     }
 
-    /** {@return its tags by name, in a cluster of serf; else none} */
+    /** {@return its serf tags, or an empty map outside a serf cluster} */
     public SortedMap<String, String> tags() {
         return tags;
     }

@@ -33,8 +33,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjLongConsumer;
 
 /**
- * A member of a cluster that speaks the protocol of hashicorp/memberlist. It runs from its making until it leaves or is closed, on a thread of
- * its own. Every method may be called from any thread; those that wait say so, and may not be called by listeners.
+ * A member of a cluster that uses the protocol of hashicorp/memberlist. It runs on its own thread until it leaves or is closed. All
+ * methods are thread-safe, but listeners must not call those that are documented to wait.
  */
 public abstract class ClusterNode implements AutoCloseable {
     private static final StreamLimits LIMITS = new StreamLimits(20 << 20, 1 << 16);
@@ -43,20 +43,20 @@ public abstract class ClusterNode implements AutoCloseable {
     private final SwimThread thread;
     private final SwimEndpoint endpoint;
     private final SwimNode node;
-    private long shown = -1;
+    private long publishedChanges = -1;
     private volatile List<ClusterMember> members = List.of();
 
     ClusterNode(final MemberlistConfig config, final String name, final SwimSettings defaults, final Layer layer) {
         this.name = name;
         final InetAddress host = Endpoints.resolve(config.bind());
-        final NodeAddress told = config.advertise().orElse(config.bind());
-        final InetAddress toldHost = config.advertise().isEmpty() ? host : Endpoints.resolve(told);
-        if (toldHost.isAnyLocalAddress()) {
+        final NodeAddress advertised = config.advertise().orElse(config.bind());
+        final InetAddress advertisedHost = config.advertise().isEmpty() ? host : Endpoints.resolve(advertised);
+        if (advertisedHost.isAnyLocalAddress()) {
             throw new InvalidValueException(
-                    "others cannot reach it there, advertise the address at which they can, address=" + told);
+                    "peers cannot reach a wildcard address: set advertise to a reachable one, address=" + advertised);
         }
         thread = new SwimThread(name, new InetSocketAddress(host, config.bind().port()), LIMITS);
-        endpoint = Endpoints.of(toldHost, told.port() == 0 ? thread.port() : told.port());
+        endpoint = Endpoints.of(advertisedHost, advertised.port() == 0 ? thread.port() : advertised.port());
         final SecureRandom secure = new SecureRandom();
         final SwimEnvelope envelope = new SwimEnvelope(config.label(), config.keys(), secure);
         node = new SwimNode(
@@ -68,15 +68,15 @@ public abstract class ClusterNode implements AutoCloseable {
                 new SplittableRandom(secure.nextLong()));
     }
 
-    /** Begins to take part, once the subclass is whole. */
+    /** Starts the protocol thread. Called after the subclass is fully constructed. */
     final void begin() {
-        thread.start(node, endpoint, this::show);
+        thread.start(node, endpoint, this::publishMembers);
     }
 
-    /** After each turn of the thread that drives the node, on it, and before anybody hears that something is done. */
-    private void show() {
-        if (shown != node.changes()) {
-            shown = node.changes();
+    /** Publishes the member list. The protocol thread calls this after each cycle, and before it completes a caller's command. */
+    private void publishMembers() {
+        if (publishedChanges != node.changes()) {
+            publishedChanges = node.changes();
             members = node.members().stream().map(this::view).toList();
         }
     }
@@ -88,23 +88,23 @@ public abstract class ClusterNode implements AutoCloseable {
         return name;
     }
 
-    /** {@return where others reach it} */
+    /** {@return its advertised address} */
     public final NodeAddress address() {
         return Endpoints.toAddress(endpoint);
     }
 
-    /** {@return all members that are known, this one among them, also those that failed or left within the last day} */
+    /** {@return all known members, including this one and those that failed or left within the last day} */
     public final List<ClusterMember> members() {
         return members;
     }
 
     /**
-     * Asks members to let this one in, all at once, and waits for their answers, 10 s at most. Names are looked up by the calling thread.
+     * Contacts all seeds in parallel, and waits up to 10 s for their responses. Host names are resolved on the calling thread.
      *
-     * @param seeds any members
-     * @return how many have answered and let it in. Not those of another cluster or version, nor those that know another member of its name:
-     *     they are in the log, with the reason
-     * @throws io.gossip.spi.TransportException when a name is unknown
+     * @param seeds the addresses of any members
+     * @return the number of seeds that accepted this node. Refusals are logged with their reason: a different cluster or version, or
+     *     another member with this name
+     * @throws io.gossip.spi.TransportException if a host name cannot be resolved
      */
     public final int join(final Collection<NodeAddress> seeds) {
         final List<SwimEndpoint> endpoints = Arguments.<NodeAddress>copyOf(seeds, "seeds").stream()
@@ -124,7 +124,7 @@ public abstract class ClusterNode implements AutoCloseable {
                         logRefusal(seed, answer.refusal());
                     }
                     if (left.decrementAndGet() == 0) {
-                        show();
+                        publishMembers();
                         end.complete(null);
                     }
                 });
@@ -138,20 +138,21 @@ public abstract class ClusterNode implements AutoCloseable {
         System.getLogger("io.gossip.memberlist")
                 .log(
                         Level.WARNING,
-                        PlainText.of("not let in, member=" + name + " seed=" + seed.toText() + ": " + reason));
+                        PlainText.of("join refused, member=" + name + " seed=" + seed.toText() + ": " + reason));
     }
 
-    /** Has something done by the thread that drives the node, and waits for it, which is short. */
+    /** Runs a command on the protocol thread and waits for it. */
     final void submit(final ObjLongConsumer<SwimNode> command) {
         await(thread.submit((swim, nowNs) -> {
             command.accept(swim, nowNs);
-            show();
+            publishMembers();
         }));
     }
 
     private void await(final CompletableFuture<Void> end) {
         if (thread.isCurrent() && !end.isDone()) {
-            throw new LifecycleException("a listener may not wait for the member, member='" + name + "'");
+            throw new LifecycleException(
+                    "a listener must not call a blocking method of its node, member='" + name + "'");
         }
         try {
             end.get();
@@ -162,22 +163,22 @@ public abstract class ClusterNode implements AutoCloseable {
             if (e.getCause() instanceof final GossipException cause) {
                 throw cause;
             }
-            throw new GossipException("failed, member='" + name + "'", e.getCause());
+            throw new GossipException("the call failed on the protocol thread, member='" + name + "'", e.getCause());
         }
     }
 
     /**
-     * Uses other keys from now on. To change the key of a cluster, give every member the new key behind the old, then in front of it, then
-     * alone; each step on all members before the next.
+     * Replaces the encryption keys. To rotate a cluster's key, add the new key after the old one, then move it to the front, and
+     * then remove the old one. Complete each step on all members before the next.
      *
-     * @param keys each of 16, 24 or 32 bytes; the first encrypts, all decrypt
+     * @param keys keys of 16, 24 or 32 bytes; the first encrypts, and all decrypt
      */
     public final void useKeys(final List<byte[]> keys) {
         final SwimKeyRing ring = MemberlistConfig.keyRing(keys);
         submit((swim, nowNs) -> swim.useKeys(ring));
     }
 
-    /** {@return packets and requests that were dropped, in part at least, by the reason} */
+    /** {@return the number of packets and requests that were wholly or partly dropped, by reason} */
     public final Map<String, Long> dropped() {
         final Map<String, Long> dropped = new TreeMap<>();
         submit((swim, nowNs) -> {
@@ -190,14 +191,14 @@ public abstract class ClusterNode implements AutoCloseable {
         return dropped;
     }
 
-    /** Says good-bye, waits until the others know, which takes up to two seconds, and closes. */
+    /** Leaves gracefully, waits up to two seconds for that to spread, and closes the node. */
     public final void leave() {
         submit(SwimNode::leave);
         thread.awaitEnd(Duration.ofSeconds(10));
         close();
     }
 
-    /** Ends without a good-bye: the others will find that it has failed. No effect after {@link #leave}. */
+    /** Stops without notifying the other members, which will detect a failure. Has no effect after {@link #leave}. */
     @Override
     public final void close() {
         thread.stop();

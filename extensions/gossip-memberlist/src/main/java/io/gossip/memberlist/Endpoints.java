@@ -8,11 +8,11 @@ import io.gossip.spi.TransportException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-/** Addresses as users write them, and as they stand on the wire. */
+/** Converts between API addresses and wire endpoints. */
 final class Endpoints {
     private Endpoints() {}
 
-    /** Looks a host up, which blocks if it is a name. */
+    /** Resolves the host, and blocks if it is a name. */
     static InetAddress resolve(final NodeAddress address) {
         try {
             return InetAddress.getByName(address.host());
@@ -25,13 +25,13 @@ final class Endpoints {
         return new SwimEndpoint(Bytes.of(address.getAddress()), port);
     }
 
-    /** @param endpoint one that can be used */
+    /** Converts an endpoint, which must be usable. */
     static NodeAddress toAddress(final SwimEndpoint endpoint) {
         try {
             final InetAddress ip = InetAddress.getByAddress(endpoint.ip().toArray());
             return new NodeAddress(ip.getHostAddress(), endpoint.port());
         } catch (final UnknownHostException e) {
-            throw new InvalidValueException("no address, ip=" + endpoint.ip(), e);
+            throw new InvalidValueException("invalid IP address, ip=" + endpoint.ip(), e);
         }
     }
 }

@@ -4,7 +4,7 @@ import io.gossip.GossipIntervals;
 import io.gossip.GossipStore;
 import io.gossip.memberlist.golib.GoLayer;
 import io.gossip.memberlist.golib.GoStore;
-import io.gossip.memberlist.golib.Kinds;
+import io.gossip.memberlist.golib.GoValueTypes;
 import io.gossip.memberlist.swim.SwimMember;
 import io.gossip.memberlist.swim.SwimSettings;
 import io.gossip.spi.Arguments;
@@ -13,13 +13,13 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node of a cluster of the Go library that this one re-implements. Both sides see each other's status and values. It keeps them in a store of this
- * library, so {@code gossip-core} must be there at run time.
+ * A member of a libopenstorage/gossip cluster, which exchanges statuses and values with the Go nodes. It keeps them in a
+ * {@link GossipStore}, so {@code gossip-core} is required at run time.
  *
- * <p>As in Go, a node is shown once it is declared, by {@link GossipStore#addNode}, and must be declared on the others to be shown there.
- * Values travel every 2 s, and of two writes of one node the later by its own clock counts. Values with a key for text, integers or
- * {@linkplain io.gossip.ValueCodec#bool truth} are a {@code string}, {@code int} or {@code bool} in Go, and all others a {@code []byte}.
- * The same keys read them back; structs, maps and the like read as text in JSON. Times to live have no effect.
+ * <p>As in Go, a node is visible only where it has been declared with {@link GossipStore#addNode}. Values are exchanged every 2 s,
+ * and the record with the later timestamp of its owner wins. Values of text, integer and {@linkplain io.gossip.ValueCodec#bool
+ * boolean} keys correspond to Go's {@code string}, {@code int} and {@code bool}, and all others to {@code []byte}. Go structs, maps
+ * and other types are read as JSON text. Times to live have no effect.
  */
 public final class GoNode extends ClusterNode {
     private static final GossipIntervals INTERVALS = GossipIntervals.reference();
@@ -40,22 +40,22 @@ public final class GoNode extends ClusterNode {
             final MemberlistConfig config,
             final String name,
             final GossipStore own,
-            final Kinds kinds,
+            final GoValueTypes valueTypes,
             final GoLayer layer) {
         super(config, name, SETTINGS, layer);
-        store = new GoStore(own, kinds, id -> submit((swim, nowNs) -> layer.onDeclared(id)));
+        store = new GoStore(own, valueTypes, id -> submit((swim, nowNs) -> layer.onDeclared(id)));
     }
 
     /**
-     * Starts a node, which is alone at first.
+     * Starts a node, without joining a cluster.
      *
-     * @param config its settings; the name is its id. Without intervals those of the Go library apply
-     * @param clusterId the same as on all others, or it is not let in
-     * @param gossipVersion likewise, for instance {@code v2}
-     * @param clusterDomain its failure domain, may be empty
-     * @return the node, running
-     * @throws io.gossip.spi.TransportException when it cannot listen at its address
-     * @throws io.gossip.GossipException when there is no implementation of a store; the message names the module to add
+     * @param config the settings; the name is the node id. The intervals default to those of the Go library
+     * @param clusterId the cluster id, which must be the same on all nodes
+     * @param gossipVersion the version, such as {@code v2}, which must be the same on all nodes
+     * @param clusterDomain the failure domain, which may be empty
+     * @return the running node
+     * @throws io.gossip.spi.TransportException if the address cannot be bound
+     * @throws io.gossip.GossipException if no store implementation is available; the message names the module to add
      */
     public static GoNode start(
             final MemberlistConfig config,
@@ -70,21 +70,22 @@ public final class GoNode extends ClusterNode {
                 .limits(config.limits())
                 .quorumProvider(config.quorumProvider())
                 .build();
-        final Kinds kinds = new Kinds();
+        final GoValueTypes valueTypes = new GoValueTypes();
         final Duration quorumTimeout = config.intervals().orElse(INTERVALS).quorumTimeout();
-        final GoLayer layer = new GoLayer(own, config.limits(), kinds, InstantSource.system(), quorumTimeout.toNanos());
-        final GoNode node = new GoNode(config, config.name() + gossipVersion, own, kinds, layer);
+        final GoLayer layer =
+                new GoLayer(own, config.limits(), valueTypes, InstantSource.system(), quorumTimeout.toNanos());
+        final GoNode node = new GoNode(config, config.name() + gossipVersion, own, valueTypes, layer);
         node.begin();
         return node;
     }
 
-    /** {@return its values and those of the nodes that are declared, with what they are; usable after the end, too} */
+    /** {@return the store with the values and statuses of this node and the declared nodes} It stays usable after the node is closed. */
     public GossipStore store() {
         return store;
     }
 
     @Override
     ClusterMember view(final SwimMember member) {
-        return Views.plain(member);
+        return MemberViews.plain(member);
     }
 }

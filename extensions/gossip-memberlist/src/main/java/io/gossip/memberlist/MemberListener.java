@@ -1,11 +1,11 @@
 package io.gossip.memberlist;
 
-/** Called when members come, change or go, by the thread that drives this member: it must be quick, and must not wait for the member. */
+/** Receives membership changes. It is called on the protocol thread, so it must return quickly and must not wait for the node. */
 public interface MemberListener {
     /** A member has joined, or has come back. */
     default void onJoin(final ClusterMember member) {}
 
-    /** A member has other metadata, or has moved. */
+    /** A member's metadata or address has changed. */
     default void onUpdate(final ClusterMember member) {}
 
     /** A member has failed or left, as its status says. */

@@ -15,7 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Settings that every kind of member needs: its name, where it listens, and those that the cluster has in common. Immutable. */
+/** The settings of a {@link ClusterNode}. Immutable. */
 public final class MemberlistConfig {
     private static final Duration MIN = Duration.ofMillis(1);
     private static final Duration MAX = Duration.ofDays(1);
@@ -85,9 +85,9 @@ public final class MemberlistConfig {
         return quorumProvider;
     }
 
-    /** @param defaults what counts where nothing else was set */
+    /** Returns the protocol settings, with defaults for those that were not set. */
     SwimSettings settings(final SwimSettings defaults) {
-        final SwimSettings rhythm = intervals
+        final SwimSettings configured = intervals
                 .map(value -> new SwimSettings(
                         value.probeInterval().toNanos(),
                         value.probeTimeout().toNanos(),
@@ -98,11 +98,11 @@ public final class MemberlistConfig {
                         defaults.maxMembers()))
                 .orElse(defaults);
         return pushPullInterval
-                .map(value -> rhythm.withPushPullIntervalNs(value.toNanos()))
-                .orElse(rhythm);
+                .map(value -> configured.withPushPullIntervalNs(value.toNanos()))
+                .orElse(configured);
     }
 
-    /** @return keys as others give them */
+    /** Validates the keys and copies them into a key ring. */
     static SwimKeyRing keyRing(final List<byte[]> keys) {
         for (final byte[] key : Arguments.copyOf(keys, "keys")) {
             if (!SwimKeyRing.isKeyLength(key.length)) {
@@ -112,7 +112,7 @@ public final class MemberlistConfig {
         return new SwimKeyRing(keys.stream().map(Bytes::of).toList());
     }
 
-    /** Collects the settings; each is checked at once. One thread. */
+    /** Builds the settings, and validates each value when it is set. Not thread-safe. */
     public static final class Builder {
         private NodeId name;
         private NodeAddress bind;
@@ -127,35 +127,33 @@ public final class MemberlistConfig {
 
         private Builder() {}
 
-        /** Its name, unique in the cluster; required. */
+        /** Sets the member's name, which must be unique in the cluster. Required. */
         public Builder name(final String value) {
             name = NodeId.of(value);
             return this;
         }
 
-        /** Where it listens, for UDP and TCP; port 0 for any that is free. Required. */
+        /** Sets the address to listen on for UDP and TCP. Port 0 picks a free port. Required. */
         public Builder bind(final NodeAddress value) {
             bind = Arguments.notNull(value, "bind");
             return this;
         }
 
-        /** The same from text. */
+        /** Sets the bind address from {@code host:port}. */
         public Builder bind(final String value) {
             return bind(NodeAddress.parse(value));
         }
 
         /**
-         * Where the others reach it, if that is not where it listens; required where it listens on all addresses. Port 0 stands for the one it listens
-         * on. A name is looked up once, at the start.
+         * Sets the address at which peers reach this member. It defaults to the bind address, and is required if that is a wildcard.
+         * Port 0 means the bound port. A host name is resolved once, at the start.
          */
         public Builder advertise(final NodeAddress value) {
             advertise = Optional.of(Arguments.notNull(value, "advertise"));
             return this;
         }
 
-        /**
-         * The label of the cluster, 0 to 255 bytes of UTF-8; empty for none, which is the default. Packets with another one are dropped.
-         */
+        /** Sets the cluster's label, 0 to 255 bytes of UTF-8. Packets with a different label are dropped. The default is no label. */
         public Builder label(final String value) {
             final Bytes bytes = Bytes.ofText(Arguments.notNull(value, "label"));
             Arguments.inRange(bytes.length(), 0, SwimEnvelope.MAX_LABEL_LENGTH, "labelLength");
@@ -163,28 +161,29 @@ public final class MemberlistConfig {
             return this;
         }
 
-        /** Keys of 16, 24 or 32 bytes: the first encrypts, all decrypt. None by default: everything goes in the clear. */
+        /** Sets encryption keys of 16, 24 or 32 bytes. The first encrypts, and all decrypt. By default, traffic is not encrypted. */
         public Builder keys(final List<byte[]> value) {
             keys = keyRing(value);
             return this;
         }
 
-        /** Whether it sends compressed what gets shorter by that; it always understands both. On by default, as everywhere. */
+        /** Sets whether outgoing messages are compressed, which is the default. Compressed messages are always accepted. */
         public Builder compression(final boolean value) {
             compression = value;
             return this;
         }
 
         /**
-         * The rhythm, which should be that of the other members; by default that of memberlist in a local network, or of the Go library. Tick, probe interval and
-         * timeout, and {@code suspicionAlpha} count, for a {@link GoNode} the quorum timeout, too; the rest is fixed in memberlist.
+         * Sets the protocol intervals, which should match those of the other members. The defaults are memberlist's LAN settings, or
+         * those of the Go library for a {@link GoNode}. Only the tick, the probe interval, the probe timeout and
+         * {@code suspicionAlpha} apply, and for a {@link GoNode} the quorum timeout.
          */
         public Builder intervals(final GossipIntervals value) {
             intervals = Optional.of(Arguments.notNull(value, "intervals"));
             return this;
         }
 
-        /** How often all is exchanged with one other member, 1 ms to 1 day; 30 s by default, 2 s for a {@link GoNode}. */
+        /** Sets the interval between full state exchanges, 1 ms to 1 day. The default is 30 s, or 2 s for a {@link GoNode}. */
         public Builder pushPullInterval(final Duration value) {
             Arguments.inRange(value, MIN, MAX, "pushPullInterval");
             pushPullInterval = Optional.of(value);
@@ -192,8 +191,8 @@ public final class MemberlistConfig {
         }
 
         /**
-         * How much a {@link GoNode} holds of each other node; {@link StoreLimits#defaults} unless this is called. Values that are longer, and keys beyond
-         * the number, are left out, which is logged.
+         * Sets the limits of a {@link GoNode}'s store, {@link StoreLimits#defaults} by default. Values of peers that exceed them are
+         * omitted and logged.
          */
         public Builder limits(final StoreLimits value) {
             limits = Arguments.notNull(value, "limits");
@@ -201,8 +200,9 @@ public final class MemberlistConfig {
         }
 
         /**
-         * By what a {@link GoNode} decides on the quorum: the same as its cluster, where {@link QuorumProvider#majority} is the default, and {@link
-         * QuorumProvider#failureDomains} takes the domains of {@link io.gossip.GossipStore#updateClusterDomainsActiveMap}.
+         * Sets the quorum rule of a {@link GoNode}, which should match that of its cluster. The default is
+         * {@link QuorumProvider#majority}. {@link QuorumProvider#failureDomains} uses the domains of
+         * {@link io.gossip.GossipStore#updateClusterDomainsActiveMap}.
          */
         public Builder quorumProvider(final QuorumProvider value) {
             quorumProvider = Arguments.notNull(value, "quorumProvider");

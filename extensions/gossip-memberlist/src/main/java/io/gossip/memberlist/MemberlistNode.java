@@ -10,7 +10,7 @@ import io.gossip.memberlist.wire.SwimMemberState;
 import io.gossip.spi.Arguments;
 
 /**
- * A member of a cluster that uses memberlist alone, or a layer that is not known here. In a cluster of serf it would not be let in: see
+ * A member of a plain memberlist cluster, with application-defined metadata and messages. To join a serf cluster, use
  * {@link SerfNode}.
  */
 public final class MemberlistNode extends ClusterNode {
@@ -22,13 +22,13 @@ public final class MemberlistNode extends ClusterNode {
     }
 
     /**
-     * Starts a member, which is alone at first.
+     * Starts a member, without joining a cluster.
      *
-     * @param config its settings
-     * @param meta its metadata, at most 512 bytes
-     * @param listener called for the other members
-     * @return the member, running
-     * @throws io.gossip.spi.TransportException when it cannot listen at its address
+     * @param config the settings
+     * @param meta the member's metadata, at most 512 bytes
+     * @param listener receives membership changes and messages
+     * @return the running member
+     * @throws io.gossip.spi.TransportException if the address cannot be bound
      */
     public static MemberlistNode start(
             final MemberlistConfig config, final byte[] meta, final MessageListener listener) {
@@ -46,7 +46,7 @@ public final class MemberlistNode extends ClusterNode {
 
     @Override
     ClusterMember view(final SwimMember member) {
-        return Views.plain(member);
+        return MemberViews.plain(member);
     }
 
     /** Replaces the metadata of this member. */
@@ -59,11 +59,11 @@ public final class MemberlistNode extends ClusterNode {
     }
 
     /**
-     * Sends a message to one member: in a packet, which may get lost, or over a connection if it is longer.
+     * Sends a message to one member. It uses UDP without retransmission, or TCP if the message does not fit into a packet.
      *
-     * @param member its name
-     * @param message what its application understands
-     * @throws InvalidValueException when there is no such member
+     * @param member the name of the recipient
+     * @param message the payload
+     * @throws InvalidValueException if there is no such member
      */
     public void send(final String member, final byte[] message) {
         Arguments.notNull(member, "member");
@@ -78,10 +78,10 @@ public final class MemberlistNode extends ClusterNode {
     }
 
     /**
-     * Sends a message to several random members with the next packets. To reach all, the applications that receive it must pass it on.
+     * Gossips a message to several random members. It reaches all members only if the receiving applications broadcast it again.
      *
-     * @param message what their application understands
-     * @throws LimitExceededException when it does not fit into a packet
+     * @param message the payload
+     * @throws LimitExceededException if it does not fit into a packet
      */
     public void broadcast(final byte[] message) {
         final Bytes body = Bytes.of(Arguments.notNull(message, "message"));
@@ -109,22 +109,22 @@ public final class MemberlistNode extends ClusterNode {
 
         @Override
         public void onJoin(final SwimMember member) {
-            Views.tell(() -> listener.onJoin(Views.plain(member)));
+            MemberViews.callListener(() -> listener.onJoin(MemberViews.plain(member)));
         }
 
         @Override
         public void onUpdate(final SwimMember member) {
-            Views.tell(() -> listener.onUpdate(Views.plain(member)));
+            MemberViews.callListener(() -> listener.onUpdate(MemberViews.plain(member)));
         }
 
         @Override
         public void onLeave(final SwimMember member) {
-            Views.tell(() -> listener.onLeave(Views.plain(member)));
+            MemberViews.callListener(() -> listener.onLeave(MemberViews.plain(member)));
         }
 
         @Override
         public void onMessage(final Bytes body, final long nowNs) {
-            Views.tell(() -> listener.onMessage(body.toArray()));
+            MemberViews.callListener(() -> listener.onMessage(body.toArray()));
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.gossip.memberlist;
 
-/** Called when members come or go, or send a message. As {@link MemberListener}. */
+/** Receives application messages in addition to membership changes. The rules of {@link MemberListener} apply. */
 public interface MessageListener extends MemberListener {
     /**
-     * A member has sent something, to this one or to all. A message to all may come more than once.
+     * Called for a direct message or a broadcast. A broadcast may be delivered more than once.
      *
-     * @param message its own to keep
+     * @param message a copy of the payload, which the listener may keep
      */
     default void onMessage(final byte[] message) {}
 }

@@ -3,29 +3,29 @@ package io.gossip.memberlist;
 import java.util.List;
 import java.util.Optional;
 
-/** Called when members come or go, and for events and queries. As {@link MemberListener}. */
+/** Receives serf events and queries in addition to membership changes. The rules of {@link MemberListener} apply. */
 public interface SerfListener extends MemberListener {
     /**
-     * A member has sent an event to all.
+     * Called for a user event.
      *
-     * @param name of the event
-     * @param payload its own to keep
+     * @param name the name of the event
+     * @param payload a copy of the payload, which the listener may keep
      */
     default void onEvent(final String name, final byte[] payload) {}
 
     /**
-     * An operator has changed the keys of the cluster by {@code serf keys}. They are in use already; the next start needs them.
+     * Called after {@code serf keys} has changed this member's keys. Store them, because the next start needs them.
      *
-     * @param keys the first encrypts
+     * @param keys the new keys, of which the first encrypts
      */
     default void onKeys(final List<byte[]> keys) {}
 
     /**
-     * A member has sent a query.
+     * Called for a query.
      *
-     * @param name of the query
-     * @param payload its own to keep
-     * @return the answer, which should fit into a packet; empty to say nothing
+     * @param name the name of the query
+     * @param payload a copy of the payload, which the listener may keep
+     * @return the response, which should fit into a packet, or empty to send none
      */
     default Optional<byte[]> onQuery(final String name, final byte[] payload) {
         return Optional.empty();

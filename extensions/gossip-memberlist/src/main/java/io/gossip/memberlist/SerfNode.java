@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** A member of a cluster of serf, or of what is built on it. */
+/** A member of a serf cluster, with tags, user events and queries. */
 public final class SerfNode extends ClusterNode {
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(1);
     private static final Duration MAX_TIMEOUT = Duration.ofHours(1);
@@ -29,14 +29,14 @@ public final class SerfNode extends ClusterNode {
     }
 
     /**
-     * Starts a member, which is alone at first.
+     * Starts a member, without joining a cluster.
      *
-     * @param config its settings
-     * @param tags its tags, some 500 bytes at most
-     * @param listener called for the other members, events and queries
-     * @return the member, running
-     * @throws LimitExceededException when the tags are too long
-     * @throws io.gossip.spi.TransportException when it cannot listen at its address
+     * @param config the settings
+     * @param tags the member's tags, at most 512 bytes when encoded
+     * @param listener receives membership changes, events and queries
+     * @return the running member
+     * @throws LimitExceededException if the tags are too long
+     * @throws io.gossip.spi.TransportException if the address cannot be bound
      */
     public static SerfNode start(
             final MemberlistConfig config, final Map<String, String> tags, final SerfListener listener) {
@@ -63,7 +63,7 @@ public final class SerfNode extends ClusterNode {
 
     @Override
     ClusterMember view(final SwimMember member) {
-        return Views.tagged(member, layer.hasLeft(member));
+        return MemberViews.tagged(member, layer.hasLeft(member));
     }
 
     /**
@@ -80,12 +80,12 @@ public final class SerfNode extends ClusterNode {
     }
 
     /**
-     * Sends an event to all members, this one among them.
+     * Sends an event to all members, including this one.
      *
-     * @param name of the event
-     * @param payload its contents
-     * @param coalesce whether members may take only the last of several with this name
-     * @throws LimitExceededException when it does not fit into a packet
+     * @param name the name of the event
+     * @param payload the payload
+     * @param coalesce whether members may deliver only the latest of several events with this name
+     * @throws LimitExceededException if the event does not fit into a packet
      */
     public void sendEvent(final String name, final byte[] payload, final boolean coalesce) {
         Arguments.notNull(name, "name");
@@ -101,13 +101,13 @@ public final class SerfNode extends ClusterNode {
     }
 
     /**
-     * Sends a query to all members, this one among them. Does not wait for the answers.
+     * Sends a query to all members, including this one, without waiting for the responses.
      *
-     * @param name of the query
-     * @param payload its contents
-     * @param timeout how long answers are taken, 1 ms to 1 hour
-     * @return completed then, or when this member ends, with the answers by name of the member
-     * @throws LimitExceededException when it does not fit into a packet
+     * @param name the name of the query
+     * @param payload the payload
+     * @param timeout how long responses are collected, 1 ms to 1 hour
+     * @return the responses by member name, completed after the timeout or when this member stops
+     * @throws LimitExceededException if the query does not fit into a packet
      */
     public CompletableFuture<Map<String, byte[]>> query(
             final String name, final byte[] payload, final Duration timeout) {
@@ -131,34 +131,34 @@ public final class SerfNode extends ClusterNode {
     private record Handler(SerfListener listener) implements SerfHandler {
         @Override
         public void onJoin(final SwimMember member) {
-            Views.tell(() -> listener.onJoin(Views.tagged(member, false)));
+            MemberViews.callListener(() -> listener.onJoin(MemberViews.tagged(member, false)));
         }
 
         @Override
         public void onUpdate(final SwimMember member) {
-            Views.tell(() -> listener.onUpdate(Views.tagged(member, false)));
+            MemberViews.callListener(() -> listener.onUpdate(MemberViews.tagged(member, false)));
         }
 
         @Override
         public void onLeave(final SwimMember member, final boolean left) {
-            Views.tell(() -> listener.onLeave(Views.tagged(member, left)));
+            MemberViews.callListener(() -> listener.onLeave(MemberViews.tagged(member, left)));
         }
 
         @Override
         public void onEvent(final String name, final Bytes payload) {
-            Views.tell(() -> listener.onEvent(name, payload.toArray()));
+            MemberViews.callListener(() -> listener.onEvent(name, payload.toArray()));
         }
 
         @Override
         public void onKeys(final SwimKeyRing keys) {
-            Views.tell(() ->
+            MemberViews.callListener(() ->
                     listener.onKeys(keys.keys().stream().map(Bytes::toArray).toList()));
         }
 
         @Override
         public Bytes onQuery(final String name, final Bytes payload) {
             final Bytes[] answer = {null};
-            Views.tell(() -> answer[0] =
+            MemberViews.callListener(() -> answer[0] =
                     listener.onQuery(name, payload.toArray()).map(Bytes::of).orElse(null));
             return answer[0];
         }

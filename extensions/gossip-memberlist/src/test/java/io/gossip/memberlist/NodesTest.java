@@ -34,7 +34,7 @@ class NodesTest {
     private static final byte[] NEXT_KEY = bytes("0123456789abcdef");
 
     /** Writes down what it hears, in words. */
-    private static final class Heard implements SerfListener, MessageListener {
+    private static final class RecentMessages implements SerfListener, MessageListener {
         private final BlockingQueue<String> words = new LinkedBlockingQueue<>();
 
         /** Waits for these words, and drops what came before them. */
@@ -87,9 +87,9 @@ class NodesTest {
 
     @Test
     void shouldTellAndAskEachOtherInAClusterOfSerf() throws Exception {
-        final Heard heard = new Heard();
+        final RecentMessages heard = new RecentMessages();
         try (SerfNode a = SerfNode.start(named("a").build(), Map.of("role", "x"), heard);
-                SerfNode b = SerfNode.start(named("b").build(), Map.of(), new Heard())) {
+                SerfNode b = SerfNode.start(named("b").build(), Map.of(), new RecentMessages())) {
             assertEquals(1, b.join(List.of(a.address())));
             heard.await("join b");
             b.sendEvent("deploy", bytes("1"), false);
@@ -113,14 +113,15 @@ class NodesTest {
 
     @Test
     void shouldSendMessagesOfAnyLengthWhileKeysChange() throws Exception {
-        final Heard heard = new Heard();
+        final RecentMessages heard = new RecentMessages();
         final MemberlistConfig.Builder settings =
                 named("a").label("ring").keys(List.of(KEY)).intervals(GossipIntervals.local());
         try (MemberlistNode a = MemberlistNode.start(settings.build(), bytes("meta"), heard);
-                MemberlistNode stranger = MemberlistNode.start(named("c").build(), new byte[0], new Heard())) {
+                MemberlistNode stranger = MemberlistNode.start(named("c").build(), new byte[0], new RecentMessages())) {
             assertEquals(0, stranger.join(List.of(a.address())));
             assertTrue(a.dropped().get("another label") > 0);
-            try (MemberlistNode b = MemberlistNode.start(settings.name("b").build(), new byte[0], new Heard())) {
+            try (MemberlistNode b =
+                    MemberlistNode.start(settings.name("b").build(), new byte[0], new RecentMessages())) {
                 assertEquals(1, b.join(List.of(a.address())));
                 heard.await("join b");
                 b.send("a", new byte[10]);
@@ -142,8 +143,9 @@ class NodesTest {
     @Test
     void shouldMeetOverIpv6() {
         final MemberlistConfig.Builder settings = named("a").bind("[::1]:0");
-        try (MemberlistNode a = MemberlistNode.start(settings.build(), new byte[0], new Heard());
-                MemberlistNode b = MemberlistNode.start(settings.name("b").build(), new byte[0], new Heard())) {
+        try (MemberlistNode a = MemberlistNode.start(settings.build(), new byte[0], new RecentMessages());
+                MemberlistNode b =
+                        MemberlistNode.start(settings.name("b").build(), new byte[0], new RecentMessages())) {
             assertEquals(1, b.join(List.of(a.address())));
             assertEquals(a.address(), b.members().get(1).address());
         }
@@ -154,7 +156,7 @@ class NodesTest {
     void shouldLetNobodyWaitWhenItIsClosed() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             final NodeAddress seed = new NodeAddress("127.0.0.1", silent.getLocalPort());
-            final SerfNode node = SerfNode.start(named("a").build(), Map.of(), new Heard());
+            final SerfNode node = SerfNode.start(named("a").build(), Map.of(), new RecentMessages());
             final CompletableFuture<Map<String, byte[]>> answers = node.query("q", bytes("x"), Duration.ofHours(1));
             final CompletableFuture<Integer> joined = CompletableFuture.supplyAsync(() -> node.join(List.of(seed)));
             silent.accept().getInputStream().read();
@@ -166,7 +168,7 @@ class NodesTest {
 
     @Test
     void shouldSayWhatIsWrongAtTheStart() {
-        final Heard heard = new Heard();
+        final RecentMessages heard = new RecentMessages();
         assertThrows(
                 InvalidValueException.class,
                 () -> MemberlistConfig.builder().name("a").build());

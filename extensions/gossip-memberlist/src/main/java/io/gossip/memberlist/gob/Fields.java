@@ -3,7 +3,7 @@ package io.gossip.memberlist.gob;
 import java.time.Instant;
 import java.util.Map;
 
-/** Fields of a struct as it was read: one that is missing, or of another type, is zero. */
+/** Reads the fields of a decoded Go struct. A field that is missing or has another type yields the zero value. */
 final class Fields {
     private Fields() {}
 

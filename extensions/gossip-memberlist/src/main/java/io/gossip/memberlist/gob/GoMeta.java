@@ -5,13 +5,13 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * What a node of the Go library tells of itself, as the meta of its membership.
+ * The memberlist metadata of a libopenstorage/gossip node.
  *
- * @param clusterId nodes of another are not let in
- * @param gossipVersion likewise
- * @param id of the node
- * @param generation its life
- * @param lastUpdate when it was made
+ * @param clusterId the cluster id, which must match for a node to join
+ * @param gossipVersion the version, which must match too
+ * @param id the node id
+ * @param generation the node's generation number
+ * @param lastUpdate when the metadata was created
  */
 public record GoMeta(String clusterId, String gossipVersion, String id, long generation, Instant lastUpdate) {
     public Bytes encode() {
@@ -26,7 +26,7 @@ public record GoMeta(String clusterId, String gossipVersion, String id, long gen
         return GoTypes.defineMeta().message(value).toBytes();
     }
 
-    /** @return what a node tells, or null when it is none of the Go library */
+    /** Decodes metadata, or returns null if it is not a gob struct. */
     public static GoMeta decodeOrNull(final Bytes bytes) {
         if (!(GobReader.readOrNull(bytes) instanceof final Map<?, ?> fields)) {
             return null;

@@ -11,17 +11,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All that a node of the Go library publishes. Of several the one with the later time counts, by the clock of the node itself.
+ * The state that a libopenstorage/gossip node publishes. The record with the later timestamp wins.
  *
- * @param id of the node
- * @param generation its life
- * @param lastUpdate when it last wrote
- * @param status what it thinks of itself
- * @param values by key: text, {@code Long}, {@code Boolean} and {@link Bytes} both ways; what else Go has comes as map, list, {@code Double} or
- *     {@code Instant}
- * @param quorumMember whether it counts for the quorum
- * @param clusterDomain its failure domain
- * @param address where it is
+ * @param id the node id
+ * @param generation the node's generation number
+ * @param lastUpdate the time of the last write, by the owner's clock
+ * @param status the status that the node reports for itself
+ * @param values the values by key. {@code String}, {@code Long}, {@code Boolean} and {@link Bytes} can be encoded; decoding also
+ *     yields maps, lists, {@code Double} and {@code Instant}
+ * @param quorumMember whether the node counts for the quorum
+ * @param clusterDomain the node's failure domain
+ * @param address the node's address
  */
 public record GoRecord(
         String id,
@@ -37,7 +37,7 @@ public record GoRecord(
         values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
     }
 
-    /** @return the records as state of one exchange */
+    /** Encodes records as the user state of a push/pull exchange. */
     public static Bytes encode(final Collection<GoRecord> records) {
         final GobWriter value = new GobWriter().integer(GoTypes.RECORDS).uint(0).uint(records.size());
         for (final GoRecord node : records) {
@@ -55,7 +55,7 @@ public record GoRecord(
         return GoTypes.defineRecords().message(value).toBytes();
     }
 
-    /** @return the records of an exchange, as far as they can be read */
+    /** Decodes the user state of a push/pull exchange. Returns no records if it is malformed. */
     public static List<GoRecord> decode(final Bytes bytes) {
         final List<GoRecord> records = new ArrayList<>();
         if (GobReader.readOrNull(bytes) instanceof final Map<?, ?> nodes) {

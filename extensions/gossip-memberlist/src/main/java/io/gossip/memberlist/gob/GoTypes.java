@@ -3,7 +3,7 @@ package io.gossip.memberlist.gob;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The types of the Go library, with the numbers that it gives them itself. */
+/** The gob type definitions of the Go library, with the type ids that it uses. */
 final class GoTypes {
     static final int META = 65;
     static final int TIME = 66;

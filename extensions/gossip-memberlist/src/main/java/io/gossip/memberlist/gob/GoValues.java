@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Values of Go as the bytes that keys of this library read: text as UTF-8, integers as 8 bytes little endian, a boolean as one byte, bytes as they
- * are, and all else, structs above all, as text in JSON.
+ * Converts Go values to store values. Text becomes UTF-8, an integer 8 little-endian bytes, and a boolean one byte. Byte slices are
+ * unchanged, and all other types become JSON.
  */
 public final class GoValues {
     private GoValues() {}
 
-    /** @param value as {@link GoRecord} has it */
+    /** Converts a value of a {@link GoRecord}. */
     public static byte[] toBytes(final Object value) {
         if (value instanceof final String text) {
             return text.getBytes(StandardCharsets.UTF_8);

@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads what Go's {@code encoding/gob} has written, without knowing its types before: structs and maps become maps, slices and arrays lists,
- * integers {@code Long}, and so on. It never throws; what is malformed, too deep or too much is null.
+ * Decodes Go's {@code encoding/gob} without a schema. Structs and maps become maps, slices and arrays become lists, and integers
+ * become {@code Long}. It never throws, and returns null for input that is malformed, too deep or too large.
  */
 final class GobReader {
     private static final int MAX_DEPTH = 32;
 
-    /** Of all depths. Each may take a byte there and a hundred here. A value of a record takes four, so that 500,000 of them can be read. */
+    /** Bounds memory, because one input byte can become a hundred on the heap. A store value counts four times, so 500,000 fit. */
     private static final int MAX_VALUES = 1 << 21;
 
-    /** Some 2,000 years before and after 1970: no clock is further off. */
+    /** Accepts timestamps within about 2,000 years of 1970. */
     private static final long MAX_SECONDS = GobWriter.EPOCH_SECONDS;
 
     private static final int FIRST_USER_TYPE = 64;
 
-    /** A type as it was defined, with what its kind needs. */
+    /** A type definition from the stream. */
     private record Type(Kind kind, String name, List<String> fields, List<Integer> types) {}
 
     private enum Kind {
@@ -40,28 +40,28 @@ final class GobReader {
     private final Map<Integer, Type> types = new HashMap<>();
     private int position;
     private int valuesLeft = MAX_VALUES;
-    private boolean whole = true;
+    private boolean valid = true;
 
     private GobReader(final Bytes source) {
         bytes = source.toArray();
     }
 
-    /** @return the first value, or null */
+    /** Returns the first value of the stream, or null. */
     static Object readOrNull(final Bytes source) {
         final GobReader in = new GobReader(source);
         in.uint();
         final int type = in.typeId();
-        // What is no struct has a zero in front of it.
+        // A top-level value that is not a struct is preceded by a zero.
         final boolean isStruct = in.types.containsKey(type) && in.types.get(type).kind == Kind.STRUCT;
         if (!isStruct) {
             in.uint();
         }
         final Object value = in.value(type, 0);
-        return in.whole ? value : null;
+        return in.valid ? value : null;
     }
 
     private <T> T fail(final T instead) {
-        whole = false;
+        valid = false;
         position = bytes.length;
         return instead;
     }
@@ -105,9 +105,9 @@ final class GobReader {
         return new String(raw(), StandardCharsets.UTF_8);
     }
 
-    /** Takes in definitions, each of which is followed by the length of the rest, until a type is used. */
+    /** Reads type definitions and message lengths up to the next value, and returns the value's type id. */
     private int typeId() {
-        while (whole) {
+        while (valid) {
             final long id = integer();
             if (id >= 0) {
                 return (int) Math.min(id, Integer.MAX_VALUE);
@@ -142,14 +142,14 @@ final class GobReader {
                 used.add((int) integer());
             }
         });
-        if (uint() != 0 || !whole) {
+        if (uint() != 0 || !valid) {
             fail(null);
             return;
         }
         types.put(-negativeId, new Type(kind, name[0], fields, used));
     }
 
-    /** @return what a type is, by the step to the one field of its definition that is set */
+    /** Returns the kind of a type from the field delta of its definition, or null if it is unknown. */
     private static Kind kindOrNull(final long step) {
         return switch ((int) Math.min(step & Long.MAX_VALUE, Byte.MAX_VALUE)) {
             case 1 -> Kind.ARRAY;
@@ -162,7 +162,7 @@ final class GobReader {
     }
 
     private void defineFields(final List<String> fields, final List<Integer> used) {
-        for (long left = uint(); left != 0 && isWhole(); left--) {
+        for (long left = uint(); left != 0 && isValid(); left--) {
             final String[] name = {""};
             final int[] type = {0};
             fields(part -> {
@@ -177,9 +177,9 @@ final class GobReader {
         }
     }
 
-    private boolean isWhole() {
+    private boolean isValid() {
         valuesLeft--;
-        return valuesLeft >= 0 ? whole : fail(false);
+        return valuesLeft >= 0 ? valid : fail(false);
     }
 
     /** Reads the fields of a struct. */
@@ -189,14 +189,14 @@ final class GobReader {
 
     private void fields(final FieldReader reader) {
         int field = -1;
-        for (long step = uint(); step != 0 && isWhole(); step = uint()) {
+        for (long step = uint(); step != 0 && isValid(); step = uint()) {
             field = (int) Math.min(Short.MAX_VALUE, field + Math.min(step & Long.MAX_VALUE, Short.MAX_VALUE));
             reader.read(field);
         }
     }
 
     private Object value(final int type, final int depth) {
-        if (depth > MAX_DEPTH || !isWhole()) {
+        if (depth > MAX_DEPTH || !isValid()) {
             return fail(null);
         }
         return switch (type) {
@@ -248,14 +248,14 @@ final class GobReader {
             }
             case MAP -> {
                 final Map<Object, Object> map = new LinkedHashMap<>();
-                for (long left = uint(); left != 0 && isWhole() && type.types.size() == 2; left--) {
+                for (long left = uint(); left != 0 && isValid() && type.types.size() == 2; left--) {
                     map.put(value(type.types.get(0), depth + 1), value(type.types.get(1), depth + 1));
                 }
                 yield map;
             }
             case ARRAY, SLICE -> {
                 final List<Object> list = new ArrayList<>();
-                for (long left = uint(); left != 0 && isWhole() && !type.types.isEmpty(); left--) {
+                for (long left = uint(); left != 0 && isValid() && !type.types.isEmpty(); left--) {
                     list.add(value(type.types.get(0), depth + 1));
                 }
                 yield list;
@@ -263,7 +263,7 @@ final class GobReader {
         };
     }
 
-    /** What a type has written itself is known for times only. */
+    /** Decodes a type with a custom encoding. Only {@code Time} is interpreted. */
     private Object opaque(final Type type) {
         final byte[] raw = raw();
         if (!type.name.equals("Time") || raw.length < GobWriter.TIME_LENGTH) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.SortedMap;
 
 /**
- * Writes values as Go's {@code encoding/gob} does: numbers in as few bytes as they need, structs as steps from one field that is not zero to the
- * next, definitions of types before their first use.
+ * Encodes values in Go's {@code encoding/gob} format: variable-length integers, structs with field deltas, and type definitions
+ * before their first use.
  */
 final class GobWriter {
     static final int BOOL = 1;
@@ -27,7 +27,7 @@ final class GobWriter {
 
     static final int TIME_LENGTH = 15;
 
-    /** What a definition says of a type: one of these fields of it is set. */
+    /** The indexes of the fields of a type definition, of which exactly one is set. */
     private static final int STRUCT_DEFINITION = 2;
 
     private static final int MAP_DEFINITION = 3;
@@ -35,7 +35,7 @@ final class GobWriter {
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
 
-    /** A number without a sign: below 128 a byte, else the negated count of its bytes first. */
+    /** Writes an unsigned integer: one byte below 128, or else the negated byte count followed by the bytes. */
     GobWriter uint(final long value) {
         if (value >= 0 && value < 0x80) {
             out.write((int) value);
@@ -49,7 +49,7 @@ final class GobWriter {
         return this;
     }
 
-    /** A number with a sign, which becomes its lowest bit. */
+    /** Writes a signed integer, with the sign in the lowest bit. */
     GobWriter integer(final long value) {
         return uint(value < 0 ? ~value << 1 | 1 : value << 1);
     }
@@ -81,12 +81,12 @@ final class GobWriter {
         return Bytes.of(out.toByteArray());
     }
 
-    /** Appends what another writer has, with its length. */
+    /** Appends the content of another writer, prefixed by its length. */
     GobWriter message(final GobWriter content) {
         return bytes(content.toArray());
     }
 
-    /** @param fields ids of their types by name, in order */
+    /** Defines a struct from an ordered map of field names to type ids. */
     GobWriter defineStruct(final int id, final String name, final Map<String, Integer> fields) {
         final GobWriter definition = definition(id, name, STRUCT_DEFINITION);
         definition.uint(1).uint(fields.size());
@@ -101,7 +101,7 @@ final class GobWriter {
                 definition.uint(1).integer(key).uint(1).integer(element).uint(0).uint(0));
     }
 
-    /** A type that writes itself. */
+    /** Defines a type with a custom encoding. */
     GobWriter defineOpaque(final int id, final String name) {
         return message(definition(id, name, OPAQUE_DEFINITION).uint(0).uint(0));
     }
@@ -114,7 +114,7 @@ final class GobWriter {
         return definition.uint(1).text(name).uint(1).integer(id).uint(0);
     }
 
-    /** Values of any type by name: the name of each type, its id, and the value with its length. */
+    /** Writes a map of interface values, each with its type name, type id and length. */
     GobWriter values(final SortedMap<String, Object> values) {
         uint(values.size());
         values.forEach((key, value) -> text(key).any(value));
@@ -132,7 +132,7 @@ final class GobWriter {
         } else if (value instanceof final Bytes bytes) {
             text("[]uint8").integer(BYTES).message(single.bytes(bytes.toArray()));
         } else {
-            throw new IllegalArgumentException("no value for Go, type=" + value.getClass());
+            throw new IllegalArgumentException("the type cannot be encoded for Go, type=" + value.getClass());
         }
     }
 }

@@ -11,7 +11,7 @@ final class StructWriter {
         this.out = out;
     }
 
-    /** @return where the value of a field goes that is not zero */
+    /** Starts a field and returns the writer for its value. */
     GobWriter field(final int index) {
         out.uint(index - last);
         last = index;

@@ -38,22 +38,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the Go library builds on memberlist: every node has one record, which goes with each state exchange, and of two the one that was written
- * later by its node's clock counts. What the others publish, and whether they are there, goes into a store of this library.
+ * Implements the protocol of libopenstorage/gossip on top of memberlist. Each node has one record, which is sent in push/pull
+ * exchanges, and the later timestamp wins. The records and statuses of peers are copied into a {@link GossipStore}.
  */
 public final class GoLayer implements Layer {
     private static final Logger LOGGER = System.getLogger("io.gossip.memberlist");
 
     private final GossipStore store;
     private final StoreLimits limits;
-    private final Kinds kinds;
+    private final GoValueTypes valueTypes;
     private final InstantSource clock;
     private final long quorumTimeoutNs;
     private final Bytes meta;
     private final long generation;
-    /** When the record was written that is held of a node. */
+    /** The timestamp of each node's stored record. */
     private final Map<NodeId, Instant> written = new HashMap<>();
-    /** What was logged last of a node whose values are not all taken over. */
+    /** The last warning about each node's omitted values. */
     private final Map<NodeId, String> logged = new HashMap<>();
 
     private SwimNode node;
@@ -64,21 +64,23 @@ public final class GoLayer implements Layer {
     private boolean wasUnreadable;
 
     /**
-     * @param store without a network, for this node
-     * @param limits of that store
-     * @param kinds the types of its own values
-     * @param clock by which others judge what is newer
+     * Creates the layer.
+     *
+     * @param store this node's standalone store
+     * @param limits the limits of that store
+     * @param valueTypes the Go types of this node's values
+     * @param clock supplies the timestamps of this node's record
      * @param quorumTimeoutNs how long a lost quorum is only suspected
      */
     public GoLayer(
             final GossipStore store,
             final StoreLimits limits,
-            final Kinds kinds,
+            final GoValueTypes valueTypes,
             final InstantSource clock,
             final long quorumTimeoutNs) {
         this.store = store;
         this.limits = limits;
-        this.kinds = kinds;
+        this.valueTypes = valueTypes;
         this.clock = clock;
         this.quorumTimeoutNs = quorumTimeoutNs;
         final NodeMetaInfo info = store.metaInfo();
@@ -102,7 +104,7 @@ public final class GoLayer implements Layer {
         final GoMeta other = GoMeta.decodeOrNull(theirs);
         final NodeMetaInfo own = store.metaInfo();
         if (other == null || idOrNull(other.id()) == null) {
-            return "it is no node of the Go library";
+            return "it is not a node of the Go library";
         }
         if (!other.clusterId().equals(own.clusterId())) {
             return "it belongs to another cluster, clusterId='" + other.clusterId() + "' own='" + own.clusterId() + "'";
@@ -119,20 +121,20 @@ public final class GoLayer implements Layer {
 
     @Override
     public void onJoin(final SwimMember member) {
-        show(member);
+        updateStatus(member);
     }
 
     @Override
     public void onUpdate(final SwimMember member) {
-        show(member);
+        updateStatus(member);
     }
 
     @Override
     public void onLeave(final SwimMember member) {
-        show(member);
+        updateStatus(member);
     }
 
-    private void show(final SwimMember member) {
+    private void updateStatus(final SwimMember member) {
         final GoMeta of = GoMeta.decodeOrNull(member.meta());
         final NodeId id = of == null ? null : idOrNull(of.id());
         if (id == null || id.equals(store.nodeId())) {
@@ -141,16 +143,16 @@ public final class GoLayer implements Layer {
         try {
             store.updateNodeStatus(id, member.status().isGone() ? NodeStatus.DOWN : NodeStatus.UP);
         } catch (final UnknownNodeException notDeclared) {
-            return; // shown once it is
+            return; // onDeclared sets the status later
         }
     }
 
-    /** A node was declared: it is shown as what it is, if it is a member. */
+    /** Sets the status of a newly declared node that is already a member. */
     public void onDeclared(final NodeId id) {
         for (final SwimMember member : node.members()) {
             final GoMeta of = GoMeta.decodeOrNull(member.meta());
             if (of != null && of.id().equals(id.value()) && !member.status().isGone()) {
-                show(member);
+                updateStatus(member);
             }
         }
     }
@@ -160,7 +162,7 @@ public final class GoLayer implements Layer {
         return lostAtNs == Long.MAX_VALUE || isLostForGood ? Long.MAX_VALUE : lostAtNs + quorumTimeoutNs;
     }
 
-    /** Decides on this node's own status, by the quorum of those that were declared. */
+    /** Updates this node's status from the quorum of the declared nodes. */
     @Override
     public void run(final long nowNs) {
         final NodeStatus status;
@@ -196,12 +198,13 @@ public final class GoLayer implements Layer {
     @Override
     public Bytes localState(final boolean join) {
         final NodeInfo own = store.localNodeInfo(store.nodeId());
-        // Also without a write: others put the time at which they last saw its status change into what they hold of it.
+        // Advance the timestamp even without a write, because Go peers stamp their copy when this node's status
+        // changes.
         final Instant now = clock.instant();
         lastWrite = now.isAfter(lastWrite) ? now : lastWrite.plusNanos(1);
         final SortedMap<String, Object> values = new TreeMap<>();
-        own.entries()
-                .forEach((key, entry) -> entry.value().ifPresent(value -> values.put(key, kinds.toGo(key, value))));
+        own.entries().forEach((key, entry) -> entry.value()
+                .ifPresent(value -> values.put(key, valueTypes.toGo(key, value))));
         return GoRecord.encode(List.of(new GoRecord(
                 own.id().value(),
                 generation,
@@ -210,7 +213,7 @@ public final class GoLayer implements Layer {
                 values,
                 own.quorumMember(),
                 own.clusterDomain(),
-                // There they ping it to see whether a neighbour died alone, or with its whole domain.
+                // Go peers ping this address to distinguish the failure of a node from that of its domain.
                 node.self().endpoint().toText())));
     }
 
@@ -235,15 +238,15 @@ public final class GoLayer implements Layer {
                     && declared.contains(id)
                     && !id.equals(store.nodeId())
                     && !disputed.contains(record.id())
-                    && !isUnheard(record)
+                    && !isPlaceholder(record)
                     && record.lastUpdate().isAfter(written.getOrDefault(id, Instant.EPOCH))) {
                 written.put(id, record.lastUpdate());
-                hold(id, record);
+                storeRecord(id, record);
             }
         }
     }
 
-    /** @return ids under which the sender knows somebody else than is a member here: whoever wants that name is not let in with values, either */
+    /** Returns the ids for which the sender has a different address than the live member here. Their records may be an impostor's. */
     private Set<String> disputed(final List<SwimMemberState> members) {
         final Set<String> disputed = new HashSet<>();
         for (final SwimMemberState theirs : members) {
@@ -259,13 +262,13 @@ public final class GoLayer implements Layer {
         return disputed;
     }
 
-    /** So looks a node of which the sender knows no more than that it is declared. */
-    private static boolean isUnheard(final GoRecord record) {
+    /** Returns whether the record is a placeholder for a node that the sender has only declared. */
+    private static boolean isPlaceholder(final GoRecord record) {
         return record.generation() == 0 && record.values().isEmpty();
     }
 
-    /** The time of a record is a life of its own in the store, which then takes it whole. */
-    private void hold(final NodeId id, final GoRecord record) {
+    /** Stores a record. Its timestamp becomes the generation, so that it replaces the previous record entirely. */
+    private void storeRecord(final NodeId id, final GoRecord record) {
         final Map<String, NodeInfo.Entry> entries = new TreeMap<>();
         final List<String> refused = new ArrayList<>();
         record.values().forEach((key, value) -> {
@@ -283,14 +286,14 @@ public final class GoLayer implements Layer {
                         : "values=" + refused.size() + " first='" + refused.get(0) + "' maxValueLength="
                                 + limits.maxValueLength() + " maxKeysPerOwner=" + limits.maxKeysPerOwner()
                                 + ": raise the limits of its MemberlistConfig");
-        final Generation life = new Generation(
+        final Generation recordGeneration = new Generation(
                 record.lastUpdate().toEpochMilli(), record.lastUpdate().get(ChronoField.NANO_OF_SECOND));
         try {
             store.update(Map.of(
                     id,
                     new NodeInfo(
                             id,
-                            life,
+                            recordGeneration,
                             entries.size(),
                             0,
                             entries,
@@ -304,10 +307,10 @@ public final class GoLayer implements Layer {
         }
     }
 
-    /** Once, until there is something else to say. */
-    private void log(final NodeId id, final String what) {
-        if (!what.equals(logged.put(id, what)) && !what.isEmpty()) {
-            LOGGER.log(Level.WARNING, PlainText.of("not all values of a node are taken over, node=" + id + ' ' + what));
+    /** Logs a warning unless it repeats the previous one for this node. */
+    private void log(final NodeId id, final String details) {
+        if (!details.equals(logged.put(id, details)) && !details.isEmpty()) {
+            LOGGER.log(Level.WARNING, PlainText.of("some values of a node are omitted, node=" + id + ' ' + details));
         }
     }
 

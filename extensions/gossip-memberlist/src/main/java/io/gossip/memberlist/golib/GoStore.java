@@ -9,20 +9,20 @@ import io.gossip.spi.StoreLayer;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A store that remembers with which type own values are written, and tells of nodes that are declared. */
+/** A store layer that records the type of each written value, and reports newly declared nodes. */
 public final class GoStore extends StoreLayer {
-    private final Kinds kinds;
+    private final GoValueTypes valueTypes;
     private final Consumer<NodeId> onDeclared;
 
-    public GoStore(final GossipStore store, final Kinds kinds, final Consumer<NodeId> onDeclared) {
+    public GoStore(final GossipStore store, final GoValueTypes valueTypes, final Consumer<NodeId> onDeclared) {
         super(store);
-        this.kinds = kinds;
+        this.valueTypes = valueTypes;
         this.onDeclared = onDeclared;
     }
 
     private <T> StoreKey<T> noted(final StoreKey<T> key) {
         if (key != null) {
-            kinds.note(key);
+            valueTypes.note(key);
         }
         return key;
     }

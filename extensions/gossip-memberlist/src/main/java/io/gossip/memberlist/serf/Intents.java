@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Whether members mean to stay, by the latest that they have said. */
+/** Tracks the latest join or leave intent of each serf member. */
 final class Intents {
     private static final int MAX = 1 << 16;
 
@@ -20,7 +20,7 @@ final class Intents {
         }
     };
 
-    /** @return whether this is news */
+    /** Records an intent and returns whether it is newer than the known one. */
     boolean add(final String node, final long time, final boolean leaving) {
         final Intent known = byNode.get(node);
         if (known != null && time <= known.time) {

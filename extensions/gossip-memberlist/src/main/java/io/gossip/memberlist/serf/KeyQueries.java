@@ -8,7 +8,7 @@ import io.gossip.memberlist.wire.SwimKeyRing;
 import java.util.Base64;
 import java.util.List;
 
-/** What {@code serf keys} asks of all members: to install a key, to encrypt with it, to remove one, to list all. */
+/** Handles the queries of {@code serf keys}, which install, use, remove and list encryption keys. */
 final class KeyQueries {
     private static final int REQUEST = 7;
     private static final int RESPONSE = 8;
@@ -17,16 +17,21 @@ final class KeyQueries {
 
     private KeyQueries() {}
 
-    /** @return the answer to one of these, or null when it is another */
+    /** Returns the response, or null if this is not a key query. */
     static Bytes answerOrNull(final String name, final Bytes payload, final SwimNode node) {
         final SwimKeyRing ring = node.keys();
         final Bytes key = key(payload);
         return switch (name) {
             case "_serf_install-key" ->
-                answer(use(node, ring.with(key), SwimKeyRing.isKeyLength(key.length()), "no key has this length"));
+                answer(use(
+                        node,
+                        ring.with(key),
+                        SwimKeyRing.isKeyLength(key.length()),
+                        "a key must have 16, 24 or 32 bytes"));
             case "_serf_use-key" ->
                 answer(use(node, ring.encryptingWith(key), ring.keys().contains(key), "not installed"));
-            case "_serf_remove-key" -> answer(use(node, ring.without(key), !isFirst(ring, key), "still encrypts"));
+            case "_serf_remove-key" ->
+                answer(use(node, ring.without(key), !isFirst(ring, key), "the primary key cannot be removed"));
             case "_serf_list-keys" -> encode(!ring.isEmpty(), ring.isEmpty() ? NOT_ENCRYPTED : DONE, ring.keys());
             default -> null;
         };
@@ -36,7 +41,7 @@ final class KeyQueries {
         return !ring.isEmpty() && ring.keys().get(0).equals(key);
     }
 
-    /** @return what is wrong, or nothing when it is done */
+    /** Applies the new keys if that is allowed. Returns the error message, or an empty string on success. */
     private static String use(
             final SwimNode node, final SwimKeyRing next, final boolean isAllowed, final String refusal) {
         if (node.keys().isEmpty()) {
@@ -55,14 +60,14 @@ final class KeyQueries {
         }
         final MsgPackReader in = new MsgPackReader(payload, 1);
         Bytes key = Bytes.EMPTY;
-        for (long left = in.readMap(); left > 0 && in.isWhole(); left--) {
+        for (long left = in.readMap(); left > 0 && in.isValid(); left--) {
             if (in.readText().equals("Key")) {
                 key = in.readBytes();
             } else {
                 in.skip();
             }
         }
-        return in.isWhole() ? key : Bytes.EMPTY;
+        return in.isValid() ? key : Bytes.EMPTY;
     }
 
     private static Bytes answer(final String problem) {

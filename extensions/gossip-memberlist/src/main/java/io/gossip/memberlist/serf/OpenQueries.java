@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Questions of this member that are still open, and what came in answer. */
+/** Collects the responses to this member's queries until they time out. */
 final class OpenQueries {
-    /** Answers of one query; whoever asks for more has too large a cluster to ask all. */
+    /** Maximum number of responses to one query. */
     private static final int MAX_ANSWERS = 1 << 16;
 
     private record Open(long time, long deadlineNs, Map<String, Bytes> answers, Consumer<Map<String, Bytes>> onEnd) {}

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Serf's messages as bytes: a type, then a map of fields by name. */
+/** Encodes and decodes serf messages, which consist of a type byte and a msgpack map. */
 final class SerfCodec {
     private static final int LEAVE = 0;
     private static final int JOIN = 1;
@@ -98,7 +98,7 @@ final class SerfCodec {
                 .forEach((node, time) -> out.text(node).integer(time));
     }
 
-    /** @return the message, or null when it is none that is known */
+    /** Returns the message, or null if it is malformed or has an unknown type. */
     static SerfMessage decodeOrNull(final Bytes bytes) {
         if (bytes.isEmpty()) {
             return null;
@@ -106,14 +106,14 @@ final class SerfCodec {
         final MsgPackReader in = new MsgPackReader(bytes, 1);
         final Fields fields = new Fields();
         fields.read(in);
-        return in.isWhole() ? fields.messageOrNull(bytes.byteAt(0)) : null;
+        return in.isValid() ? fields.messageOrNull(bytes.byteAt(0)) : null;
     }
 
-    /** The fields of all messages: none means two things. */
+    /** The union of the fields of all message types. */
     private static final class Fields {
         private static final int MAX_PORT = 0xFFFF;
 
-        /** Of all lists together: an element may take a byte there and a hundred here. */
+        /** Bounds the elements of all lists together, because one input byte can become a hundred on the heap. */
         private int elementsLeft = 1 << 16;
 
         private final Map<String, Long> statusTimes = new TreeMap<>();
@@ -138,7 +138,7 @@ final class SerfCodec {
         private boolean coalesce;
 
         private void read(final MsgPackReader in) {
-            for (long pairs = in.readMap(); pairs > 0 && in.isWhole(); pairs--) {
+            for (long pairs = in.readMap(); pairs > 0 && in.isValid(); pairs--) {
                 switch (in.readText()) {
                     case "LTime" -> time = in.readLong(Long.MAX_VALUE);
                     case "EventLTime" -> eventTime = in.readLong(Long.MAX_VALUE);
@@ -160,7 +160,7 @@ final class SerfCodec {
                     case "LeftMembers" -> left = readList(in, in::readText);
                     case "Events" -> events = readList(in, () -> readEvents(in));
                     case "StatusLTimes" -> {
-                        for (long members = in.readMap(); members > 0 && isWhole(in); members--) {
+                        for (long members = in.readMap(); members > 0 && isValid(in); members--) {
                             statusTimes.put(in.readText(), in.readLong(Long.MAX_VALUE));
                         }
                     }
@@ -171,24 +171,24 @@ final class SerfCodec {
 
         private <T> List<T> readList(final MsgPackReader in, final Supplier<T> element) {
             final List<T> elements = new ArrayList<>();
-            for (long more = in.readList(); more > 0 && isWhole(in); more--) {
+            for (long more = in.readList(); more > 0 && isValid(in); more--) {
                 elements.add(element.get());
             }
             return elements;
         }
 
-        private boolean isWhole(final MsgPackReader in) {
+        private boolean isValid(final MsgPackReader in) {
             elementsLeft--;
             if (elementsLeft < 0) {
                 in.fail();
             }
-            return in.isWhole();
+            return in.isValid();
         }
 
         private EventsAt readEvents(final MsgPackReader in) {
             long at = 0;
             List<PastEvent> past = List.of();
-            for (long pairs = in.readMap(); pairs > 0 && in.isWhole(); pairs--) {
+            for (long pairs = in.readMap(); pairs > 0 && in.isValid(); pairs--) {
                 switch (in.readText()) {
                     case "LTime" -> at = in.readLong(Long.MAX_VALUE);
                     case "Events" -> past = readList(in, () -> readEvent(in));
@@ -201,7 +201,7 @@ final class SerfCodec {
         private static PastEvent readEvent(final MsgPackReader in) {
             String event = "";
             Bytes with = Bytes.EMPTY;
-            for (long pairs = in.readMap(); pairs > 0 && in.isWhole(); pairs--) {
+            for (long pairs = in.readMap(); pairs > 0 && in.isValid(); pairs--) {
                 switch (in.readText()) {
                     case "Name" -> event = in.readText();
                     case "Payload" -> with = in.readBytes();

@@ -4,17 +4,13 @@ import io.gossip.memberlist.swim.SwimMember;
 import io.gossip.memberlist.wire.Bytes;
 import io.gossip.memberlist.wire.SwimKeyRing;
 
-/** Hears what happens in a serf cluster. */
+/** Receives membership changes, events and queries from a {@link SerfLayer}. */
 public interface SerfHandler {
     void onJoin(SwimMember member);
 
     void onUpdate(SwimMember member);
 
-    /**
-     * A member is gone.
-     *
-     * @param left whether it meant to; else it has failed
-     */
+    /** Called when a member has left gracefully or, if {@code left} is false, has failed. */
     void onLeave(SwimMember member, boolean left);
 
     void onEvent(String name, Bytes payload);
@@ -22,6 +18,6 @@ public interface SerfHandler {
     /** An operator has changed the keys. */
     void onKeys(SwimKeyRing keys);
 
-    /** @return the answer, or null for none */
+    /** Returns the response, or null to send none. */
     Bytes onQuery(String name, Bytes payload);
 }

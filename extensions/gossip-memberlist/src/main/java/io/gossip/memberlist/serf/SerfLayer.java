@@ -21,11 +21,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** What serf builds on memberlist: tags, events, queries, and members that say that they leave. */
+/** Implements serf on top of memberlist: tags, user events, queries, and join and leave intents. */
 public final class SerfLayer implements Layer {
     private static final Bytes VERSIONS = Bytes.of(new byte[] {2, 5, 5});
 
-    /** Queries of serf itself begin with this. */
+    /** The name prefix of serf's internal queries. */
     private static final String INTERNAL = "_serf_";
 
     private final SerfHandler handler;
@@ -33,14 +33,14 @@ public final class SerfLayer implements Layer {
     private final LamportClock clock = new LamportClock();
     private final LamportClock eventClock = new LamportClock();
     private final LamportClock queryClock = new LamportClock();
-    private final Heard<PastEvent> events = new Heard<>();
-    private final Heard<Long> queries = new Heard<>();
+    private final RecentMessages<PastEvent> events = new RecentMessages<>();
+    private final RecentMessages<Long> queries = new RecentMessages<>();
     private final Intents intents = new Intents();
     private final OpenQueries open = new OpenQueries();
     private Map<String, String> tags;
     private SwimNode node;
     private boolean leaving;
-    private boolean hasMet;
+    private boolean hasJoined;
 
     public SerfLayer(final Map<String, String> tags, final SerfHandler handler, final RandomGenerator random) {
         this.tags = Map.copyOf(tags);
@@ -53,7 +53,7 @@ public final class SerfLayer implements Layer {
         node = value;
     }
 
-    /** Has other tags from the next {@link SwimNode#announce} on. */
+    /** Sets the tags that the next {@link SwimNode#announce} publishes. */
     public void setTags(final Map<String, String> value) {
         tags = Map.copyOf(value);
     }
@@ -72,11 +72,11 @@ public final class SerfLayer implements Layer {
         return node.self().name();
     }
 
-    private void tell(final SerfMessage message) {
+    private void broadcast(final SerfMessage message) {
         node.broadcast("", SerfCodec.encode(message));
     }
 
-    /** @return whether a member that is gone has told serf's members that it would go; the good-bye of memberlist alone is none to them */
+    /** Returns whether the member has sent a leave intent. Without one, serf treats even a memberlist leave as a failure. */
     public boolean hasLeft(final SwimMember member) {
         return intents.isLeaving(member.name());
     }
@@ -101,32 +101,32 @@ public final class SerfLayer implements Layer {
         leaving = true;
         final long time = clock.next();
         intents.add(self(), time, true);
-        tell(new LeaveIntent(time, self(), false));
+        broadcast(new LeaveIntent(time, self(), false));
     }
 
-    /** Says that this member has come, or that it stays after all. */
+    /** Broadcasts a join intent, which also refutes an earlier leave intent. */
     private void announceJoin() {
         final long time = clock.next();
         intents.add(self(), time, false);
-        tell(new JoinIntent(time, self()));
+        broadcast(new JoinIntent(time, self()));
     }
 
     @Override
     public void onMessage(final Bytes body, final long nowNs) {
         final SerfMessage message = SerfCodec.decodeOrNull(body);
-        boolean isNews = false;
+        boolean isNew = false;
         if (message instanceof final LeaveIntent leave) {
-            isNews = onLeaveIntent(leave);
+            isNew = onLeaveIntent(leave);
         } else if (message instanceof final JoinIntent join) {
-            isNews = onJoinIntent(join.node(), join.time());
+            isNew = onJoinIntent(join.node(), join.time());
         } else if (message instanceof final UserEvent event) {
-            isNews = onEvent(event.time(), new PastEvent(event.name(), event.payload()));
+            isNew = onEvent(event.time(), new PastEvent(event.name(), event.payload()));
         } else if (message instanceof final Query query) {
-            isNews = onQuery(query) && (query.flags() & Query.NO_BROADCAST) == 0;
+            isNew = onQuery(query) && (query.flags() & Query.NO_BROADCAST) == 0;
         } else if (message instanceof final Response response) {
             open.onResponse(response);
         }
-        if (isNews) {
+        if (isNew) {
             node.broadcast("", body);
         }
     }
@@ -134,18 +134,17 @@ public final class SerfLayer implements Layer {
     private boolean onLeaveIntent(final LeaveIntent leave) {
         clock.witness(leave.time());
         if (leave.node().equals(self())) {
-            // What it says itself comes back from others; what it said in an earlier life is over, which is denied
-            // once.
+            // While leaving, this is an echo. Otherwise it predates a restart and is refuted once.
             if (!leaving && intents.add(self(), leave.time(), true)) {
                 announceJoin();
             }
             return false;
         }
-        final boolean isNews = intents.add(leave.node(), leave.time(), true);
-        if (isNews) {
+        final boolean isNew = intents.add(leave.node(), leave.time(), true);
+        if (isNew) {
             node.changed();
         }
-        return isNews;
+        return isNew;
     }
 
     private boolean onJoinIntent(final String member, final long time) {
@@ -167,7 +166,7 @@ public final class SerfLayer implements Layer {
         if (!queries.add(query.time(), query.id())) {
             return false;
         }
-        if (!Filters.match(query.filters(), self(), tags)) {
+        if (!QueryFilters.match(query.filters(), self(), tags)) {
             return true;
         }
         if ((query.flags() & Query.ACK) != 0) {
@@ -200,26 +199,21 @@ public final class SerfLayer implements Layer {
         }
     }
 
-    /**
-     * Tells an event to all members, this one among them.
-     *
-     * @return whether it is short enough
-     */
+    /** Sends an event to all members, including this one. Returns false if it does not fit into a packet. */
     public boolean sendEvent(final String name, final Bytes payload, final boolean coalesce) {
         final UserEvent event = new UserEvent(eventClock.time(), name, payload, coalesce);
         if (!node.fits(SerfCodec.encode(event))) {
             return false;
         }
         onEvent(event.time(), new PastEvent(name, payload));
-        tell(event);
+        broadcast(event);
         return true;
     }
 
     /**
-     * Asks all members, this one among them.
+     * Sends a query to all members, including this one. Returns false if it does not fit into a packet.
      *
-     * @param onEnd gets the answers by member when the time is over
-     * @return whether the question is short enough
+     * @param onEnd receives the responses by member after the timeout
      */
     public boolean sendQuery(
             final String name,
@@ -235,7 +229,7 @@ public final class SerfLayer implements Layer {
         }
         open.add(id, query.time(), nowNs + timeoutNs, onEnd);
         onQuery(query);
-        tell(query);
+        broadcast(query);
         return true;
     }
 
@@ -273,12 +267,12 @@ public final class SerfLayer implements Layer {
         if (!(SerfCodec.decodeOrNull(exchanged.userState()) instanceof final State state)) {
             return;
         }
-        // No message has these times yet.
+        // The state holds the next time of each clock, which no message has used yet.
         clock.witness(state.time() - 1);
         eventClock.witness(state.eventTime() - 1);
         queryClock.witness(state.queryTime() - 1);
-        if (!hasMet) {
-            hasMet = true;
+        if (!hasJoined) {
+            hasJoined = true;
             events.ignoreBefore(state.eventTime());
             queries.ignoreBefore(state.queryTime());
             announceJoin();

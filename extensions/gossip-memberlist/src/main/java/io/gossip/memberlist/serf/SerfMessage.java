@@ -5,35 +5,35 @@ import io.gossip.memberlist.wire.SwimEndpoint;
 import java.util.List;
 import java.util.Map;
 
-/** What serf's members tell each other on top of memberlist. Times are Lamport times. */
+/** The messages that serf sends on top of memberlist. All times are Lamport times. */
 public sealed interface SerfMessage {
     /**
-     * A member is about to leave: its end is no failure.
+     * Announces a graceful leave.
      *
-     * @param prune whether it shall be forgotten at once
+     * @param prune whether the member should be removed immediately
      */
     record LeaveIntent(long time, String node, boolean prune) implements SerfMessage {}
 
-    /** A member has come. */
+    /** Announces a join. */
     record JoinIntent(long time, String node) implements SerfMessage {}
 
     /**
      * An event for all members.
      *
-     * @param coalesce whether only the last of its name counts, when several come at once
+     * @param coalesce whether receivers may deliver only the latest event with this name
      */
     record UserEvent(long time, String name, Bytes payload, boolean coalesce) implements SerfMessage {}
 
     /**
-     * A question to all members, or to those that its filters choose.
+     * A query to all members that match its filters.
      *
-     * @param id of the question, with its time
-     * @param source where answers go
-     * @param sourceNode who asks
-     * @param filters each a type and its contents
+     * @param id identifies the query, together with the time
+     * @param source the address for responses
+     * @param sourceNode the name of the sender
+     * @param filters the encoded filters
      * @param flags {@link #ACK} and {@link #NO_BROADCAST}
-     * @param relayFactor over how many others answers go as well
-     * @param timeoutNs how long answers are waited for
+     * @param relayFactor the number of members through which responses are also relayed
+     * @param timeoutNs how long the sender collects responses
      */
     record Query(
             long time,
@@ -47,10 +47,10 @@ public sealed interface SerfMessage {
             String name,
             Bytes payload)
             implements SerfMessage {
-        /** Whoever gets it shall say so. */
+        /** Requests an acknowledgement from each receiver. */
         static final long ACK = 1;
 
-        /** It is not to be passed on. */
+        /** Prevents receivers from rebroadcasting the query. */
         static final long NO_BROADCAST = 2;
 
         public Query {
@@ -58,18 +58,18 @@ public sealed interface SerfMessage {
         }
     }
 
-    /** The answer to a question, or just the word that it has arrived. */
+    /** A response to a query, or an acknowledgement of it. */
     record Response(long time, long id, String from, boolean ack, Bytes payload) implements SerfMessage {}
 
     /**
-     * What goes with memberlist's state exchange.
+     * Serf's part of a push/pull exchange.
      *
-     * @param time of members
-     * @param statusTimes when members came or left
-     * @param left who has left
-     * @param eventTime of events
-     * @param events the last events by their time, with {@link EventsAt#NONE} in free places
-     * @param queryTime of queries
+     * @param time the membership clock
+     * @param statusTimes the time of each member's latest intent
+     * @param left the members that have left
+     * @param eventTime the event clock
+     * @param events the recent events, with {@link EventsAt#NONE} in unused slots
+     * @param queryTime the query clock
      */
     record State(
             long time,

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The tags of a member, which are its meta: {@code ff}, then a map of texts. Without {@code ff} the whole is the value of the tag {@code role}. */
+/** Encodes serf tags as member metadata: the byte {@code ff} and a map of strings. Metadata without that byte is the tag {@code role}. */
 public final class Tags {
     private static final int MAGIC = 0xFF;
 
@@ -19,7 +19,7 @@ public final class Tags {
         return out.toBytes();
     }
 
-    /** @return the tags; none where there is nothing that can be read */
+    /** Returns the tags, or an empty map if the metadata is malformed. */
     public static SortedMap<String, String> decode(final Bytes meta) {
         final SortedMap<String, String> tags = new TreeMap<>();
         if (meta.isEmpty()) {
@@ -30,9 +30,9 @@ public final class Tags {
             return tags;
         }
         final MsgPackReader in = new MsgPackReader(meta, 1);
-        for (long left = in.readMap(); left > 0 && in.isWhole(); left--) {
+        for (long left = in.readMap(); left > 0 && in.isValid(); left--) {
             tags.put(in.readText(), in.readText());
         }
-        return in.isWhole() ? tags : new TreeMap<>();
+        return in.isValid() ? tags : new TreeMap<>();
     }
 }

@@ -19,14 +19,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** All open connections of a member. Whoever holds one without using it loses it after a while. */
+/** Accepts, opens and times out the TCP connections of a member. */
 final class Connections {
     private static final int MAX_INCOMING = 128;
 
-    /** Room for so many of the longest messages at once. */
+    /** The receive budget, in messages of the maximum length. */
     private static final long BUDGET_IN_MESSAGES = 3;
 
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long INCOMING_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final byte[] NOTHING = {};
 
     private final Selector selector;
@@ -34,11 +34,11 @@ final class Connections {
     private final StreamLimits limits;
     private final Set<SwimConnection> open = new LinkedHashSet<>();
     private final ReceiveBudget budget;
-    /** Who could not even dial. */
+    /** The handlers of connections that failed immediately. */
     private final Queue<AnswerHandler> failed = new ArrayDeque<>();
 
     private int incoming;
-    /** Of the socket that others connect to, while nobody is let in. */
+    /** The key of the server socket while accepting is paused, or null. */
     private SelectionKey paused;
 
     Connections(final Selector selector, final ServerSocketChannel server, final StreamLimits limits) {
@@ -48,7 +48,7 @@ final class Connections {
         budget = new ReceiveBudget(BUDGET_IN_MESSAGES * limits.maxLength());
     }
 
-    /** @param key of the socket that others connect to */
+    /** Accepts the pending connections of the server socket, whose key is given. */
     void accept(final SelectionKey key, final long nowNs) {
         try {
             for (SocketChannel channel = server.accept(); channel != null; channel = server.accept()) {
@@ -56,12 +56,12 @@ final class Connections {
                     channel.close();
                 } else {
                     final SelectionKey accepted = register(channel, SelectionKey.OP_READ);
-                    open.add(new SwimConnection(accepted, limits, budget, nowNs + PATIENCE_NS, NOTHING, null));
+                    open.add(new SwimConnection(accepted, limits, budget, nowNs + INCOMING_TIMEOUT_NS, NOTHING, null));
                     incoming++;
                 }
             }
         } catch (final IOException e) {
-            // No descriptors are left, as a rule. To look again at once would only take all time of the processor.
+            // The usual cause is a lack of file descriptors. Retrying immediately would spin.
             key.interestOps(0);
             paused = key;
         }
@@ -72,7 +72,7 @@ final class Connections {
         return channel.register(selector, operations);
     }
 
-    /** Dials, and tells the handler later how it ended, also when it cannot even be tried. */
+    /** Opens a connection. The handler is always called later, even after an immediate failure. */
     void dial(final SocketAddress to, final byte[] request, final long deadlineNs, final AnswerHandler handler) {
         try {
             tryDial(to, request, deadlineNs, handler);
@@ -116,7 +116,7 @@ final class Connections {
                 : open.stream().mapToLong(SwimConnection::deadlineNs).min().orElse(Long.MAX_VALUE);
     }
 
-    /** Ends what has taken too long. */
+    /** Closes connections that have timed out, and resumes accepting. */
     void expire(final long nowNs) {
         if (paused != null) {
             paused.interestOps(SelectionKey.OP_ACCEPT);
@@ -125,7 +125,7 @@ final class Connections {
         end(nowNs, connection -> connection.deadlineNs() <= nowNs);
     }
 
-    /** Ends all of them; whoever waits for an answer hears that there is none. */
+    /** Closes all connections and notifies their handlers. */
     void close(final long nowNs) {
         end(nowNs, connection -> true);
     }

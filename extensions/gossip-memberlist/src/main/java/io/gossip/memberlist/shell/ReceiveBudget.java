@@ -1,6 +1,6 @@
 package io.gossip.memberlist.shell;
 
-/** How much all connections together may keep of messages that are not whole yet. */
+/** Limits the total memory that all connections use for incomplete messages. */
 final class ReceiveBudget {
     private long left;
 
@@ -8,7 +8,7 @@ final class ReceiveBudget {
         left = length;
     }
 
-    /** @return whether there was room for so many more bytes */
+    /** Reserves bytes and returns whether they were available. */
     boolean take(final int length) {
         if (length > left) {
             return false;

@@ -9,15 +9,16 @@ import java.nio.channels.ServerSocketChannel;
 
 /** UDP and TCP on one port. */
 record Sockets(DatagramChannel datagrams, ServerSocketChannel server) {
-    /** What arrives while the process stands still waits here, among it what others say of this member. */
+    /** Buffers packets during a pause of the process, including suspicions that it must refute. */
     private static final int RECEIVE_BUFFER_LENGTH = 1 << 20;
 
     /** A port that is free for one protocol may be in use for the other. */
     private static final int TRIES = 20;
 
     /**
-     * @param bind port 0 for any that is free
-     * @throws TransportException when both cannot be had
+     * Binds both sockets. Port 0 picks a free port.
+     *
+     * @throws TransportException if either cannot be bound
      */
     static Sockets open(final InetSocketAddress bind) {
         for (int tries = bind.getPort() == 0 ? TRIES : 1; ; tries--) {
@@ -34,7 +35,7 @@ record Sockets(DatagramChannel datagrams, ServerSocketChannel server) {
     private static Sockets tryOpen(final InetSocketAddress bind) throws IOException {
         final ServerSocketChannel server = ServerSocketChannel.open();
         try {
-            // One that has ended just now leaves the port in a state in which it can be had only like this.
+            // Permits a restart while old connections are in TIME_WAIT.
             server.setOption(StandardSocketOptions.SO_REUSEADDR, true);
             server.bind(bind).configureBlocking(false);
             final int port = ((InetSocketAddress) server.getLocalAddress()).getPort();

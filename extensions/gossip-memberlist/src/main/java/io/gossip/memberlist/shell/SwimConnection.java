@@ -20,30 +20,30 @@ final class SwimConnection {
     private final StreamScanner scanner;
     private final ReceiveBudget budget;
     private final long deadlineNs;
-    /** Of the side that dialled; null on the other. */
-    private final AnswerHandler asker;
+    /** The response handler of an outgoing connection, or null for an incoming one. */
+    private final AnswerHandler handler;
 
-    /** What is above its first length is taken from the budget. */
+    /** Growth beyond the initial length is charged to the budget. */
     private byte[] received = new byte[FIRST_LENGTH];
 
     private int length;
     private ByteBuffer unsent;
 
-    /** @param key of the channel, for which this is attached to it */
+    /** Creates a connection and attaches it to the channel's selection key. */
     SwimConnection(
             final SelectionKey key,
             final StreamLimits limits,
             final ReceiveBudget budget,
             final long deadlineNs,
             final byte[] request,
-            final AnswerHandler asker) {
+            final AnswerHandler handler) {
         this.key = key;
         this.channel = (SocketChannel) key.channel();
         this.budget = budget;
         this.scanner = new StreamScanner(limits);
         this.deadlineNs = deadlineNs;
         this.unsent = ByteBuffer.wrap(request);
-        this.asker = asker;
+        this.handler = handler;
         key.attach(this);
     }
 
@@ -52,14 +52,10 @@ final class SwimConnection {
     }
 
     boolean isIncoming() {
-        return asker == null;
+        return handler == null;
     }
 
-    /**
-     * Goes on as far as it can without waiting.
-     *
-     * @return whether it is over
-     */
+    /** Performs the I/O that is possible without blocking, and returns whether the exchange is finished. */
     boolean work(final SwimNode node, final long nowNs) {
         try {
             if (key.isConnectable() && !channel.finishConnect()) {
@@ -80,7 +76,7 @@ final class SwimConnection {
         }
     }
 
-    /** @return whether a message is whole, or never will be */
+    /** Reads the available bytes, and returns whether the message is complete or can no longer be completed. */
     private boolean read() throws IOException {
         while (true) {
             if (length == received.length) {
@@ -110,7 +106,7 @@ final class SwimConnection {
         return !unsent.hasRemaining();
     }
 
-    /** Closes it, whatever its state. */
+    /** Closes the channel and releases its budget. */
     void close() {
         budget.giveBack(received.length - FIRST_LENGTH);
         try {
@@ -120,14 +116,10 @@ final class SwimConnection {
         }
     }
 
-    /**
-     * Tells the asker what has come, if anything.
-     *
-     * @return true
-     */
+    /** Passes the received bytes to the handler, if there is one. Always returns true. */
     boolean end(final long nowNs) {
-        if (asker != null) {
-            asker.onAnswer(received, length, nowNs);
+        if (handler != null) {
+            handler.onAnswer(received, length, nowNs);
         }
         return true;
     }

@@ -25,24 +25,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ObjLongConsumer;
 
-/**
- * What surrounds a {@link SwimNode} in a real process: sockets, a clock, and the thread that drives all of it. Other threads hand it
- * what they want done.
- */
+/** Runs a {@link SwimNode} on a protocol thread with real sockets and a real clock. Other threads submit commands to it. */
 public final class SwimThread implements Network, UserCode.Steps {
     private static final int MAX_PACKET_LENGTH = 1 << 16;
 
-    /** Then connections and time get their turn, however many packets wait. */
-    private static final int PACKETS_IN_A_ROW = 1_000;
+    /** Keeps a flood of packets from starving connections and timers. */
+    private static final int MAX_PACKETS_PER_CYCLE = 1_000;
 
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    /** After a turn that failed, lest one that always fails takes a whole core. */
+    /** The delay after a failed cycle, so that a persistent failure does not spin. */
     private static final long PAUSE_NS = 10_000_000;
 
     private record Task(ObjLongConsumer<SwimNode> command, CompletableFuture<Void> end) {
         private void refuse() {
-            end.completeExceptionally(new LifecycleException("this member has stopped, make a new one"));
+            end.completeExceptionally(new LifecycleException("this member has stopped: start a new one"));
         }
     }
 
@@ -59,11 +56,11 @@ public final class SwimThread implements Network, UserCode.Steps {
     private boolean hasFailed;
 
     /**
-     * Opens the sockets; nothing is read before {@link #start}.
+     * Opens the sockets. Nothing is read before {@link #start}.
      *
-     * @param name of the member, for that of the thread
-     * @param bind port 0 for any that is free
-     * @throws TransportException when that is not possible
+     * @param name the member's name, used in the thread name
+     * @param bind the address; port 0 picks a free port
+     * @throws TransportException if the sockets cannot be opened
      */
     public SwimThread(final String name, final InetSocketAddress bind, final StreamLimits limits) {
         sockets = Sockets.open(bind);
@@ -80,7 +77,7 @@ public final class SwimThread implements Network, UserCode.Steps {
         thread.setDaemon(true);
     }
 
-    /** The sockets are let go only with it. */
+    /** Registered sockets are released only when the selector is closed. */
     private void closeSelector() {
         try {
             selector.close();
@@ -102,10 +99,10 @@ public final class SwimThread implements Network, UserCode.Steps {
     }
 
     /**
-     * Begins to take part.
+     * Starts the node and its thread.
      *
-     * @param endpoint where others reach this member
-     * @param published called after each turn of the thread, on it
+     * @param endpoint the advertised address
+     * @param published called on the protocol thread after each cycle
      */
     public void start(final SwimNode swim, final SwimEndpoint endpoint, final Runnable published) {
         node = swim;
@@ -120,9 +117,9 @@ public final class SwimThread implements Network, UserCode.Steps {
     }
 
     /**
-     * Has something done by the thread that drives the node; at once if that is the calling one.
+     * Runs a command on the protocol thread, immediately if that is the calling thread.
      *
-     * @return completed when it is done; with a {@link LifecycleException} when this has stopped
+     * @return a future that completes after the command, or fails with {@link LifecycleException} if the node has stopped
      */
     public CompletableFuture<Void> submit(final ObjLongConsumer<SwimNode> command) {
         final Task task = new Task(command, new CompletableFuture<>());
@@ -153,28 +150,28 @@ public final class SwimThread implements Network, UserCode.Steps {
         }
     }
 
-    /** @return whether the calling thread is the one that drives the node */
+    /** Returns whether the caller is on the protocol thread. */
     public boolean isCurrent() {
         return Thread.currentThread() == thread;
     }
 
     /** Waits until the node has left. */
-    public void awaitEnd(final Duration patience) {
+    public void awaitEnd(final Duration timeout) {
         if (isCurrent()) {
             return;
         }
         try {
-            thread.join(patience.toMillis());
+            thread.join(timeout.toMillis());
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Ends without a good-bye, and waits for that, though not for ever: a listener may hold the thread up. */
+    /** Stops without a graceful leave. The wait for the thread is bounded, because a listener may block it. */
     public void stop() {
         stopped = true;
         selector.wakeup();
-        awaitEnd(PATIENCE);
+        awaitEnd(STOP_TIMEOUT);
     }
 
     private void run() {
@@ -196,25 +193,26 @@ public final class SwimThread implements Network, UserCode.Steps {
             return false;
         }
         try {
-            turn();
+            cycle();
         } catch (final IOException e) {
-            throw new UncheckedIOException("the selector fails", e);
+            throw new UncheckedIOException("the selector failed", e);
         }
         return true;
     }
 
-    /** The first is logged: the next turn may go well, when there is memory again. */
+    /** Logs the first failure and continues, because a cause such as a lack of memory may be temporary. */
     @Override
     public void onFailure(final Throwable thrown) {
         if (!hasFailed) {
             hasFailed = true;
-            System.getLogger("io.gossip.memberlist").log(Level.ERROR, "a turn of the member's thread failed", thrown);
+            System.getLogger("io.gossip.memberlist")
+                    .log(Level.ERROR, "a cycle of the protocol thread failed; further failures are not logged", thrown);
         }
         LockSupport.parkNanos(PAUSE_NS);
     }
 
-    /** What has arrived is read before the node looks at the time: after a pause it may hold the answer that seems to be missing. */
-    private void turn() throws IOException {
+    /** Reads input before it runs the timers, because acks may have arrived during a pause. */
+    private void cycle() throws IOException {
         final long deadlineNs = Math.min(node.deadlineNs(), connections.deadlineNs());
         final long waitNs = deadlineNs - nowNs();
         if (waitNs <= 0) {
@@ -245,7 +243,7 @@ public final class SwimThread implements Network, UserCode.Steps {
     }
 
     private void readPackets(final long nowNs) throws IOException {
-        for (int i = 0; i < PACKETS_IN_A_ROW; i++) {
+        for (int i = 0; i < MAX_PACKETS_PER_CYCLE; i++) {
             packet.clear();
             final InetSocketAddress from =
                     (InetSocketAddress) sockets.datagrams().receive(packet);
@@ -262,16 +260,16 @@ public final class SwimThread implements Network, UserCode.Steps {
         try {
             sockets.datagrams().send(ByteBuffer.wrap(bytes), address(to));
         } catch (final IOException e) {
-            return; // lost, like others on their way
+            return; // treated as packet loss
         }
     }
 
-    /** @param endpoint one that can be used */
+    /** Converts an endpoint, which must be usable. */
     private static InetSocketAddress address(final SwimEndpoint endpoint) {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(endpoint.ip().toArray()), endpoint.port());
         } catch (final UnknownHostException e) {
-            throw new IllegalArgumentException("no address, endpoint=" + endpoint, e);
+            throw new IllegalArgumentException("invalid IP address, endpoint=" + endpoint, e);
         }
     }
 

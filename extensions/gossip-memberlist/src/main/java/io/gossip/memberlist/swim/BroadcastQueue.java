@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** News on its way: what was sent least goes first, each a limited number of times. A newer one about the same thing takes the place of the older. */
+/**
+ * Queues messages for gossip. Each is sent a limited number of times, and the least often sent goes first. A message replaces an
+ * older one with the same topic.
+ */
 final class BroadcastQueue {
     /** Cost of one message in a packet besides its bytes. */
     static final int MESSAGE_OVERHEAD = Short.BYTES;
@@ -41,7 +44,7 @@ final class BroadcastQueue {
         return queue.isEmpty();
     }
 
-    /** @param topic what it is about; empty when it stands beside all others */
+    /** Queues a message. One with an empty topic replaces no other. */
     void add(final String topic, final byte[] message) {
         final Broadcast broadcast = new Broadcast(topic, message, count++);
         if (!topic.isEmpty()) {
@@ -61,11 +64,11 @@ final class BroadcastQueue {
     }
 
     /**
-     * Takes what fits into a packet.
+     * Selects the messages for one packet.
      *
-     * @param room bytes that are left in it
-     * @param maxMessages how many more messages it may have
-     * @param sendLimit how often each is sent
+     * @param room the free bytes in the packet
+     * @param maxMessages the maximum number of messages to select
+     * @param sendLimit the number of transmissions after which a message is removed
      */
     List<byte[]> take(final int room, final int maxMessages, final int sendLimit) {
         final List<byte[]> taken = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.gossip.memberlist.swim;
 
-/** How much this member has reason to doubt itself, 0 to 7: whoever does not hear others gives them more time. From Lifeguard. */
+/** Lifeguard's local health multiplier, 0 to 7. A member that misses acks may itself be slow, so it lengthens its timeouts. */
 final class HealthScore {
     private static final int MAX = 7;
 
@@ -10,7 +10,7 @@ final class HealthScore {
         score = Math.max(0, Math.min(MAX, score + delta));
     }
 
-    /** @return a time that grows with the doubt */
+    /** Scales a timeout by the score. */
     long scale(final long ns) {
         return ns * (score + 1);
     }

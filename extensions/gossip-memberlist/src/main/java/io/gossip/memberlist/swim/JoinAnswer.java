@@ -1,10 +1,10 @@
 package io.gossip.memberlist.swim;
 
 /**
- * How a member has answered the wish to join.
+ * The result of joining through one seed.
  *
- * @param isAccepted whether this member is let in, as far as the answer shows
- * @param refusal why not, in words; empty where there was no answer
+ * @param isAccepted whether the seed's response shows that this member was accepted
+ * @param refusal the reason for a refusal; empty if the seed accepted or did not respond
  */
 public record JoinAnswer(boolean isAccepted, String refusal) {
     static final JoinAnswer ACCEPTED = new JoinAnswer(true, "");

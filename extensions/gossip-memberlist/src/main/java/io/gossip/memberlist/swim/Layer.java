@@ -3,57 +3,57 @@ package io.gossip.memberlist.swim;
 import io.gossip.memberlist.wire.Bytes;
 import io.gossip.memberlist.wire.SwimMessage.PushPull;
 
-/** What is built on the membership: tells what the others get to know, and hears what they say. Called by the thread that drives the member. */
+/** A protocol on top of SWIM membership, like a delegate in memberlist. All methods are called on the protocol thread. */
 public interface Layer {
-    /** The member begins. */
+    /** Called when the node starts. */
     default void onStart(final SwimNode node) {}
 
-    /** @return lowest, highest and current version of this layer; whoever has others is not let in */
+    /** Returns the lowest, highest and current version of this layer. Members with incompatible versions are refused. */
     default Bytes versions() {
         return Bytes.of(new byte[3]);
     }
 
-    /** @return what this member tells of itself, at most 512 bytes */
+    /** Returns this member's metadata, at most 512 bytes. */
     default Bytes meta() {
         return Bytes.EMPTY;
     }
 
-    /** @return why somebody with such a meta may be no member, in words; null when it may */
+    /** Returns the reason to refuse a member with the given metadata, or null to accept it. */
     default String refusalOrNull(final Bytes theirs) {
         return null;
     }
 
-    /** A member is there that was not, or not any more. */
+    /** Called when a member joins or returns. */
     default void onJoin(final SwimMember member) {}
 
-    /** A member has another meta or another address. */
+    /** Called when a member's metadata or address changes. */
     default void onUpdate(final SwimMember member) {}
 
-    /** A member has failed or left; its status says which. */
+    /** Called when a member fails or leaves, as its status shows. */
     default void onLeave(final SwimMember member) {}
 
-    /** Somebody has sent a message, perhaps not for the first time. */
+    /** Called for a user message, which may be a duplicate. */
     default void onMessage(final Bytes body, final long nowNs) {}
 
-    /** @return what goes with a state exchange */
+    /** Returns the user state for a push/pull exchange. */
     default Bytes localState(final boolean join) {
         return Bytes.EMPTY;
     }
 
-    /** Hears what came with a state exchange, whose members were taken over where they could be. */
+    /** Called with a peer's state, after its members have been merged. */
     default void onRemoteState(final PushPull state) {}
 
-    /** @return when to call {@link #run} at the latest */
+    /** Returns the latest time at which {@link #run} must be called. */
     default long deadlineNs() {
         return Long.MAX_VALUE;
     }
 
-    /** Does what is due. */
+    /** Runs the timers that are due. */
     default void run(final long nowNs) {}
 
-    /** The member has ended, and hears nothing more. */
+    /** Called last, when the node has stopped. */
     default void onStop() {}
 
-    /** This member is about to leave: the last moment to say so in messages of this layer. */
+    /** Called before a graceful leave, while the layer can still broadcast. */
     default void onLeaving() {}
 }

@@ -2,7 +2,7 @@ package io.gossip.memberlist.swim;
 
 import io.gossip.memberlist.wire.SwimMemberState;
 
-/** What is thought of a member. */
+/** The SWIM state of a member. */
 public enum MemberStatus {
     ALIVE(SwimMemberState.ALIVE),
     SUSPECT(SwimMemberState.SUSPECT),
@@ -15,12 +15,12 @@ public enum MemberStatus {
         this.code = code;
     }
 
-    /** @return its number in state exchanges */
+    /** Returns the code that push/pull exchanges use. */
     int code() {
         return code;
     }
 
-    /** @return whether it has failed or left */
+    /** Returns whether the member has failed or left. */
     public boolean isGone() {
         return this == DEAD || this == LEFT;
     }

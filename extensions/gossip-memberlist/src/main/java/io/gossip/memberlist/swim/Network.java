@@ -2,25 +2,22 @@ package io.gossip.memberlist.swim;
 
 import io.gossip.memberlist.wire.SwimEndpoint;
 
-/** The way out, for the thread that drives a member. */
+/** Sends the packets and stream requests of a {@link SwimNode}. Protocol thread only. */
 public interface Network {
     /** Sends a packet, which may get lost. */
     void send(SwimEndpoint to, byte[] packet);
 
     /**
-     * Connects, sends a request and waits for the answer, without blocking.
+     * Sends a request over a new connection, without blocking.
      *
-     * @param timeoutNs for all of it
-     * @param handler called once, later
+     * @param timeoutNs the timeout of the whole exchange
+     * @param handler called exactly once, after this method has returned
      */
     void exchange(SwimEndpoint to, byte[] request, long timeoutNs, AnswerHandler handler);
 
-    /** Gets the answer of another member. */
+    /** Receives the response to a request. */
     interface AnswerHandler {
-        /**
-         * @param answer a whole message; empty when there was none in time
-         * @param length how many bytes of it count
-         */
+        /** Called with the response in the first {@code length} bytes. They are empty or incomplete if the exchange failed. */
         void onAnswer(byte[] answer, int length, long nowNs);
     }
 }

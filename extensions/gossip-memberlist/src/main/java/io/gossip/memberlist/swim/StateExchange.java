@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Two members tell each other all they know, over a connection: that is how one joins, and how what got lost on the way is made good. Each time
- * a dead member is tried as well, so that the two sides of a healed network find each other.
+ * Performs push/pull exchanges of the full state over TCP, to join and to repair lost updates. Each round also contacts one dead
+ * member, so that the sides of a healed partition reconnect.
  */
 final class StateExchange {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -58,8 +58,10 @@ final class StateExchange {
     }
 
     /**
-     * @param join whether this member is new there
-     * @param onEnd hears how the other one has answered
+     * Starts an exchange.
+     *
+     * @param join whether this member is joining
+     * @param onEnd receives the result
      */
     void begin(final SwimEndpoint other, final boolean join, final long nowNs, final Consumer<JoinAnswer> onEnd) {
         outbox.exchange(other, localState(join, nowNs), TIMEOUT_NS, (answer, answeredNs) -> {
@@ -73,7 +75,7 @@ final class StateExchange {
         });
     }
 
-    /** Whoever is asked answers first and decides then, by what both have told. */
+    /** Detects a name conflict from the seed's state. A seed responds before it merges, so it never reports the conflict itself. */
     private String nameTakenOrNull(final PushPull state) {
         final SwimMember self = table.self();
         for (final SwimMemberState member : state.members()) {
@@ -99,7 +101,7 @@ final class StateExchange {
                 layer.localState(join));
     }
 
-    /** @return why nothing of it was taken over, in words; null when it was */
+    /** Merges a peer's state and returns null, or returns the reason for rejecting all of it. */
     String merge(final PushPull state, final long nowNs) {
         for (final SwimMemberState member : state.members()) {
             final String refusal = member.state() == SwimMemberState.ALIVE ? refusalOrNull(member) : null;
@@ -118,6 +120,6 @@ final class StateExchange {
     private String refusalOrNull(final SwimMemberState member) {
         return Versions.fit(Versions.of(layer.versions()), member.versions())
                 ? layer.refusalOrNull(member.meta())
-                : "its versions of the protocol do not fit";
+                : "its protocol versions are incompatible";
     }
 }

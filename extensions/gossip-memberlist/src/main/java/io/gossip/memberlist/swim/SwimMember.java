@@ -5,7 +5,7 @@ import io.gossip.memberlist.wire.SwimEndpoint;
 import io.gossip.memberlist.wire.SwimMemberState;
 import io.gossip.memberlist.wire.SwimMessage.Alive;
 
-/** One member as held here. Changed by {@link SwimMembership} only. */
+/** The mutable local state of one member. Only {@link SwimMembership} changes it. */
 public final class SwimMember {
     private static final int HIGHEST_VERSION_AT = 1;
 
@@ -30,7 +30,7 @@ public final class SwimMember {
         return endpoint;
     }
 
-    /** @return what the layer above says of itself there */
+    /** Returns the metadata of the member's {@link Layer}. */
     public Bytes meta() {
         return meta;
     }
@@ -43,12 +43,12 @@ public final class SwimMember {
         return incarnation;
     }
 
-    /** @return when it got its status */
+    /** Returns the time of the last status change. */
     long sinceNs() {
         return sinceNs;
     }
 
-    /** @return of a suspect, else null */
+    /** Returns the suspicion timer, or null if the member is not suspected. */
     SwimSuspicion suspicion() {
         return suspicion;
     }
@@ -57,7 +57,7 @@ public final class SwimMember {
         return versions.length() > HIGHEST_VERSION_AT && versions.byteAt(HIGHEST_VERSION_AT) >= protocolVersion;
     }
 
-    /** @return whether it is gone for so long that it hears no news and another may have its name */
+    /** Returns whether the member has been gone for so long that it receives no gossip and its name can be reused. */
     boolean isGoneForGood(final long nowNs) {
         return status.isGone() && nowNs - sinceNs > SwimSettings.DEAD_FOR_GOOD_NS;
     }

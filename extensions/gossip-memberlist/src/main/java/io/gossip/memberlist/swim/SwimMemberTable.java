@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
-/** All members that are known, this one among them. */
+/** Holds all known members by name, including this one. */
 final class SwimMemberTable {
     private final Map<String, SwimMember> members = new LinkedHashMap<>();
     private final RandomGenerator random;
@@ -26,7 +26,7 @@ final class SwimMemberTable {
         return self;
     }
 
-    /** @return the member, or null */
+    /** Returns the member, or null if it is unknown. */
     SwimMember get(final String name) {
         return members.get(name);
     }
@@ -45,17 +45,17 @@ final class SwimMemberTable {
         return members.size();
     }
 
-    /** @return how many are neither dead nor gone, this one among them */
+    /** Returns the number of alive and suspected members, including this one. */
     int present() {
         return present;
     }
 
-    /** @return rises with whatever is held of members */
+    /** Returns a number that increases with every change of a member. */
     long changes() {
         return changes;
     }
 
-    /** After each change of a member: counts anew who is there. */
+    /** Records a change of a member, and recounts the present members. */
     void changed() {
         changes++;
         present = (int) members.values().stream()
@@ -69,7 +69,7 @@ final class SwimMemberTable {
         }
     }
 
-    /** @return so many of the others, or fewer, in random order */
+    /** Returns up to {@code count} random other members that match the predicate. */
     List<SwimMember> choose(final int count, final Predicate<SwimMember> suitable) {
         final List<SwimMember> chosen = new ArrayList<>();
         for (final SwimMember member : members.values()) {

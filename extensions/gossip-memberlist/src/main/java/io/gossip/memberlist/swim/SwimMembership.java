@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Who is a member, by what members say of each other: a claim counts if its incarnation is not older than what is held, and what counts is
- * told on. Only a member itself raises its incarnation, to deny what is said of it.
+ * Applies alive, suspect and dead messages by the incarnation rules of SWIM, and rebroadcasts those that it accepts. Only a member
+ * itself raises its incarnation, to refute a suspicion or to publish a change.
  */
 final class SwimMembership {
     private static final int MAX_NAME_LENGTH = 255;
@@ -22,7 +22,7 @@ final class SwimMembership {
 
     private final SwimSettings settings;
     private final SwimMemberTable table;
-    private final BroadcastQueue news;
+    private final BroadcastQueue broadcasts;
     private final HealthScore health;
     private final Layer layer;
     private final Set<SwimMember> suspects = new LinkedHashSet<>();
@@ -31,12 +31,12 @@ final class SwimMembership {
     SwimMembership(
             final SwimSettings settings,
             final SwimMemberTable table,
-            final BroadcastQueue news,
+            final BroadcastQueue broadcasts,
             final HealthScore health,
             final Layer layer) {
         this.settings = settings;
         this.table = table;
-        this.news = news;
+        this.broadcasts = broadcasts;
         this.health = health;
         this.layer = layer;
     }
@@ -45,24 +45,24 @@ final class SwimMembership {
         return table.self();
     }
 
-    private void tell(final String about, final SwimMessage message) {
-        news.add(about, MessageCodec.encode(message));
+    private void broadcast(final String about, final SwimMessage message) {
+        broadcasts.add(about, MessageCodec.encode(message));
     }
 
-    /** Says what this member is, now or anew: peers take it for later than all they have heard. */
+    /** Broadcasts this member's address and metadata with a new incarnation. */
     void announce(final SwimEndpoint endpoint, final long nowNs) {
         final Bytes versions = Versions.of(layer.versions());
         self().take(new Alive(next(self().incarnation()), self().name(), endpoint, layer.meta(), versions));
         self().setStatus(MemberStatus.ALIVE, nowNs);
         table.changed();
-        tell(self().name(), self().toAlive());
+        broadcast(self().name(), self().toAlive());
     }
 
     private static long next(final long incarnation) {
         return Math.min(MAX_INCARNATION, incarnation + 1);
     }
 
-    /** Denies what was said of this member. */
+    /** Refutes a message about this member with a higher incarnation. */
     private void refute(final long accused, final long nowNs) {
         if (leaving) {
             return;
@@ -78,7 +78,7 @@ final class SwimMembership {
         }
         final SwimMember known = table.get(alive.node());
         if (known == self()) {
-            // From another address it is another one, who wants this name.
+            // A different address means that another process claims this name.
             final boolean isOther = !alive.endpoint().equals(self().endpoint());
             if (!isOther && alive.incarnation() >= self().incarnation() && !alive.equals(self().toAlive())) {
                 refute(alive.incarnation(), nowNs);
@@ -95,7 +95,7 @@ final class SwimMembership {
         }
     }
 
-    /** Nobody takes the name of somebody who is there. Who is gone for long is not told so any more, and cannot deny it. */
+    /** A live member's name cannot be taken over. A long-dead member cannot learn that it must refute, so any incarnation revives it. */
     private static boolean isAccepted(
             final Alive alive, final SwimMember member, final boolean moved, final long nowNs) {
         return member.isGoneForGood(nowNs)
@@ -109,7 +109,7 @@ final class SwimMembership {
         member.setStatus(MemberStatus.ALIVE, nowNs);
         suspects.remove(member);
         table.changed();
-        tell(alive.node(), alive);
+        broadcast(alive.node(), alive);
         if (wasGone) {
             layer.onJoin(member);
         } else if (changed) {
@@ -134,14 +134,14 @@ final class SwimMembership {
         }
         if (member.suspicion() != null) {
             if (member.suspicion().confirm(suspect.from())) {
-                tell(suspect.node(), suspect);
+                broadcast(suspect.node(), suspect);
             }
         } else if (member.status() == MemberStatus.ALIVE) {
             if (member == self()) {
                 refute(suspect.incarnation(), nowNs);
                 return;
             }
-            tell(suspect.node(), suspect);
+            broadcast(suspect.node(), suspect);
             member.setIncarnation(suspect.incarnation());
             member.suspect(suspicion(suspect.from(), nowNs), nowNs);
             suspects.add(member);
@@ -149,7 +149,7 @@ final class SwimMembership {
         }
     }
 
-    /** Without enough others who could confirm it, the shortest time applies at once. */
+    /** Creates the timer. It uses the minimum timeout if there are too few members to confirm the suspicion. */
     private SwimSuspicion suspicion(final String accuser, final long nowNs) {
         final int confirmations = settings.suspicionMultiplier() - 2;
         final int others = table.present() - 2;
@@ -171,7 +171,7 @@ final class SwimMembership {
             refute(dead.incarnation(), nowNs);
             return;
         }
-        tell(dead.node(), dead);
+        broadcast(dead.node(), dead);
         member.setIncarnation(dead.incarnation());
         member.setStatus(dead.node().equals(dead.from()) ? MemberStatus.LEFT : MemberStatus.DEAD, nowNs);
         suspects.remove(member);
@@ -179,7 +179,7 @@ final class SwimMembership {
         layer.onLeave(member);
     }
 
-    /** Takes over what another member knows. A death that it tells of is a suspicion only: whoever is alive can deny it. */
+    /** Merges a peer's member list. A member reported as dead is only suspected, so that it can refute. */
     void merge(final List<SwimMemberState> states, final long nowNs) {
         for (final SwimMemberState state : states) {
             final String name = state.name();
@@ -194,7 +194,7 @@ final class SwimMembership {
         }
     }
 
-    /** Declares dead who was suspected for long enough. */
+    /** Declares members dead whose suspicion has timed out. */
     void run(final long nowNs) {
         for (final SwimMember member : List.copyOf(suspects)) {
             if (member.suspicion().deadlineNs() <= nowNs) {
@@ -203,7 +203,7 @@ final class SwimMembership {
         }
     }
 
-    /** Forgets who is gone for long. */
+    /** Removes members whose retention time has passed. */
     void forget(final long nowNs) {
         table.removeIf(member -> member.status().isGone() && nowNs - member.sinceNs() > SwimSettings.FORGET_NS);
     }
@@ -216,15 +216,15 @@ final class SwimMembership {
         return deadlineNs;
     }
 
-    /** Gives all suspects the time in which this process stood still and could not hear them. */
+    /** Extends all suspicions by the length of a pause of this process. */
     void postpone(final long ns) {
         suspects.forEach(member -> member.suspicion().postpone(ns));
     }
 
-    /** Says good-bye. From then on, what is said of this member is not denied. */
+    /** Broadcasts a graceful leave, after which this member refutes nothing. */
     void leave(final long nowNs) {
         leaving = true;
-        tell(self().name(), new Dead(self().incarnation(), self().name(), self().name()));
+        broadcast(self().name(), new Dead(self().incarnation(), self().name(), self().name()));
         self().setStatus(MemberStatus.LEFT, nowNs);
         table.changed();
     }

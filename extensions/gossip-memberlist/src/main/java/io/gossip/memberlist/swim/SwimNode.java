@@ -24,9 +24,9 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * One member as a state machine: SWIM as memberlist does it. Time, in nanoseconds from 0 on, randomness and the network are passed in, so it
- * runs the same in production and in a test. One thread drives it: it hands in what has arrived first and calls {@link #run} then, by
- * {@link #deadlineNs} at the latest.
+ * The SWIM state machine of one member, compatible with memberlist. Time, randomness and the network are passed in, so tests run the
+ * production code. Times are non-negative nanoseconds. A single thread first passes in received data, and then calls {@link #run} no
+ * later than {@link #deadlineNs}.
  */
 public final class SwimNode {
     private static final int GOSSIP_ROUNDS_BEFORE_LEAVING = 3;
@@ -36,11 +36,11 @@ public final class SwimNode {
     private final Codecs codecs;
     private final Layer layer;
     private final SwimMemberTable table;
-    private final BroadcastQueue news = new BroadcastQueue();
+    private final BroadcastQueue broadcasts = new BroadcastQueue();
     private final SwimMembership membership;
     private final SwimOutbox outbox;
     private final SwimProber prober;
-    private final Relays relays;
+    private final IndirectProbes relays;
     private final StateExchange exchange;
     private final Map<Verdict, Long> received = new EnumMap<>(Verdict.class);
     private long nextGossipNs;
@@ -49,8 +49,10 @@ public final class SwimNode {
     private long endNs = Long.MAX_VALUE;
 
     /**
-     * @param name the own one, unique in the cluster
-     * @param random decides who is asked and told
+     * Creates a node.
+     *
+     * @param name the member's name, unique in the cluster
+     * @param random selects the targets of probes and gossip
      */
     public SwimNode(
             final String name,
@@ -64,14 +66,14 @@ public final class SwimNode {
         this.layer = layer;
         final HealthScore health = new HealthScore();
         table = new SwimMemberTable(name, random);
-        membership = new SwimMembership(settings, table, news, health, layer);
-        outbox = new SwimOutbox(settings, codecs, network, table, news);
+        membership = new SwimMembership(settings, table, broadcasts, health, layer);
+        outbox = new SwimOutbox(settings, codecs, network, table, broadcasts);
         prober = new SwimProber(settings, table, membership, health, outbox);
-        relays = new Relays(settings, table.self(), outbox);
+        relays = new IndirectProbes(settings, table.self(), outbox);
         exchange = new StateExchange(settings, table, membership, outbox, layer);
     }
 
-    /** @param endpoint where the others reach this member */
+    /** Starts the node with the given advertised address. */
     public void start(final SwimEndpoint endpoint, final long nowNs) {
         layer.onStart(this);
         membership.announce(endpoint, nowNs);
@@ -80,55 +82,51 @@ public final class SwimNode {
         wakeNs = deadlineNs();
     }
 
-    /**
-     * Asks a member to let this one in.
-     *
-     * @param onEnd hears how it has answered
-     */
+    /** Joins through a seed, and passes the result to {@code onEnd}. */
     public void join(final SwimEndpoint seed, final long nowNs, final Consumer<JoinAnswer> onEnd) {
         exchange.begin(seed, true, nowNs, onEnd);
     }
 
-    /** Tells all others what this member's layer says of it now. */
+    /** Broadcasts the layer's current metadata. */
     public void announce(final long nowNs) {
         membership.announce(table.self().endpoint(), nowNs);
     }
 
-    /** Begins to leave; {@link #isOver} says when the others know. */
+    /** Starts a graceful leave. {@link #isOver} reports its end. */
     public void leave(final long nowNs) {
         if (leaveNs != Long.MAX_VALUE) {
             return;
         }
         layer.onLeaving();
-        leaveNs = nowNs + (news.isEmpty() ? 0 : GOSSIP_ROUNDS_BEFORE_LEAVING * settings.gossipIntervalNs());
+        leaveNs = nowNs + (broadcasts.isEmpty() ? 0 : GOSSIP_ROUNDS_BEFORE_LEAVING * settings.gossipIntervalNs());
     }
 
-    /** @return whether this member has left and may stop */
+    /** Returns whether this member has left and may stop. */
     public boolean isOver(final long nowNs) {
         return nowNs >= endNs;
     }
 
-    /** Ends, after it has left or without a good-bye. */
+    /** Stops the node, whether or not it has left. */
     public void stop() {
         layer.onStop();
     }
 
-    /** @return the members that are known, also those that are gone; live, for the driving thread */
+    /** Returns a live view of all known members, including those that have failed or left. */
     public Collection<SwimMember> members() {
         return table.all();
     }
 
-    /** @return rises with whatever is held of members */
+    /** Returns a number that increases with every change of a member. */
     public long changes() {
         return table.changes();
     }
 
-    /** Says that the layer above thinks otherwise of a member. */
+    /** Records that the layer's state of a member has changed. */
     public void changed() {
         table.changed();
     }
 
-    /** @return the member, or null */
+    /** Returns the member, or null if it is unknown. */
     public SwimMember member(final String name) {
         return table.get(name);
     }
@@ -141,31 +139,27 @@ public final class SwimNode {
         return codecs.envelope().keys();
     }
 
-    /** Encrypts and decrypts with other keys from now on. */
+    /** Replaces the encryption keys. */
     public void useKeys(final SwimKeyRing keys) {
         codecs.envelope().useKeys(keys);
     }
 
-    /** @return how many packets and requests had this end */
+    /** Returns the number of received packets and requests with the given verdict. */
     public long received(final Verdict verdict) {
         return received.getOrDefault(verdict, 0L);
     }
 
-    /**
-     * Tells a message of the layer above to all members.
-     *
-     * @param topic a newer message of the same takes its place; empty for none
-     */
+    /** Queues a user message for gossip. It replaces an older one with the same topic, unless the topic is empty. */
     public void broadcast(final String topic, final Bytes body) {
-        news.add(topic, MessageCodec.encode(new User(body)));
+        broadcasts.add(topic, MessageCodec.encode(new User(body)));
     }
 
-    /** @return whether a message of the layer above fits into a packet, as {@link #broadcast} needs it */
+    /** Returns whether a user message fits into a packet, which {@link #broadcast} requires. */
     public boolean fits(final Bytes body) {
         return outbox.fits(MessageCodec.encode(new User(body)));
     }
 
-    /** Sends a message of the layer above to one member, over a connection if it is long. */
+    /** Sends a user message to one member, over TCP if it does not fit into a packet. */
     public void send(final SwimEndpoint to, final Bytes body) {
         final User message = new User(body);
         if (fits(body)) {
@@ -175,7 +169,7 @@ public final class SwimNode {
         }
     }
 
-    /** Takes a packet, whatever is in it. */
+    /** Handles a packet, which may contain any bytes. */
     public void onPacket(final byte[] packet, final int length, final SwimEndpoint from, final long nowNs) {
         count(codecs.packets().decode(packet, length, message -> onMessage(message, from, nowNs)));
     }
@@ -207,16 +201,12 @@ public final class SwimNode {
         }
     }
 
-    /** Whoever asks for another at this address asks for one that was here before. */
+    /** A ping with another name is meant for a previous member at this address. */
     private boolean isForThis(final Ping ping) {
         return ping.node().isEmpty() || ping.node().equals(table.self().name());
     }
 
-    /**
-     * Takes a request over a connection, whatever is in it.
-     *
-     * @return what to answer; nothing to close the connection
-     */
+    /** Handles a stream request, which may contain any bytes. Returns the response, or an empty array to close the connection. */
     public byte[] onRequest(final byte[] request, final int length, final long nowNs) {
         final StreamCodec.Reception reception = codecs.streams().decode(request, length, true);
         count(reception.verdict());
@@ -236,19 +226,19 @@ public final class SwimNode {
         return NO_ANSWER;
     }
 
-    /** @return when to call {@link #run} at the latest; may be over */
+    /** Returns the latest time at which {@link #run} must be called, which may be in the past. */
     public long deadlineNs() {
         long deadlineNs = Math.min(prober.deadlineNs(), relays.deadlineNs());
         deadlineNs = Math.min(deadlineNs, Math.min(membership.deadlineNs(), exchange.deadlineNs()));
         deadlineNs = Math.min(deadlineNs, endNs == Long.MAX_VALUE ? leaveNs : endNs);
         deadlineNs = Math.min(deadlineNs, layer.deadlineNs());
-        return news.isEmpty() ? deadlineNs : Math.min(deadlineNs, nextGossipNs);
+        return broadcasts.isEmpty() ? deadlineNs : Math.min(deadlineNs, nextGossipNs);
     }
 
-    /** Does what is due. */
+    /** Runs the timers that are due. */
     public void run(final long nowNs) {
         if (nowNs - wakeNs > settings.probeTimeoutNs()) {
-            excuse(nowNs);
+            onPause(nowNs);
         }
         membership.run(nowNs);
         prober.run(nowNs);
@@ -259,7 +249,7 @@ public final class SwimNode {
             membership.leave(nowNs);
             endNs = nowNs + (table.present() == 0 ? 0 : SwimSettings.FAREWELL_NS);
         }
-        if (nowNs >= nextGossipNs && !news.isEmpty()) {
+        if (nowNs >= nextGossipNs && !broadcasts.isEmpty()) {
             nextGossipNs = nowNs + settings.gossipIntervalNs();
             table.choose(SwimSettings.FAN_OUT, member -> !member.isGoneForGood(nowNs))
                     .forEach(outbox::send);
@@ -267,8 +257,8 @@ public final class SwimNode {
         wakeNs = deadlineNs();
     }
 
-    /** This process stood still: it blames nobody for that, and denies at once what others must have thought of it. */
-    private void excuse(final long nowNs) {
+    /** Recovers from a pause of this process: suspects no peer because of it, and refutes any likely suspicion in advance. */
+    private void onPause(final long nowNs) {
         final long lateNs = nowNs - wakeNs;
         prober.abandon();
         membership.postpone(lateNs);

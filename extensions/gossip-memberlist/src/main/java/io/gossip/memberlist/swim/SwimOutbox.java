@@ -11,14 +11,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 
-/** What leaves this member. Every packet takes along as much news as fits. */
+/** Encodes and sends messages, and piggybacks as many queued broadcasts as fit into each packet. */
 final class SwimOutbox {
     private final SwimSettings settings;
     private final PacketCodec packets;
     private final StreamCodec streams;
     private final Network network;
     private final SwimMemberTable table;
-    private final BroadcastQueue news;
+    private final BroadcastQueue broadcasts;
     private long sequence;
 
     SwimOutbox(
@@ -26,22 +26,22 @@ final class SwimOutbox {
             final Codecs codecs,
             final Network network,
             final SwimMemberTable table,
-            final BroadcastQueue news) {
+            final BroadcastQueue broadcasts) {
         this.settings = settings;
         packets = codecs.packets();
         streams = codecs.streams();
         this.network = network;
         this.table = table;
-        this.news = news;
+        this.broadcasts = broadcasts;
     }
 
-    /** @return a number for a ping, by which its answer is known */
+    /** Returns the sequence number for a new ping. */
     long nextSequence() {
         sequence = sequence + 1 & 0xFFFF_FFFFL;
         return sequence;
     }
 
-    /** @return whether a message fits into a packet */
+    /** Returns whether a message fits into a packet. */
     boolean fits(final byte[] message) {
         return message.length + BroadcastQueue.MESSAGE_OVERHEAD <= packets.room(settings.maxPacketLength());
     }
@@ -65,17 +65,17 @@ final class SwimOutbox {
             room -= message.length + BroadcastQueue.MESSAGE_OVERHEAD;
         }
         final List<byte[]> all = new ArrayList<>(messages);
-        all.addAll(
-                news.take(room, PacketCodec.MAX_MESSAGES - messages.size(), SwimSettings.sendLimit(table.present())));
+        all.addAll(broadcasts.take(
+                room, PacketCodec.MAX_MESSAGES - messages.size(), SwimSettings.sendLimit(table.present())));
         if (!all.isEmpty()) {
             network.send(to, packets.encode(all, checksum));
         }
     }
 
     /**
-     * Asks over a connection.
+     * Sends a request over TCP.
      *
-     * @param onAnswer called once, later: with null when there is no answer in time, or none that can be read
+     * @param onAnswer called once with the response, or with null if it is missing or malformed
      */
     void exchange(
             final SwimEndpoint to,

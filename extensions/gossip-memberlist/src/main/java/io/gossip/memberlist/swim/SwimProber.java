@@ -10,27 +10,27 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Asks one member after the other whether it is there, in rounds of random order. Who does not answer is asked by three others and over a
- * connection; who does not answer them either is suspected.
+ * Probes the members in randomised round-robin order. A member that misses a direct ping is probed through three others and over
+ * TCP, and is suspected if those probes fail too.
  */
 final class SwimProber {
-    /** The probe that is under way; there is one at a time. */
+    /** The single probe in progress. */
     private static final class Probe {
         private final SwimMember target;
         private final long incarnation;
         private final long sequence;
-        private final long askOthersNs;
+        private final long indirectNs;
         private final long endNs;
-        private boolean othersAsked;
+        private boolean isIndirect;
         private boolean answeredOverConnection;
         private int nacksExpected;
         private int nacks;
 
-        private Probe(final SwimMember target, final long sequence, final long askOthersNs, final long endNs) {
+        private Probe(final SwimMember target, final long sequence, final long indirectNs, final long endNs) {
             this.target = target;
             this.incarnation = target.incarnation();
             this.sequence = sequence;
-            this.askOthersNs = askOthersNs;
+            this.indirectNs = indirectNs;
             this.endNs = endNs;
         }
     }
@@ -62,12 +62,12 @@ final class SwimProber {
     }
 
     long deadlineNs() {
-        return probe == null ? nextNs : probe.othersAsked ? probe.endNs : probe.askOthersNs;
+        return probe == null ? nextNs : probe.isIndirect ? probe.endNs : probe.indirectNs;
     }
 
     void run(final long nowNs) {
-        if (probe != null && !probe.othersAsked && nowNs >= probe.askOthersNs) {
-            askOthers(nowNs);
+        if (probe != null && !probe.isIndirect && nowNs >= probe.indirectNs) {
+            probeIndirectly(nowNs);
         }
         if (probe != null && nowNs >= probe.endNs) {
             conclude(nowNs);
@@ -77,7 +77,7 @@ final class SwimProber {
         }
     }
 
-    /** Ends a probe without a verdict: this process stood still, and who is to blame nobody knows. */
+    /** Cancels the probe after a pause of this process, which makes its result meaningless. */
     void abandon() {
         probe = null;
     }
@@ -95,7 +95,7 @@ final class SwimProber {
                 nowNs + health.scale(settings.probeIntervalNs()));
         final SwimMessage ping = ping(target);
         if (target.status() == MemberStatus.SUSPECT) {
-            // So that it can deny it.
+            // Include the suspicion, so that the target can refute it.
             outbox.send(target, ping, new Suspect(probe.incarnation, target.name(), self().name()));
         } else {
             outbox.send(target, ping);
@@ -110,7 +110,7 @@ final class SwimProber {
         return new Ping(probe.sequence, target.name(), self().endpoint(), self().name());
     }
 
-    /** @return null when there is nobody else */
+    /** Returns the next member to probe, or null if there is none. */
     private SwimMember nextTarget() {
         for (int i = 0; i < 2; i++) {
             while (!round.isEmpty()) {
@@ -124,27 +124,32 @@ final class SwimProber {
         return null;
     }
 
-    private void askOthers(final long nowNs) {
-        final Probe asked = probe;
-        final SwimMember target = asked.target;
-        asked.othersAsked = true;
+    private void probeIndirectly(final long nowNs) {
+        final Probe current = probe;
+        final SwimMember target = current.target;
+        current.isIndirect = true;
         for (final SwimMember other : table.choose(
                 SwimSettings.FAN_OUT, member -> member != target && member.status() == MemberStatus.ALIVE)) {
             final boolean nack = other.speaks(Versions.NACK);
-            asked.nacksExpected += nack ? 1 : 0;
+            current.nacksExpected += nack ? 1 : 0;
             outbox.send(
                     other,
                     new IndirectPing(
-                            asked.sequence, target.name(), target.endpoint(), nack, self().endpoint(), self().name()));
+                            current.sequence,
+                            target.name(),
+                            target.endpoint(),
+                            nack,
+                            self().endpoint(),
+                            self().name()));
         }
         if (target.speaks(Versions.STREAM_PING)) {
-            // A connection alone says nothing: the kernel accepts it for a process that stands still.
+            // Require an ack, because the kernel accepts connections even for a paused process.
             outbox.exchange(
                     target.endpoint(),
                     ping(target),
-                    asked.endNs - nowNs,
-                    (answer, answeredNs) -> asked.answeredOverConnection |=
-                            answer instanceof final Ack ack && ack.sequence() == asked.sequence);
+                    current.endNs - nowNs,
+                    (answer, answeredNs) -> current.answeredOverConnection |=
+                            answer instanceof final Ack ack && ack.sequence() == current.sequence);
         }
     }
 

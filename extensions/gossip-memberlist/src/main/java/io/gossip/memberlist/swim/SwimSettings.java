@@ -3,15 +3,15 @@ package io.gossip.memberlist.swim;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How a member behaves. All members of a cluster should have the same.
+ * The protocol parameters, which should be the same on all members.
  *
- * @param probeIntervalNs time from one probe to the next
- * @param probeTimeoutNs how long to wait for an answer before others are asked
- * @param gossipIntervalNs time from one round of news to the next
- * @param pushPullIntervalNs time from one state exchange to the next, in clusters of 32 members at most
- * @param suspicionMultiplier shortest suspicion, in probe intervals, of a cluster of 10 members at most
- * @param maxPacketLength most bytes of a packet
- * @param maxMembers how many members are held, dead ones among them
+ * @param probeIntervalNs the time between probes
+ * @param probeTimeoutNs how long to wait for an ack before probing indirectly
+ * @param gossipIntervalNs the time between gossip rounds
+ * @param pushPullIntervalNs the time between state exchanges, for up to 32 members
+ * @param suspicionMultiplier the minimum suspicion timeout in probe intervals, for up to 10 members
+ * @param maxPacketLength the maximum packet length in bytes
+ * @param maxMembers the capacity of the member table, including dead members
  */
 public record SwimSettings(
         long probeIntervalNs,
@@ -21,7 +21,7 @@ public record SwimSettings(
         int suspicionMultiplier,
         int maxPacketLength,
         int maxMembers) {
-    /** What memberlist does in a local network. */
+    /** The LAN defaults of memberlist. */
     public static final SwimSettings LAN = new SwimSettings(
             TimeUnit.SECONDS.toNanos(1),
             TimeUnit.MILLISECONDS.toNanos(500),
@@ -31,16 +31,16 @@ public record SwimSettings(
             1_400,
             1 << 16);
 
-    /** Members that are asked to probe for this one, and that hear of news in each round. */
+    /** Number of indirect probes, and of gossip targets per round. */
     static final int FAN_OUT = 3;
 
-    /** How much longer a suspicion may last that nobody confirms. */
+    /** The timeout of an unconfirmed suspicion, as a multiple of the minimum. */
     static final int MAX_SUSPICION_FACTOR = 6;
 
-    /** Since when a member must be dead to be told no news any more, to be left out of state exchanges, and to lose its name. */
+    /** The time after which a dead member receives no gossip, is omitted from state exchanges and loses its name. */
     static final long DEAD_FOR_GOOD_NS = TimeUnit.SECONDS.toNanos(30);
 
-    /** How long dead members are held: until then they are looked for, in case it was the network. */
+    /** How long dead members are kept and contacted, in case they were only partitioned. */
     static final long FORGET_NS = TimeUnit.HOURS.toNanos(24);
 
     /** How long a member that has left still answers. */
@@ -48,7 +48,7 @@ public record SwimSettings(
 
     private static final int UNSCALED_MEMBERS = 32;
 
-    /** @return the same with another time between state exchanges */
+    /** Returns a copy with another push/pull interval. */
     public SwimSettings withPushPullIntervalNs(final long value) {
         return new SwimSettings(
                 probeIntervalNs,
@@ -60,7 +60,7 @@ public record SwimSettings(
                 maxMembers);
     }
 
-    /** @return how often one piece of news is sent, in a cluster of so many members */
+    /** Returns how many times a broadcast is sent in a cluster of the given size. */
     static int sendLimit(final int members) {
         return 4 * (int) StrictMath.ceil(StrictMath.log10(members + 1));
     }
@@ -70,7 +70,7 @@ public record SwimSettings(
         return (long) (suspicionMultiplier * scale * probeIntervalNs);
     }
 
-    /** @return the push/pull interval, longer for large clusters: each exchange carries all members */
+    /** Returns the push/pull interval. It grows with the cluster, because each exchange carries all members. */
     long pushPullNs(final int members) {
         if (members <= UNSCALED_MEMBERS) {
             return pushPullIntervalNs;

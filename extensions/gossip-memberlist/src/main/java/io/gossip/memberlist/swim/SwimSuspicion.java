@@ -4,8 +4,8 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * How long a member stays suspected: the more others say the same, the shorter. From <i>Lifeguard: Local Health Awareness for
- * More Accurate Failure Detection</i> (Dadgar, Phillips, Currey, 2018).
+ * A suspicion timer that shortens as other members confirm the suspicion. See <i>Lifeguard: Local Health Awareness for More Accurate
+ * Failure Detection</i> (Dadgar, Phillips, Currey, 2018).
  */
 final class SwimSuspicion {
     private final Set<String> accusers = new HashSet<>();
@@ -14,10 +14,10 @@ final class SwimSuspicion {
     private long startNs;
 
     /**
-     * @param accuser who said so first
-     * @param expected how many others have to confirm it for the shortest time; 0 for that at once
-     * @param shortestNs shortest time
-     * @param nowNs since when
+     * Starts the timer.
+     *
+     * @param accuser the member that raised the suspicion
+     * @param expected the number of confirmations that reduce the timeout to {@code shortestNs}
      */
     SwimSuspicion(final String accuser, final int expected, final long shortestNs, final long nowNs) {
         this.expected = expected;
@@ -26,12 +26,12 @@ final class SwimSuspicion {
         accusers.add(accuser);
     }
 
-    /** @return whether this is news, to be passed on */
+    /** Records a confirmation, and returns whether it is new and should be rebroadcast. */
     boolean confirm(final String accuser) {
         return accusers.size() <= expected && accusers.add(accuser);
     }
 
-    /** Does not count a time in which this process stood still. */
+    /** Extends the timeout by the length of a pause of this process. */
     void postpone(final long ns) {
         startNs += ns;
     }

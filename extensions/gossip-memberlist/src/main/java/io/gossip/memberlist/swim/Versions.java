@@ -4,17 +4,17 @@ import io.gossip.memberlist.wire.Bytes;
 import io.gossip.memberlist.wire.MsgPackWriter;
 
 /**
- * Six numbers with each member: lowest, highest and current version of the protocol, then the same of the layer above. Members refuse a whole
- * state exchange for one entry whose versions do not fit all others, so such an entry may not be passed on.
+ * Encodes and checks a member's six version bytes: the lowest, highest and current version of the protocol, and then of the layer.
+ * An incompatible entry must never be forwarded, because peers would reject the whole state exchange.
  */
 final class Versions {
-    /** The first with a ping over a connection. */
+    /** The first protocol version with TCP pings. */
     static final int STREAM_PING = 3;
 
-    /** The first that tells when another does not answer either. */
+    /** The first protocol version with nacks. */
     static final int NACK = 4;
 
-    /** The first with checksums. */
+    /** The first protocol version with checksums. */
     static final int CHECKSUM = 5;
 
     private static final int CURRENT = 2;
@@ -23,7 +23,7 @@ final class Versions {
 
     private Versions() {}
 
-    /** @return this member's, with those of its layer */
+    /** Returns this member's protocol versions followed by those of its layer. */
     static Bytes of(final Bytes layer) {
         return new MsgPackWriter()
                 .type(1)
@@ -37,7 +37,7 @@ final class Versions {
         return others.length() == LENGTH && fit(own, others, 0) && fit(own, others, LAYER_AT);
     }
 
-    /** Each speaks its current version, and all must understand it. */
+    /** Returns whether both current versions lie in the range that both members support. */
     private static boolean fit(final Bytes own, final Bytes others, final int at) {
         final int lowest = Math.max(own.byteAt(at), others.byteAt(at));
         final int highest = Math.min(own.byteAt(at + 1), others.byteAt(at + 1));

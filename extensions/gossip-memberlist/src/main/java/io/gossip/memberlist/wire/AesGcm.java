@@ -8,8 +8,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * What is encrypted: {@code version (1 byte), nonce (12), ciphertext, tag (16)}. Version 0 fills up to blocks of 16 bytes before it encrypts, always by
- * one byte at least, each of which says how many there are; version 1 does not. One thread.
+ * Encrypts payloads in memberlist's format: {@code version (1 byte), nonce (12), ciphertext, tag (16)}. Version 0 applies PKCS #7
+ * padding, and version 1 none. Not thread-safe.
  */
 final class AesGcm {
     static final int NONCE_LENGTH = 12;
@@ -26,20 +26,22 @@ final class AesGcm {
         try {
             cipher = Cipher.getInstance("AES/GCM/NoPadding");
         } catch (final GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has it", e);
+            throw new IllegalStateException("no security provider of this JVM supports AES-GCM", e);
         }
     }
 
-    /** @return how long {@code length} bytes get */
+    /** Returns the encrypted length of a plaintext of the given length. */
     static int sealedLength(final int version, final int length) {
         final int padding = version == PADDED ? BLOCK_LENGTH - length % BLOCK_LENGTH : 0;
         return HEAD_LENGTH + length + padding + TAG_LENGTH;
     }
 
     /**
+     * Encrypts a payload.
+     *
      * @param version {@link #PADDED} or {@link #PLAIN}
-     * @param nonce never used before with this key
-     * @param authenticated what the other side must know as well
+     * @param nonce a value that is never reused with this key
+     * @param authenticated the associated data
      */
     byte[] encrypt(
             final Bytes key, final int version, final byte[] nonce, final byte[] plain, final byte[] authenticated) {
@@ -65,7 +67,7 @@ final class AesGcm {
         cipher.updateAAD(authenticated);
     }
 
-    /** @return what was encrypted with one of the keys, or null when it was not */
+    /** Returns the plaintext, or null if no key of the ring authenticates the payload. */
     byte[] decryptOrNull(
             final SwimKeyRing ring, final byte[] bytes, final int from, final int end, final byte[] authenticated) {
         if (end - from < HEAD_LENGTH + TAG_LENGTH || (bytes[from] != PADDED && bytes[from] != PLAIN)) {
@@ -77,7 +79,7 @@ final class AesGcm {
                 final byte[] plain = cipher.doFinal(bytes, from + HEAD_LENGTH, end - from - HEAD_LENGTH);
                 return bytes[from] == PADDED ? unpadOrNull(plain) : plain;
             } catch (final AEADBadTagException anotherKeyMayFit) {
-                // so go on
+                // Try the next key.
             } catch (final GeneralSecurityException e) {
                 throw new IllegalStateException("cannot decrypt, keyLength=" + key.length(), e);
             }

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
-/** A byte string that never changes, compared by its content. */
+/** An immutable byte string, compared by content. */
 public final class Bytes {
     /** No bytes. */
     public static final Bytes EMPTY = new Bytes(new byte[0]);
@@ -15,22 +15,22 @@ public final class Bytes {
         this.array = array;
     }
 
-    /** @return a copy of all bytes of an array */
+    /** Copies an array. */
     public static Bytes of(final byte[] source) {
         return copyOf(source, 0, source.length);
     }
 
-    /** @return a copy of a part of an array, which has it */
+    /** Copies a range, which must lie within the array. */
     public static Bytes copyOf(final byte[] source, final int from, final int to) {
         return from == to ? EMPTY : new Bytes(Arrays.copyOfRange(source, from, to));
     }
 
-    /** @return the UTF-8 form of a text */
+    /** Encodes text as UTF-8. */
     public static Bytes ofText(final String text) {
         return new Bytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** @return as text; what is no UTF-8 in it reads as U+FFFD */
+    /** Decodes the bytes as UTF-8, replacing malformed input with U+FFFD. */
     public String toText() {
         return new String(array, StandardCharsets.UTF_8);
     }
@@ -47,12 +47,12 @@ public final class Bytes {
         return array[index];
     }
 
-    /** @return a fresh copy */
+    /** Returns a copy of the bytes. */
     public byte[] toArray() {
         return array.clone();
     }
 
-    /** The bytes themselves, for codecs that only read them. */
+    /** Returns the backing array, which the caller must not modify. */
     byte[] array() {
         return array;
     }
@@ -67,7 +67,7 @@ public final class Bytes {
         return Arrays.hashCode(array);
     }
 
-    /** As hexadecimal digits. */
+    /** Returns the bytes in hexadecimal. */
     @Override
     public String toString() {
         return HexFormat.of().formatHex(array);

@@ -1,12 +1,8 @@
 package io.gossip.memberlist.wire;
 
-/**
- * All that a member reads and writes with.
- *
- * @param envelope of both kinds
- */
+/** The packet and stream codecs of a member, with the envelope that they share. */
 public record Codecs(SwimEnvelope envelope, PacketCodec packets, StreamCodec streams) {
-    /** @param compresses whether it sends compressed what gets shorter by that */
+    /** Creates both codecs, which compress their output if {@code compresses} is set. */
     public static Codecs of(final SwimEnvelope envelope, final boolean compresses, final StreamLimits limits) {
         return new Codecs(
                 envelope, new PacketCodec(envelope, compresses), new StreamCodec(envelope, compresses, limits));

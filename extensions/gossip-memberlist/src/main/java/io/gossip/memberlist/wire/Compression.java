@@ -1,6 +1,6 @@
 package io.gossip.memberlist.wire;
 
-/** A compressed message: its type, then a map of the algorithm, of which there is one, and the bytes. */
+/** Encodes and decodes compressed messages: a type byte and a map with the algorithm, always LZW, and the data. */
 final class Compression {
     private static final int LZW = 0;
 
@@ -14,18 +14,18 @@ final class Compression {
         return out.toArray();
     }
 
-    /** @return what was compressed, or null when it is malformed or longer than allowed */
+    /** Returns the decompressed content, or null if it is malformed or too long. */
     static byte[] decompressOrNull(final byte[] bytes, final int from, final int end, final int maxLength) {
         final MsgPackReader in = new MsgPackReader(bytes, from + 1, end);
         long algorithm = LZW;
         Bytes compressed = Bytes.EMPTY;
-        for (long left = in.readMap(); left > 0 && in.isWhole(); left--) {
+        for (long left = in.readMap(); left > 0 && in.isValid(); left--) {
             switch (in.readText()) {
                 case "Algo" -> algorithm = in.readLong();
                 case "Buf" -> compressed = in.readBytes();
                 default -> in.skip();
             }
         }
-        return in.isWhole() && algorithm == LZW ? Lzw.decompressOrNull(compressed, maxLength) : null;
+        return in.isValid() && algorithm == LZW ? Lzw.decompressOrNull(compressed, maxLength) : null;
     }
 }

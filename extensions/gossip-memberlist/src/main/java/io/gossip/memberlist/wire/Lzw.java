@@ -4,9 +4,9 @@ import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 
 /**
- * The compression of Welch (<i>A technique for high-performance data compression</i>, 1984) with the parameters that peers use: the
- * least significant bit first, literals of 8 bits, codes of 9 to 12. Both sides count codes from 257 on; at 512, 1,024 and 2,048
- * they get a bit more, and when the count reaches 4,095 the writer begins anew.
+ * LZW compression (Welch, <i>A technique for high-performance data compression</i>, 1984) with memberlist's parameters: least
+ * significant bit first, 8-bit literals, and codes of 9 to 12 bits. Codes are counted from 257, and widen at 512, 1,024 and 2,048.
+ * The encoder clears the dictionary at 4,095.
  */
 final class Lzw {
     private static final int LITERALS = 256;
@@ -21,7 +21,7 @@ final class Lzw {
     static byte[] compress(final byte[] source) {
         final Codes codes = new Codes();
         codes.write(CLEAR);
-        // By prefix and next byte, as long as the codes last: what follows a code, as an open hash table.
+        // The dictionary: an open-addressing hash table from a prefix code and a byte to a code.
         final int[] keys = new int[tableLength(source.length)];
         final short[] values = new short[keys.length];
         Arrays.fill(keys, -1);
@@ -58,12 +58,12 @@ final class Lzw {
         return codes.toArray();
     }
 
-    /** @return at least twice as many places as there may be codes, a power of two */
+    /** Returns a power of two that is at least twice the possible number of codes. */
     private static int tableLength(final int sourceLength) {
         return 4 * Integer.highestOneBit(Math.min(LAST_CODE, 1 + sourceLength));
     }
 
-    /** What is written, bit by bit, and how many codes there were. */
+    /** Packs codes into bytes and tracks the code width. */
     private static final class Codes {
         private final ByteArrayOutputStream out = new ByteArrayOutputStream(512);
         private int count = END;
@@ -81,7 +81,7 @@ final class Lzw {
             }
         }
 
-        /** @return whether the codes have run out and begin anew */
+        /** Allocates the next code, and returns whether the dictionary was cleared instead. */
         private boolean count() {
             count++;
             if (count == 1 << width) {
@@ -104,11 +104,7 @@ final class Lzw {
         }
     }
 
-    /**
-     * @param source anything
-     * @param maxLength most bytes that may come out
-     * @return what was compressed, or null when it is malformed, has no end, or is longer than that
-     */
+    /** Decompresses untrusted input. Returns null if it is malformed, truncated or expands beyond {@code maxLength}. */
     static byte[] decompressOrNull(final Bytes source, final int maxLength) {
         return new Decoder(source, maxLength).decodeOrNull();
     }
@@ -116,7 +112,7 @@ final class Lzw {
     private static final class Decoder {
         private final Bytes source;
         private final int maxLength;
-        /** Each code stands for the text of an earlier one and a byte more: where that text lies in what has come out. */
+        /** The offset of each code's string in the output. */
         private final int[] starts = new int[LAST_CODE + 1];
 
         private final int[] lengths = new int[LAST_CODE + 1];
@@ -145,13 +141,13 @@ final class Lzw {
                     count = END;
                     continue;
                 }
-                // A code may stand for the very text that it ends: its last byte is then its own first.
+                // The newest code is valid too: its last byte equals its first.
                 if (code < 0 || code > count || !append(code)) {
                     return null;
                 }
                 if (count < LAST_CODE) {
                     count++;
-                    // What the next code will add to this one's text is the first byte that it writes.
+                    // The new entry is this code's string plus the first byte of the next one.
                     starts[count] = length - textLength(code);
                     lengths[count] = textLength(code) + 1;
                 }
@@ -165,7 +161,7 @@ final class Lzw {
             return code < LITERALS ? 1 : lengths[code];
         }
 
-        /** @return the next code, or -1 at the end of the source */
+        /** Returns the next code, or -1 at the end of the input. */
         private int read(final int width) {
             while (pendingBits < width) {
                 if (position == source.length()) {
@@ -191,7 +187,7 @@ final class Lzw {
             if (code < LITERALS) {
                 out[length] = (byte) code;
             } else {
-                // Byte by byte from the front: the text may reach into what is being written.
+                // Copy forwards byte by byte, because the ranges may overlap.
                 for (int i = 0; i < added; i++) {
                     out[length + i] = out[starts[code] + i];
                 }

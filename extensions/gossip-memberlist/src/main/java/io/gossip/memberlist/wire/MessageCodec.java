@@ -11,8 +11,8 @@ import io.gossip.memberlist.wire.SwimMessage.Suspect;
 import io.gossip.memberlist.wire.SwimMessage.User;
 
 /**
- * Messages as bytes: a type, then a map of fields by name, in the order of the alphabet. Fields that are not known here are passed over,
- * missing ones are zero.
+ * Encodes and decodes memberlist messages: a type byte and a msgpack map with its keys in alphabetical order. Unknown fields are
+ * skipped, and missing ones are zero.
  */
 public final class MessageCodec {
     static final int PING = 0;
@@ -35,7 +35,7 @@ public final class MessageCodec {
 
     private MessageCodec() {}
 
-    /** @return the message with its type, as it stands in a packet; {@link StreamCodec} writes what differs over connections */
+    /** Encodes a message for a packet. {@link StreamCodec} handles the messages whose stream form differs. */
     public static byte[] encode(final SwimMessage message) {
         final MsgPackWriter out = new MsgPackWriter();
         if (message instanceof final Ping ping) {
@@ -72,7 +72,7 @@ public final class MessageCodec {
         } else if (message instanceof final Refusal refusal) {
             out.type(REFUSAL).map(1).text("Error").text(refusal.error());
         } else {
-            throw new IllegalArgumentException("not for packets, message=" + message);
+            throw new IllegalArgumentException("the message cannot be sent in a packet, message=" + message);
         }
         return out.toArray();
     }
@@ -88,7 +88,7 @@ public final class MessageCodec {
         return (source.ip().isEmpty() ? 0 : 1) + (source.port() == 0 ? 0 : 1) + (node.isEmpty() ? 0 : 1);
     }
 
-    /** What is empty is left out: members of before 2020 do not know these fields. */
+    /** Writes the source fields that are not empty. Releases of memberlist before 2020 do not have them. */
     private static void source(final MsgPackWriter out, final SwimEndpoint source, final String node) {
         if (!source.ip().isEmpty()) {
             out.text("SourceAddr").bytes(source.ip());
@@ -101,7 +101,7 @@ public final class MessageCodec {
         }
     }
 
-    /** @return the message that a range of bytes holds, or null when it holds none that is known */
+    /** Returns the message in the range, or null if it is malformed or has an unknown type. */
     public static SwimMessage decodeOrNull(final byte[] bytes, final int from, final int end) {
         if (from >= end) {
             return null;
@@ -113,10 +113,10 @@ public final class MessageCodec {
         final MsgPackReader in = new MsgPackReader(bytes, from + 1, end);
         final Fields fields = new Fields();
         fields.read(in);
-        return in.isWhole() ? fields.messageOrNull(type) : null;
+        return in.isValid() ? fields.messageOrNull(type) : null;
     }
 
-    /** The fields of all messages: none means two things. */
+    /** The union of the fields of all message types. */
     private static final class Fields {
         private long sequence;
         private long incarnation;
@@ -135,7 +135,7 @@ public final class MessageCodec {
         private boolean nack;
 
         private void read(final MsgPackReader in) {
-            for (long left = in.readMap(); left > 0 && in.isWhole(); left--) {
+            for (long left = in.readMap(); left > 0 && in.isValid(); left--) {
                 switch (in.readText()) {
                     case "SeqNo" -> sequence = in.readUint32();
                     case "Incarnation" -> incarnation = in.readUint32();

@@ -3,9 +3,8 @@ package io.gossip.memberlist.wire;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads msgpack of the old specification, in which text and bytes are one type. It never throws: behind the first thing that is not
- * what was asked for, {@link #isWhole} says no and all reads give zero, nothing or the end. Nothing is allocated by a length
- * that was read before as many bytes are there.
+ * Reads the old msgpack format, which has one type for text and bytes. It never throws: after the first error, {@link #isValid}
+ * returns false and all reads return zero or empty values. A length is checked against the input before memory is allocated for it.
  */
 public final class MsgPackReader {
     private static final int NIL = 0xC0;
@@ -13,16 +12,16 @@ public final class MsgPackReader {
     private final byte[] bytes;
     private final int end;
     private int position;
-    private boolean whole = true;
+    private boolean valid = true;
 
-    /** Reads a part of an array, which has it. */
+    /** Creates a reader for a range, which must lie within the array. */
     public MsgPackReader(final byte[] bytes, final int from, final int end) {
         this.bytes = bytes;
         this.position = from;
         this.end = end;
     }
 
-    /** Reads a byte string from a place on, which it has. */
+    /** Creates a reader that starts at a valid offset. */
     public MsgPackReader(final Bytes source, final int from) {
         this(source.array(), from, source.length());
     }
@@ -35,23 +34,23 @@ public final class MsgPackReader {
         return value;
     }
 
-    /** @return whether all that was read so far was there and of the type that was asked for */
-    public boolean isWhole() {
-        return whole;
+    /** Returns whether all reads so far have succeeded. */
+    public boolean isValid() {
+        return valid;
     }
 
-    /** @return where the next value begins */
+    /** Returns the offset of the next value. */
     public int position() {
         return position;
     }
 
-    /** Gives up: what was read cannot be meant. */
+    /** Marks the input as malformed. */
     public void fail() {
-        whole = false;
+        valid = false;
         position = end;
     }
 
-    /** @return the next byte as a number, or -1 when there is none */
+    /** Returns the next unsigned byte, or -1 at the end. */
     private int next() {
         if (position >= end) {
             fail();
@@ -77,7 +76,7 @@ public final class MsgPackReader {
         return false;
     }
 
-    /** @return an integer of any width, signed or not; of those above 2^63 the same 64 bits */
+    /** Reads an integer of any width. Unsigned values from 2^63 become negative. */
     public long readLong() {
         final int type = next();
         if (type < 0) {
@@ -101,7 +100,7 @@ public final class MsgPackReader {
         };
     }
 
-    /** @return an integer of 0 to {@code max}; any other is malformed */
+    /** Reads an integer, and fails unless it is between 0 and {@code max}. */
     public long readLong(final long max) {
         final long value = readLong();
         if (value < 0 || value > max) {
@@ -111,7 +110,7 @@ public final class MsgPackReader {
         return value;
     }
 
-    /** @return an integer of 32 bits without a sign */
+    /** Reads an unsigned 32-bit integer. */
     public long readUint32() {
         return readLong(0xFFFF_FFFFL);
     }
@@ -124,21 +123,21 @@ public final class MsgPackReader {
         return type == 0xC3;
     }
 
-    /** @return bytes; nil is none */
+    /** Reads bytes. Nil is read as empty. */
     public Bytes readBytes() {
         final int length = rawLength();
         position += length;
         return Bytes.copyOf(bytes, position - length, position);
     }
 
-    /** @return text; what is no UTF-8 in it reads as U+FFFD, and nil as none */
+    /** Reads text, replacing malformed UTF-8 with U+FFFD. Nil is read as empty. */
     public String readText() {
         final int length = rawLength();
         position += length;
         return new String(bytes, position - length, length, StandardCharsets.UTF_8);
     }
 
-    /** @return as many bytes as are there, at most */
+    /** Reads a length, and fails if it exceeds the remaining input. */
     private int rawLength() {
         if (skipNil()) {
             return 0;
@@ -154,12 +153,12 @@ public final class MsgPackReader {
         return (int) length;
     }
 
-    /** @return how many pairs of key and value follow; a loop over them ends early once {@link #isWhole} says no */
+    /** Reads the size of a map. The size is untrusted, so a loop over the entries must also check {@link #isValid}. */
     public long readMap() {
         return size(0x80, 0xDE);
     }
 
-    /** @return how many values follow; as for {@link #readMap} */
+    /** Reads the size of a list, which is untrusted as in {@link #readMap}. */
     public long readList() {
         return size(0x90, 0xDC);
     }
@@ -179,7 +178,7 @@ public final class MsgPackReader {
         return number(type == wide ? 2 : 4);
     }
 
-    /** Passes over one value with all that is in it. */
+    /** Skips one value, including nested values. */
     public void skip() {
         final MsgPackScanner scanner = new MsgPackScanner(position);
         scanner.expect(1);

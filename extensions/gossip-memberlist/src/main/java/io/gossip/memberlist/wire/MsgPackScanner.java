@@ -1,11 +1,11 @@
 package io.gossip.memberlist.wire;
 
 /**
- * Finds the ends of values of msgpack without reading them, also while their bytes still arrive: it goes on where it stopped, so that a
- * slow sender costs no more than a fast one. Depth costs nothing either, since only the number of open values is kept.
+ * Finds the end of msgpack values incrementally, without decoding them. It resumes where it stopped, so a slow sender causes no
+ * rescanning. It counts outstanding values instead of recursing, so nesting needs no memory.
  */
 final class MsgPackScanner {
-    /** What a value needs besides its first byte to tell how long it is: for {@code c0} to {@code df}. */
+    /** For the types {@code c0} to {@code df}, the length of the fixed body or of the size field, or -1 if the type is invalid. */
     private static final int[] SIZE_BYTES = {
         0, -1, 0, 0, -1, -1, -1, -1, -1, -1, 4, 8, 1, 2, 4, 8, 1, 2, 4, 8, -1, -1, -1, -1, -1, -1, 2, 4, 2, 4, 2, 4
     };
@@ -18,12 +18,12 @@ final class MsgPackScanner {
         this.position = position;
     }
 
-    /** Asks for so many more values. */
+    /** Adds to the number of values to scan. */
     void expect(final long values) {
         open += values;
     }
 
-    /** @return where the first byte stands that was not passed */
+    /** Returns the offset of the first byte that has not been scanned. */
     int position() {
         return position;
     }
@@ -33,9 +33,10 @@ final class MsgPackScanner {
     }
 
     /**
-     * @param bytes what has arrived so far, from the same start as before
-     * @param end behind its last byte
-     * @return whether all expected values are whole
+     * Continues the scan and returns whether all expected values are complete.
+     *
+     * @param bytes all input so far, at the same offsets as in earlier calls
+     * @param end the exclusive end of the input
      */
     boolean scan(final byte[] bytes, final int end) {
         while (open > 0 && !malformed && position < end) {

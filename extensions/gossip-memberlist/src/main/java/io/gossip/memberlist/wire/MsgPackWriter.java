@@ -4,9 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes msgpack of the old specification in the shortest form, as the peers do: equal messages are equal bytes. Our own, since
- * a library for it costs more than this page: it reaches for the JDK's internals, which needs flags or prints warnings, and
- * throws at what is malformed.
+ * Writes the old msgpack format in its shortest form, producing the same bytes as the Go peers. The available library is not used
+ * because it accesses JDK internals, which needs flags or prints warnings, and throws on malformed input.
  */
 public final class MsgPackWriter {
     private static final int NIL = 0xC0;
@@ -43,7 +42,7 @@ public final class MsgPackWriter {
         return this;
     }
 
-    /** Writes a number, 0 or more. */
+    /** Writes a non-negative integer. */
     public MsgPackWriter integer(final long value) {
         if (value >= 0 && value < 0x80) {
             return type((int) value);
@@ -71,7 +70,7 @@ public final class MsgPackWriter {
         return raw(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes bytes; none are nil, as the peers write them. */
+    /** Writes bytes, or nil if they are empty, as the Go peers do. */
     public MsgPackWriter bytes(final Bytes value) {
         return value.isEmpty() ? nil() : raw(value.array());
     }
@@ -92,12 +91,12 @@ public final class MsgPackWriter {
         return append(value.array());
     }
 
-    /** @return a copy of all that was written */
+    /** Returns a copy of the output. */
     public byte[] toArray() {
         return out.toByteArray();
     }
 
-    /** @return a copy of all that was written */
+    /** Returns a copy of the output. */
     public Bytes toBytes() {
         return Bytes.of(out.toByteArray());
     }

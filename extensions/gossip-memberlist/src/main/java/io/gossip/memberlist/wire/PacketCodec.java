@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * Packets, from the outside to the inside: the {@link SwimEnvelope}, a checksum, compression, a compound, messages. All but the last
- * are optional, and a compressed message may hold a compound whose parts are like packets again. One thread.
+ * Encodes and decodes UDP packets. Their layers, outermost first, are the {@link SwimEnvelope}, a checksum, compression, a compound
+ * and the messages. All but the last are optional, and compression and compounds can be nested. Not thread-safe.
  */
 public final class PacketCodec {
-    /** Most messages of one packet. */
+    /** Maximum number of messages in a packet. */
     public static final int MAX_MESSAGES = 255;
 
-    /** All that one packet may hold once it is decompressed, however its layers are put together. */
+    /** Maximum decompressed length of a packet, summed over all nested layers. */
     private static final int MAX_CONTENT_LENGTH = 1 << 18;
 
     private static final int MAX_DEPTH = 4;
@@ -21,23 +21,22 @@ public final class PacketCodec {
     private final boolean compresses;
     private int contentLeft;
 
-    /** @param compresses whether packets that get shorter by that are sent compressed */
+    /** Creates a codec. If {@code compresses} is set, a packet is compressed when that shortens it. */
     public PacketCodec(final SwimEnvelope envelope, final boolean compresses) {
         this.envelope = envelope;
         this.compresses = compresses;
     }
 
-    /**
-     * @param length most bytes of a packet
-     * @return how many are left for messages, each of which costs {@link Short#BYTES} more than its length
-     */
+    /** Returns the space for messages in a packet of the given length. Each message needs {@link Short#BYTES} extra bytes. */
     public int room(final int length) {
         return length - envelope.packetOverhead() - CHECKSUM_LENGTH - 2;
     }
 
     /**
-     * @param messages 1 to {@value #MAX_MESSAGES}, as {@link MessageCodec} makes them
-     * @param checksum whether the receiver knows checksums
+     * Encodes a packet.
+     *
+     * @param messages 1 to {@value #MAX_MESSAGES} messages from {@link MessageCodec}
+     * @param checksum whether the receiver supports checksums
      */
     public byte[] encode(final List<byte[]> messages, final boolean checksum) {
         byte[] content = messages.size() == 1 ? messages.get(0) : compound(messages);
@@ -73,13 +72,7 @@ public final class PacketCodec {
         return (int) sum.getValue();
     }
 
-    /**
-     * Hands on all messages of a packet that can be read.
-     *
-     * @param bytes anything
-     * @param length how many of them
-     * @return what became of it
-     */
+    /** Passes every readable message of an untrusted packet to the handler, and returns the verdict on the packet. */
     public Verdict decode(final byte[] bytes, final int length, final SwimMessageHandler handler) {
         final SwimEnvelope.Content content = envelope.openPacket(bytes, length);
         if (content.verdict() != Verdict.ACCEPTED) {
@@ -94,17 +87,17 @@ public final class PacketCodec {
             }
         }
         contentLeft = MAX_CONTENT_LENGTH;
-        return handOn(content.bytes(), from, content.end(), 0, handler) ? Verdict.ACCEPTED : Verdict.MALFORMED;
+        return dispatch(content.bytes(), from, content.end(), 0, handler) ? Verdict.ACCEPTED : Verdict.MALFORMED;
     }
 
-    /** @return whether all of it was understood */
-    private boolean handOn(
+    /** Returns whether the whole range was valid. */
+    private boolean dispatch(
             final byte[] bytes, final int from, final int end, final int depth, final SwimMessageHandler handler) {
         if (from >= end || depth > MAX_DEPTH) {
             return false;
         }
         if (bytes[from] == MessageCodec.COMPOUND) {
-            return handOnParts(bytes, from, end, depth, handler);
+            return dispatchParts(bytes, from, end, depth, handler);
         }
         if (bytes[from] == MessageCodec.COMPRESSED) {
             final byte[] content = Compression.decompressOrNull(bytes, from, end, contentLeft);
@@ -112,7 +105,7 @@ public final class PacketCodec {
                 return false;
             }
             contentLeft -= content.length;
-            return handOn(content, 0, content.length, depth + 1, handler);
+            return dispatch(content, 0, content.length, depth + 1, handler);
         }
         final SwimMessage message = MessageCodec.decodeOrNull(bytes, from, end);
         if (message == null) {
@@ -122,7 +115,7 @@ public final class PacketCodec {
         return true;
     }
 
-    private boolean handOnParts(
+    private boolean dispatchParts(
             final byte[] bytes, final int from, final int end, final int depth, final SwimMessageHandler handler) {
         final int count = end - from < 2 ? 0 : bytes[from + 1] & 0xFF;
         int part = from + 2 + Short.BYTES * count;
@@ -130,7 +123,7 @@ public final class PacketCodec {
         int read = 0;
         for (; read < count && part < end; read++) {
             final int partEnd = part + (int) MsgPackReader.bigEndian(bytes, from + 2 + Short.BYTES * read, Short.BYTES);
-            understood &= partEnd <= end && handOn(bytes, part, partEnd, depth + 1, handler);
+            understood &= partEnd <= end && dispatch(bytes, part, partEnd, depth + 1, handler);
             part = partEnd;
         }
         return understood && read == count && part == end;

@@ -5,7 +5,7 @@ import io.gossip.memberlist.wire.SwimMessage.User;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What goes over a connection: one message each way, in the {@link SwimEnvelope}, compressed or not. One thread. */
+/** Encodes and decodes the request or response of a TCP connection, with its envelope and optional compression. Not thread-safe. */
 public final class StreamCodec {
     private static final int MAX_PORT = 0xFFFF;
 
@@ -19,7 +19,7 @@ public final class StreamCodec {
         this.limits = limits;
     }
 
-    /** @param dialled whether this side dialled */
+    /** Encodes a message. {@code dialled} is true on the side that opened the connection. */
     public byte[] encode(final SwimMessage message, final boolean dialled) {
         final byte[] content = encodePlain(message);
         return envelope.sealStream(compresses ? Compression.compress(content) : content, dialled);
@@ -52,13 +52,13 @@ public final class StreamCodec {
         return out.append(state.userState()).toArray();
     }
 
-    /** A verdict, and a message when that says accepted. */
+    /** The result of decoding. The message is null unless it was accepted. */
     public record Reception(Verdict verdict, SwimMessage message) {}
 
     /**
-     * @param bytes a whole message, as {@link StreamScanner} finds it
-     * @param length how many of them
-     * @param dialled whether it came from the side that dialled
+     * Decodes a complete message, as delimited by {@link StreamScanner}.
+     *
+     * @param dialled whether the sender opened the connection
      */
     public Reception decode(final byte[] bytes, final int length, final boolean dialled) {
         final SwimEnvelope.Content content = envelope.openStream(bytes, length, dialled);
@@ -83,14 +83,14 @@ public final class StreamCodec {
         }
         final MsgPackReader in = new MsgPackReader(bytes, from + 1, end);
         final Header header = Header.read(in);
-        if (!in.isWhole() || header.members > limits.maxMembers()) {
+        if (!in.isValid() || header.members > limits.maxMembers()) {
             return null;
         }
         final List<SwimMemberState> members = new ArrayList<>();
-        for (long left = header.members; left > 0 && in.isWhole(); left--) {
+        for (long left = header.members; left > 0 && in.isValid(); left--) {
             members.add(readMember(in));
         }
-        if (!in.isWhole() || header.bodyLength != end - in.position()) {
+        if (!in.isValid() || header.bodyLength != end - in.position()) {
             return null;
         }
         final Bytes body = Bytes.copyOf(bytes, in.position(), end);
@@ -105,7 +105,7 @@ public final class StreamCodec {
         long incarnation = 0;
         int port = 0;
         int state = 0;
-        for (long left = in.readMap(); left > 0 && in.isWhole(); left--) {
+        for (long left = in.readMap(); left > 0 && in.isValid(); left--) {
             switch (in.readText()) {
                 case "Name" -> name = in.readText();
                 case "Addr" -> address = in.readBytes();
@@ -120,7 +120,7 @@ public final class StreamCodec {
         return new SwimMemberState(name, new SwimEndpoint(address, port), meta, incarnation, state, versions);
     }
 
-    /** What stands in front of a state exchange, or of a message of the layer above. */
+    /** The header of a push/pull or user message. */
     static final class Header {
         private boolean join;
         private long members;
@@ -128,7 +128,7 @@ public final class StreamCodec {
 
         static Header read(final MsgPackReader in) {
             final Header header = new Header();
-            for (long left = in.readMap(); left > 0 && in.isWhole(); left--) {
+            for (long left = in.readMap(); left > 0 && in.isValid(); left--) {
                 switch (in.readText()) {
                     case "Join" -> header.join = in.readBoolean();
                     case "Nodes" -> header.members = in.readLong(Integer.MAX_VALUE);

@@ -1,9 +1,9 @@
 package io.gossip.memberlist.wire;
 
 /**
- * How much is taken over one connection.
+ * The limits of a message received over TCP.
  *
- * @param maxLength most bytes, as they come and once they are decompressed
- * @param maxMembers most members of one state exchange
+ * @param maxLength the maximum length in bytes, both before and after decompression
+ * @param maxMembers the maximum number of members in a state exchange
  */
 public record StreamLimits(int maxLength, int maxMembers) {}

@@ -1,14 +1,11 @@
 package io.gossip.memberlist.wire;
 
-/**
- * Finds out when a message over a connection is whole, since its sender keeps the connection open for the answer. Each byte is looked at
- * once, however they trickle in.
- */
+/** Finds the end of a message on a TCP connection, which the sender keeps open for the response. It scans incrementally. */
 public final class StreamScanner {
     /** More bytes are needed. */
     public static final int INCOMPLETE = 0;
 
-    /** It will never be a message, or one that is too long. */
+    /** The input is invalid or too long. */
     public static final int MALFORMED = -1;
 
     private static final int LABEL_HEAD_LENGTH = 2;
@@ -26,8 +23,10 @@ public final class StreamScanner {
     }
 
     /**
-     * @param bytes what has arrived so far, from the same start as before
-     * @param end how many of them
+     * Continues the scan.
+     *
+     * @param bytes all input so far, at the same offsets as in earlier calls
+     * @param end the length of the input
      * @return the length of the message, {@link #INCOMPLETE} or {@link #MALFORMED}
      */
     public int scan(final byte[] bytes, final int end) {
@@ -54,7 +53,7 @@ public final class StreamScanner {
         if (values.scan(bytes, end) && header == null && hasHeader(bytes[typeAt])) {
             final MsgPackReader in = new MsgPackReader(bytes, typeAt + 1, values.position());
             header = StreamCodec.Header.read(in);
-            malformed = !in.isWhole() || header.members() > limits.maxMembers();
+            malformed = !in.isValid() || header.members() > limits.maxMembers();
             values.expect(header.members());
         }
         if (!malformed && values.scan(bytes, end)) {

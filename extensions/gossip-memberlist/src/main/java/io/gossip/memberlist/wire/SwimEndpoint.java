@@ -1,19 +1,19 @@
 package io.gossip.memberlist.wire;
 
 /**
- * Where a member is reached.
+ * A member's IP address and port in wire form.
  *
- * @param ip 4 or 16 bytes, or none where it is not said
+ * @param ip 4 or 16 bytes, or empty if unspecified
  * @param port 0 to 65,535
  */
 public record SwimEndpoint(Bytes ip, int port) {
-    /** Where nothing is said. */
+    /** The unspecified endpoint. */
     public static final SwimEndpoint NONE = new SwimEndpoint(Bytes.EMPTY, 0);
 
     private static final int IPV4_LENGTH = 4;
     private static final int IPV6_LENGTH = 16;
 
-    /** @return address and port as text, for instance {@code 10.0.0.1:7946} or {@code [fd00:0:0:0:0:0:0:1]:7946}; empty where nothing is said */
+    /** Returns text such as {@code 10.0.0.1:7946} or {@code [fd00:0:0:0:0:0:0:1]:7946}, or an empty string if the endpoint is unusable. */
     public String toText() {
         if (!isUsable()) {
             return "";
@@ -28,7 +28,7 @@ public record SwimEndpoint(Bytes ip, int port) {
         return text.append(isIpv4 ? ":" : "]:").append(port).toString();
     }
 
-    /** @return whether something can be sent there */
+    /** Returns whether this is a valid destination. */
     public boolean isUsable() {
         return port > 0 && port <= 0xFFFF && (ip.length() == IPV4_LENGTH || ip.length() == IPV6_LENGTH);
     }

@@ -4,14 +4,14 @@ import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
 /**
- * The two outer layers of packets and streams: the label, which keeps clusters apart, and encryption. Over connections only the side
- * that dials sends the label, but both authenticate it. One thread.
+ * Adds and removes the two outer layers of packets and streams: the cluster label and encryption. On a connection only the initiator
+ * sends the label, but both sides authenticate it. Not thread-safe.
  */
 public final class SwimEnvelope {
     /** Longest label in bytes. */
     public static final int MAX_LABEL_LENGTH = 255;
 
-    /** Type and length in front of what is encrypted in a stream. */
+    /** Length of the type and length fields before the ciphertext of a stream. */
     static final int STREAM_HEAD_LENGTH = 1 + Integer.BYTES;
 
     private static final byte[] NO_HEAD = {};
@@ -22,9 +22,11 @@ public final class SwimEnvelope {
     private SwimKeyRing keys;
 
     /**
-     * @param label 0 to {@value #MAX_LABEL_LENGTH} bytes; none for no label
-     * @param keys none to send and take everything in the clear
-     * @param nonces must not repeat itself while a key is used, not in another process either
+     * Creates an envelope.
+     *
+     * @param label 0 to {@value #MAX_LABEL_LENGTH} bytes; empty for no label
+     * @param keys the keys; empty to disable encryption
+     * @param nonces must never repeat a nonce for a key, even across processes
      */
     public SwimEnvelope(final Bytes label, final SwimKeyRing keys, final RandomGenerator nonces) {
         this.label = label;
@@ -32,7 +34,7 @@ public final class SwimEnvelope {
         this.nonces = nonces;
     }
 
-    /** Uses other keys from now on. */
+    /** Replaces the keys. */
     public void useKeys(final SwimKeyRing ring) {
         keys = ring;
     }
@@ -41,7 +43,7 @@ public final class SwimEnvelope {
         return keys;
     }
 
-    /** @return how many bytes a packet gets longer at most */
+    /** Returns the maximum number of bytes added to a packet. */
     int packetOverhead() {
         return labelLength() + (keys.isEmpty() ? 0 : AesGcm.sealedLength(AesGcm.PLAIN, 0));
     }
@@ -50,7 +52,7 @@ public final class SwimEnvelope {
         return label.isEmpty() ? 0 : 2 + label.length();
     }
 
-    /** What came out of an envelope: a verdict, and a part of an array when that says accepted. */
+    /** The result of opening an envelope: a verdict and, if it was accepted, the range of the content. */
     static final class Content {
         private final Verdict verdict;
         private final byte[] bytes;
@@ -131,7 +133,7 @@ public final class SwimEnvelope {
         return keys.isEmpty() ? new Content(Verdict.ACCEPTED, bytes, from, end) : decrypt(bytes, from, end, NO_HEAD);
     }
 
-    /** @param dialled whether it came from the side that dialled */
+    /** Opens a stream message. {@code dialled} is true if its sender opened the connection. */
     Content openStream(final byte[] bytes, final int end, final boolean dialled) {
         if (dialled && !isLabelled(bytes, end)) {
             return Content.refused(Verdict.OTHER_LABEL);
@@ -154,7 +156,7 @@ public final class SwimEnvelope {
                 : new Content(Verdict.ACCEPTED, plain, 0, plain.length);
     }
 
-    /** @return whether bytes begin with this label, or with none where there is none */
+    /** Returns whether the input has exactly the configured label, or none if none is configured. */
     private boolean isLabelled(final byte[] bytes, final int end) {
         if (label.isEmpty()) {
             return end == 0 || (bytes[0] & 0xFF) != MessageCodec.LABEL;

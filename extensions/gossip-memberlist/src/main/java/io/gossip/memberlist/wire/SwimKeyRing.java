@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keys of AES. The first encrypts, all are tried to decrypt: that is how a cluster changes its key while it runs. Immutable.
+ * An immutable list of AES keys. The first encrypts and all decrypt, which permits key rotation in a running cluster.
  *
- * @param keys each of 16, 24 or 32 bytes; none to leave everything in the clear
+ * @param keys keys of 16, 24 or 32 bytes; empty to disable encryption
  */
 public record SwimKeyRing(List<Bytes> keys) {
     /** Nothing is encrypted. */
@@ -16,12 +16,12 @@ public record SwimKeyRing(List<Bytes> keys) {
         keys = List.copyOf(keys);
     }
 
-    /** @return whether AES has keys of this length in bytes */
+    /** Returns whether this is a valid AES key length in bytes. */
     public static boolean isKeyLength(final int length) {
         return length == 16 || length == 24 || length == 32;
     }
 
-    /** @return the same with one more key, which only decrypts */
+    /** Returns a ring with the key appended, unless it is already present. */
     public SwimKeyRing with(final Bytes key) {
         if (keys.contains(key)) {
             return this;
@@ -31,12 +31,12 @@ public record SwimKeyRing(List<Bytes> keys) {
         return new SwimKeyRing(more);
     }
 
-    /** @return the same without a key */
+    /** Returns a ring without the key. */
     public SwimKeyRing without(final Bytes key) {
         return new SwimKeyRing(keys.stream().filter(held -> !held.equals(key)).toList());
     }
 
-    /** @return the same keys, of which this one encrypts */
+    /** Returns a ring in which the given key is the first. */
     public SwimKeyRing encryptingWith(final Bytes key) {
         final List<Bytes> sorted = new ArrayList<>(List.of(key));
         sorted.addAll(without(key).keys);
@@ -47,7 +47,7 @@ public record SwimKeyRing(List<Bytes> keys) {
         return keys.isEmpty();
     }
 
-    /** Says nothing of the keys: this may end up in a log. */
+    /** Omits the keys, because the result may be logged. */
     @Override
     public String toString() {
         return "KeyRing[" + keys.size() + "]";

@@ -1,13 +1,10 @@
 package io.gossip.memberlist.wire;
 
 /**
- * One member as told in a state exchange.
+ * One member's entry in a push/pull exchange.
  *
- * @param name its name
- * @param endpoint where it is
- * @param meta of the layer above
- * @param incarnation the number of its last word about itself
- * @param state what the sender thinks of it
+ * @param meta the metadata of the member's layer
+ * @param state the member's state in the sender's view
  * @param versions as in {@link SwimMessage.Alive}
  */
 public record SwimMemberState(
@@ -17,6 +14,6 @@ public record SwimMemberState(
     public static final int DEAD = 2;
     public static final int LEFT = 3;
 
-    /** Peers refuse longer ones. */
+    /** Peers reject longer metadata. */
     public static final int MAX_META_LENGTH = 512;
 }

@@ -2,25 +2,25 @@ package io.gossip.memberlist.wire;
 
 import java.util.List;
 
-/** What members of a memberlist cluster tell each other in packets, and over connections where it says so. Numbers are 32 bits without a sign. */
+/** The messages of the memberlist protocol. They are sent over UDP unless stated otherwise. Numbers are unsigned 32-bit integers. */
 public sealed interface SwimMessage {
     /**
-     * Are you there? Also over a connection.
+     * A direct probe, over UDP or TCP.
      *
-     * @param sequence comes back with the answer
-     * @param node whom it is meant for; empty for whoever gets it
-     * @param source where the answer goes; where the ping came from, if it does not say
-     * @param sourceNode who asks; may be empty
+     * @param sequence echoed in the ack
+     * @param node the name of the target, or empty for any receiver
+     * @param source the address for the ack; if unspecified, the source of the packet
+     * @param sourceNode the name of the sender, which may be empty
      */
     record Ping(long sequence, String node, SwimEndpoint source, String sourceNode) implements SwimMessage {}
 
     /**
-     * Ask another one for me.
+     * A request to probe another member.
      *
-     * @param sequence comes back with the answer
-     * @param node who does not answer the sender
-     * @param target where that one is
-     * @param nack whether the sender wants to hear of it when that one does not answer
+     * @param sequence echoed in the ack or nack
+     * @param node the name of the member to probe
+     * @param target the address of that member
+     * @param nack whether the sender wants a nack if the probe fails
      * @param source as for a ping
      * @param sourceNode as for a ping
      */
@@ -29,51 +29,47 @@ public sealed interface SwimMessage {
             implements SwimMessage {}
 
     /**
-     * The answer to a ping. Also over a connection.
+     * The response to a ping, over UDP or TCP.
      *
-     * @param payload of the layer above
+     * @param payload data of the sender's layer
      */
     record Ack(long sequence, Bytes payload) implements SwimMessage {}
 
-    /** The one you asked me for does not answer me either; but I am well. */
+    /** Reports that an indirect probe has failed, which shows that the relay itself is reachable. */
     record Nack(long sequence) implements SwimMessage {}
 
     /**
-     * Somebody does not answer.
+     * Reports that a member is suspected.
      *
-     * @param from who says so
+     * @param from the accuser
      */
     record Suspect(long incarnation, String node, String from) implements SwimMessage {}
 
     /**
-     * Somebody is there.
+     * Reports that a member is alive.
      *
-     * @param meta of the layer above, at most {@value SwimMemberState#MAX_META_LENGTH} bytes
-     * @param versions lowest, highest and current version of the protocol, and the same of the layer above
+     * @param meta the metadata of its layer, at most {@value SwimMemberState#MAX_META_LENGTH} bytes
+     * @param versions the lowest, highest and current version of the protocol, and then of the layer
      */
     record Alive(long incarnation, String node, SwimEndpoint endpoint, Bytes meta, Bytes versions)
             implements SwimMessage {}
 
     /**
-     * Somebody is gone.
+     * Reports that a member has failed or left.
      *
-     * @param from who says so; the node itself when it leaves
+     * @param from the reporting member; equal to {@code node} for a graceful leave
      */
     record Dead(long incarnation, String node, String from) implements SwimMessage {}
 
-    /**
-     * A message of the layer above. Also over a connection.
-     *
-     * @param body all that it says
-     */
+    /** An opaque message of the layer above, over UDP or TCP. */
     record User(Bytes body) implements SwimMessage {}
 
     /**
-     * All that a member knows; the other side answers with the same. Over connections only.
+     * A member's full state, to which the receiver responds with its own. TCP only.
      *
-     * @param join whether the sender wants to become a member
-     * @param members as the sender sees them, itself among them
-     * @param userState of the layer above
+     * @param join whether the sender is joining
+     * @param members all members in the sender's view, including itself
+     * @param userState the state of the sender's layer
      */
     record PushPull(boolean join, List<SwimMemberState> members, Bytes userState) implements SwimMessage {
         public PushPull {
@@ -81,6 +77,6 @@ public sealed interface SwimMessage {
         }
     }
 
-    /** The answer to what could not be read; over connections only. */
+    /** The error response to an unreadable request. TCP only. */
     record Refusal(String error) implements SwimMessage {}
 }

@@ -3,6 +3,6 @@ package io.gossip.memberlist.wire;
 /** Receives the messages of a packet. */
 @FunctionalInterface
 public interface SwimMessageHandler {
-    /** @param message one that may stand in a packet */
+    /** Called for each decoded message. */
     void onMessage(SwimMessage message);
 }

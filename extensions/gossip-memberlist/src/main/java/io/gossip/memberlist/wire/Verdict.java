@@ -1,18 +1,18 @@
 package io.gossip.memberlist.wire;
 
-/** What became of bytes that arrived. */
+/** The outcome of decoding a packet or a stream request. */
 public enum Verdict {
-    /** All of it was understood. */
+    /** The whole input was valid. */
     ACCEPTED("accepted"),
-    /** It carries another label than this member's, or none where this one has one, or the other way round. */
+    /** The label is missing, unexpected or different from this member's. */
     OTHER_LABEL("another label"),
-    /** It was not encrypted, or with a key that is not held here. */
+    /** The input was unencrypted, or encrypted with an unknown key. */
     NO_KEY_FITS("no key fits"),
-    /** Bytes were changed on the way. */
+    /** The input was corrupted in transit. */
     WRONG_CHECKSUM("wrong checksum"),
-    /** A part of it at least was not understood; the rest was handed on. */
+    /** At least one part was invalid. The valid parts were delivered. */
     MALFORMED("malformed"),
-    /** It was understood, and comes from a member of another cluster. */
+    /** The input was valid, but came from a member of another cluster. */
     OTHER_CLUSTER("another cluster");
 
     private final String label;
@@ -21,7 +21,7 @@ public enum Verdict {
         this.label = label;
     }
 
-    /** @return for people */
+    /** Returns the label under which the outcome is counted. */
     public String label() {
         return label;
     }

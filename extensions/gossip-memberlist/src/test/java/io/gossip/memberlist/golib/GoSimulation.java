@@ -61,15 +61,15 @@ class GoSimulation {
                     .quorumProvider(quorumProvider)
                     .generation(1)
                     .build();
-            final Kinds kinds = new Kinds();
+            final GoValueTypes valueTypes = new GoValueTypes();
             layer = new GoLayer(
                     own,
                     StoreLimits.defaults(),
-                    kinds,
+                    valueTypes,
                     () -> START.plusNanos(cluster.nowNs()),
                     QUORUM_TIMEOUT.toNanos());
             node = cluster.add(id + "v2", SwimKeyRing.NONE, layer);
-            store = new GoStore(own, kinds, layer::onDeclared);
+            store = new GoStore(own, valueTypes, layer::onDeclared);
         }
 
         private void declare(final GoNode... nodes) {

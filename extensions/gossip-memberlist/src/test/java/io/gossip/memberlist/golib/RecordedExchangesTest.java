@@ -56,7 +56,7 @@ class RecordedExchangesTest {
                     .gossipVersion("v2")
                     .limits(limits)
                     .build();
-            layer = new GoLayer(store, limits, new Kinds(), () -> Instant.EPOCH, 0);
+            layer = new GoLayer(store, limits, new GoValueTypes(), () -> Instant.EPOCH, 0);
             final SwimEnvelope envelope = new SwimEnvelope(Bytes.EMPTY, SwimKeyRing.NONE, new Random(1));
             final Codecs codecs = Codecs.of(envelope, true, new StreamLimits(20 << 20, 1 << 16));
             swim = new SwimNode(id + "v2", SwimSettings.LAN, codecs, this, layer, new Random(1));

@@ -17,7 +17,7 @@ class SerfProperties {
         final Bytes bytes = Bytes.of(noise);
         SerfCodec.decodeOrNull(bytes);
         assertNotNull(Tags.decode(bytes));
-        Filters.match(List.of(bytes), "name", Map.of("role", "x"));
+        QueryFilters.match(List.of(bytes), "name", Map.of("role", "x"));
     }
 
     @Property

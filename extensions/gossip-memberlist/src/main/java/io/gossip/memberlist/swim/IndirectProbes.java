@@ -9,37 +9,38 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Pings for others, who get no answer themselves. */
-final class Relays {
+/** Performs indirect probes on behalf of other members. */
+final class IndirectProbes {
     private static final int MAX_RELAYS = 1_024;
 
-    private record Relay(SwimEndpoint asker, long sequence, boolean nack, long deadlineNs) {}
+    private record Relay(SwimEndpoint requester, long sequence, boolean nack, long deadlineNs) {}
 
     private final SwimSettings settings;
     private final SwimMember self;
     private final SwimOutbox outbox;
-    /** By the number of the own ping, the oldest first. */
+    /** Keyed by the sequence number of this member's ping, oldest first. */
     private final Map<Long, Relay> relays = new LinkedHashMap<>();
 
-    Relays(final SwimSettings settings, final SwimMember self, final SwimOutbox outbox) {
+    IndirectProbes(final SwimSettings settings, final SwimMember self, final SwimOutbox outbox) {
         this.settings = settings;
         this.self = self;
         this.outbox = outbox;
     }
 
-    void onIndirectPing(final IndirectPing request, final SwimEndpoint asker, final long nowNs) {
+    void onIndirectPing(final IndirectPing request, final SwimEndpoint requester, final long nowNs) {
         if (!request.target().isUsable() || relays.size() >= MAX_RELAYS) {
             return;
         }
         final long sequence = outbox.nextSequence();
-        relays.put(sequence, new Relay(asker, request.sequence(), request.nack(), nowNs + settings.probeTimeoutNs()));
+        relays.put(
+                sequence, new Relay(requester, request.sequence(), request.nack(), nowNs + settings.probeTimeoutNs()));
         outbox.send(request.target(), new Ping(sequence, request.node(), self.endpoint(), self.name()));
     }
 
     void onAck(final Ack ack) {
         final Relay relay = relays.remove(ack.sequence());
         if (relay != null) {
-            outbox.send(relay.asker, new Ack(relay.sequence, ack.payload()));
+            outbox.send(relay.requester, new Ack(relay.sequence, ack.payload()));
         }
     }
 
@@ -55,7 +56,7 @@ final class Relays {
             }
             all.remove();
             if (relay.nack) {
-                outbox.send(relay.asker, new Nack(relay.sequence));
+                outbox.send(relay.requester, new Nack(relay.sequence));
             }
         }
     }

@@ -7,15 +7,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Whom a query is for: {@code 0} and a list of names, or {@code 1} and a tag with a regular expression. All must fit. */
-final class Filters {
+/**
+ * Evaluates the filters of a serf query, all of which must match. Type 0 is a list of names, and type 1 a tag with a regular
+ * expression.
+ */
+final class QueryFilters {
     private static final int NAMES = 0;
     private static final int TAG = 1;
 
-    /** How many characters one expression may look at: of others' making, it may else take for ever. */
+    /** Limits the character reads of one match, because an untrusted expression can backtrack exponentially. */
     private static final int MAX_STEPS = 100_000;
 
-    private Filters() {}
+    private QueryFilters() {}
 
     static boolean match(final List<Bytes> filters, final String name, final Map<String, String> tags) {
         for (final Bytes filter : filters) {
@@ -30,21 +33,21 @@ final class Filters {
         final MsgPackReader in = new MsgPackReader(filter, 1);
         if (filter.byteAt(0) == NAMES) {
             boolean named = false;
-            for (long left = in.readList(); left > 0 && in.isWhole(); left--) {
+            for (long left = in.readList(); left > 0 && in.isValid(); left--) {
                 named |= in.readText().equals(name);
             }
-            return named && in.isWhole();
+            return named && in.isValid();
         }
         String tag = "";
         String expression = "";
-        for (long left = in.readMap(); left > 0 && in.isWhole(); left--) {
+        for (long left = in.readMap(); left > 0 && in.isValid(); left--) {
             switch (in.readText()) {
                 case "Tag" -> tag = in.readText();
                 case "Expr" -> expression = in.readText();
                 default -> in.skip();
             }
         }
-        return filter.byteAt(0) == TAG && in.isWhole() && finds(expression, tags.getOrDefault(tag, ""));
+        return filter.byteAt(0) == TAG && in.isValid() && finds(expression, tags.getOrDefault(tag, ""));
     }
 
     private static boolean finds(final String expression, final String value) {
@@ -55,7 +58,7 @@ final class Filters {
         }
     }
 
-    /** Text that can be looked at so many times. */
+    /** Text that throws after too many character reads. */
     private static final class Steps implements CharSequence {
         private final String text;
         private int count;

@@ -7,18 +7,18 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.TreeMap;
 
-/** What users get to see of members, and how they are told. */
-final class Views {
+/** Creates the public snapshots of members, and calls listeners safely. */
+final class MemberViews {
     private static final Logger LOGGER = System.getLogger("io.gossip.memberlist");
 
-    private Views() {}
+    private MemberViews() {}
 
     static ClusterMember plain(final SwimMember member) {
         return new ClusterMember(
                 member.name(), Endpoints.toAddress(member.endpoint()), status(member), member.meta(), new TreeMap<>());
     }
 
-    /** @param left whether it meant to go, if it is gone */
+    /** Returns the snapshot of a serf member. {@code left} distinguishes a graceful leave from a failure. */
     static ClusterMember tagged(final SwimMember member, final boolean left) {
         return new ClusterMember(
                 member.name(),
@@ -37,8 +37,8 @@ final class Views {
         };
     }
 
-    /** Calls a listener, whose mistakes are not to end the member. */
-    static void tell(final Runnable call) {
+    /** Calls a listener and logs anything that it throws. */
+    static void callListener(final Runnable call) {
         try {
             call.run();
         } catch (final Throwable e) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class FiltersTest {
+class QueryFiltersTest {
     private static Bytes names(final String... names) {
         final MsgPackWriter out = new MsgPackWriter().type(0).list(names.length);
         for (final String name : names) {
@@ -35,22 +35,22 @@ class FiltersTest {
     @ParameterizedTest
     @CsvSource({"role, ^web, true", "role, db, false", "role, (, false", "none, ^$, true", "role, eb-1, true"})
     void shouldAskWhoseTagFits(final String tag, final String expression, final boolean isAsked) {
-        assertEquals(isAsked, Filters.match(List.of(tag(tag, expression)), "a", Map.of("role", "web-1")));
+        assertEquals(isAsked, QueryFilters.match(List.of(tag(tag, expression)), "a", Map.of("role", "web-1")));
     }
 
     @Test
     void shouldAskWhomAllFiltersFit() {
         final Map<String, String> tags = Map.of("role", "web");
-        assertTrue(Filters.match(List.of(), "a", tags));
-        assertTrue(Filters.match(List.of(names("b", "a"), tag("role", "web")), "a", tags));
-        assertFalse(Filters.match(List.of(names("b"), tag("role", "web")), "a", tags));
-        assertFalse(Filters.match(List.of(names("a"), tag("role", "db")), "a", tags));
+        assertTrue(QueryFilters.match(List.of(), "a", tags));
+        assertTrue(QueryFilters.match(List.of(names("b", "a"), tag("role", "web")), "a", tags));
+        assertFalse(QueryFilters.match(List.of(names("b"), tag("role", "web")), "a", tags));
+        assertFalse(QueryFilters.match(List.of(names("a"), tag("role", "db")), "a", tags));
     }
 
     /** This one would take longer than the universe has. */
     @Test
     void shouldGiveUpOnAnExpressionThatTakesForEver() {
         final Map<String, String> tags = Map.of("role", "a".repeat(60) + "b");
-        assertFalse(Filters.match(List.of(tag("role", "^(a|aa|a?)*$")), "a", tags));
+        assertFalse(QueryFilters.match(List.of(tag("role", "^(a|aa|a?)*$")), "a", tags));
     }
 }

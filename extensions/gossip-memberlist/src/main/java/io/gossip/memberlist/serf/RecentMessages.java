@@ -6,8 +6,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What was heard already, since news comes from several sides. What is older than the memory of it counts as heard. */
-final class Heard<T> {
+/** Detects duplicate events or queries within a window of Lamport times. Messages older than the window count as duplicates. */
+final class RecentMessages<T> {
     private static final int WINDOW = 512;
     private static final int MAX = 2_048;
 
@@ -15,7 +15,7 @@ final class Heard<T> {
     private long floor;
     private int size;
 
-    /** Takes everything before a time for heard. */
+    /** Treats all messages before the given time as duplicates. */
     void ignoreBefore(final long time) {
         floor = Math.max(floor, time);
         while (!byTime.isEmpty() && byTime.firstKey() < floor) {
@@ -23,10 +23,10 @@ final class Heard<T> {
         }
     }
 
-    /** @return whether it is new */
-    boolean add(final long time, final T what) {
+    /** Records a message and returns whether it is new. */
+    boolean add(final long time, final T message) {
         if (time < floor
-                || !byTime.computeIfAbsent(time, at -> new LinkedHashSet<>()).add(what)) {
+                || !byTime.computeIfAbsent(time, at -> new LinkedHashSet<>()).add(message)) {
             return false;
         }
         size++;
@@ -37,7 +37,7 @@ final class Heard<T> {
         return true;
     }
 
-    /** @return all that is remembered, by time */
+    /** Returns the messages in the window, by time. */
     SortedMap<Long, Set<T>> all() {
         return Collections.unmodifiableSortedMap(byTime);
     }

@@ -9,16 +9,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** As what own values go to nodes in Go: by the key with which they were written last. Any thread. */
-public final class Kinds {
+/** Maps this node's values to Go types, according to the codec with which each key was last written. Thread-safe. */
+public final class GoValueTypes {
     private final Map<String, ValueCodec<?>> codecs = new ConcurrentHashMap<>();
 
-    /** Must be told before the value is written. */
+    /** Records the key's codec. Call this before the value is written. */
     void note(final StoreKey<?> key) {
         codecs.put(key.name(), key.codec());
     }
 
-    /** @return text, a number, a boolean, or else bytes */
+    /** Returns the value as a {@code String}, {@code Long}, {@code Boolean} or {@link Bytes}. */
     Object toGo(final String key, final byte[] value) {
         final ValueCodec<?> codec = codecs.get(key);
         if (codec == ValueCodec.utf8()) {
