@@ -5,6 +5,7 @@ import io.gossip.MessageListener;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.Topic;
+import io.gossip.core.callback.Encoding;
 
 /**
  * Decodes what one listener wants to hear, and tells it. Called by one thread at a time, but for {@link #isOf}.

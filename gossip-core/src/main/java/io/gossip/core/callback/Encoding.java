@@ -1,4 +1,4 @@
-package io.gossip.core.messenger;
+package io.gossip.core.callback;
 
 import io.gossip.CodecException;
 import io.gossip.InvalidValueException;
@@ -8,7 +8,7 @@ import io.gossip.spi.NioBuffer;
 import io.gossip.spi.UserCode;
 
 /** Values of letters to bytes and back, by codecs of the application. */
-final class Encoding {
+public final class Encoding {
     private Encoding() {}
 
     /**
@@ -16,7 +16,7 @@ final class Encoding {
      * @throws InvalidValueException when the codec is at fault
      * @throws LimitExceededException when it is longer than that
      */
-    static <T> byte[] encode(final ValueCodec<T> codec, final T value, final int maxLength, final String what) {
+    public static <T> byte[] encode(final ValueCodec<T> codec, final T value, final int maxLength, final String what) {
         final int length = codec.encodedLength(value);
         if (length < 0) {
             throw new InvalidValueException("codec gave a negative length, " + what + " length=" + length);
@@ -35,7 +35,7 @@ final class Encoding {
     }
 
     /** @throws RuntimeException when it is no such value, or the codec fails in any other way */
-    static <T> T decode(final ValueCodec<T> codec, final byte[] bytes) {
+    public static <T> T decode(final ValueCodec<T> codec, final byte[] bytes) {
         final T value;
         try {
             value = codec.decode(NioBuffer.wrapping(bytes), 0, bytes.length);

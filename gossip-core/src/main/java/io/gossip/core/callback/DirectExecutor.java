@@ -1,4 +1,4 @@
-package io.gossip.core.messenger;
+package io.gossip.core.callback;
 
 import io.gossip.NodeCounter;
 import io.gossip.core.counters.NodeCounters;
@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  *
  * @param counters of the node
  */
-public record CallingThread(NodeCounters counters) implements Executor, Consumer<Throwable> {
+public record DirectExecutor(NodeCounters counters) implements Executor, Consumer<Throwable> {
     @Override
     public void execute(final Runnable task) {
         task.run();
