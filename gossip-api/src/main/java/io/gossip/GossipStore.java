@@ -1,7 +1,10 @@
 package io.gossip;
 
 import io.gossip.spi.Arguments;
+import io.gossip.spi.NioBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -262,6 +265,62 @@ public interface GossipStore {
      * @throws InvalidValueException when an argument is null
      */
     int forEachValue(StoreKey<?> key, NodeValueVisitor visitor);
+
+    /**
+     * Returns the entries under a prefix of all members that are up, this node included. The entries of one member belong to one version
+     * of its record. The cost follows the size of the records, so use {@link Gossiper#subscribeToPrefix} instead of polling.
+     *
+     * @param prefix selects the keys
+     * @param <T> the type of the values
+     * @return fresh sorted maps, by owner and then by the key's name without the prefix. Values that do not decode are omitted, and so are
+     *     members without entries
+     * @throws InvalidValueException if the prefix is null
+     */
+    default <T> Map<NodeId, Map<String, T>> entries(final KeyPrefix<T> prefix) {
+        final Map<NodeId, Map<String, T>> entries = new TreeMap<>();
+        forEachEntry(prefix, (owner, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
+            final String suffix = buffer.getStringWithoutLengthUtf8(keyOffset, keyLength)
+                    .substring(prefix.text().length());
+            try {
+                final T value = prefix.key(suffix).decode(owner, buffer, valueOffset, valueLength);
+                entries.computeIfAbsent(owner, absent -> new TreeMap<>()).put(suffix, value);
+            } catch (final CodecException e) {
+                // Omitted, as in values().
+            }
+        });
+        return entries;
+    }
+
+    /**
+     * Visits the entries under a prefix of all members that are up, this node included, as bytes and in no particular order. Unlike
+     * {@link #forEachValue}, it skips members that are down. On a node it allocates nothing once the calling thread has read a record as
+     * large; the default implementation copies {@link #localState}.
+     *
+     * @param prefix selects the keys; its codec is not used
+     * @param visitor called on this thread; it may read and write
+     * @return the number of entries
+     * @throws InvalidValueException if an argument is null
+     */
+    default int forEachEntry(final KeyPrefix<?> prefix, final PrefixVisitor visitor) {
+        Arguments.notNull(prefix, "prefix");
+        Arguments.notNull(visitor, "visitor");
+        int count = 0;
+        for (final NodeInfo node : localState().values()) {
+            for (final Map.Entry<String, NodeInfo.Entry> entry : node.entries().entrySet()) {
+                if (node.status().countsAsUp()
+                        && entry.getKey().startsWith(prefix.text())
+                        && !entry.getValue().isTombstone()) {
+                    final byte[] key = entry.getKey().getBytes(StandardCharsets.UTF_8);
+                    final byte[] value = entry.getValue().value().orElseThrow();
+                    final byte[] both = Arrays.copyOf(key, key.length + value.length);
+                    System.arraycopy(value, 0, both, key.length, value.length);
+                    visitor.onEntry(node.id(), NioBuffer.wrapping(both), 0, key.length, key.length, value.length);
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
 
     /**
      * Merges records that the application got elsewhere, from {@link #localState} of another node for instance. A record replaces an older

@@ -27,8 +27,9 @@ import java.util.function.Predicate;
  * <p>With {@link AgentMode#OWN_THREAD} a thread runs the protocol between start and stop. With {@link AgentMode#INVOKER} your code does, by
  * {@link #doWork}; calls that wait run duty cycles themselves meanwhile.
  *
- * <p>Listeners, and callbacks of returned futures, run on threads that are made when needed and end 5 s later: a listener that blocks
- * delays neither the node nor another listener. Look-ups of names and the journal have threads of their own. Interrupts do nothing to any
+ * <p>Listeners, and callbacks of returned futures, run on threads that are made when needed, so a listener that blocks delays neither the
+ * node nor another listener. Idle threads end after 5 s, except for one for each open subscription, up to 8.
+ * Look-ups of names and the journal have threads of their own. Interrupts do nothing to any
  * of these threads. A call that meets an error, even an {@code OutOfMemoryError}, throws it, and the node goes on.
  *
  * <p>Addresses may be names. If one has several addresses, each is tried until a member answers there. Packets to a member go to one of
@@ -299,7 +300,8 @@ public interface Gossiper extends GossipStore, AutoCloseable {
     }
 
     /**
-     * Gives a listener the {@link #values} of a key, now and after each change.
+     * Gives a listener the {@link #values} of a key, now and after each change. Changes that happen while the listener is
+     * busy are combined into one call.
      *
      * @param key the key
      * @param listener called as those of {@link #subscribe(GossipListener)} are, until the subscription or this gossiper is closed
@@ -310,6 +312,27 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      */
     default <T> Subscription watch(final StoreKey<T> key, final Consumer<? super Map<NodeId, T>> listener) {
         return subscribe(new ValueWatch<>(this, key, listener), key);
+    }
+
+    /**
+     * Passes the {@link #entries} under a prefix to a listener: first the current ones, then each addition, change and removal, including
+     * this node's own. The entries of a member are removed when it is no longer up, and return with it.
+     *
+     * <p>Once writes stop, the calls add up to exactly what {@link #entries} returns. A slow listener skips intermediate values, and
+     * rewriting the same bytes causes no call. The keys of a batch arrive one after the other. The subscription keeps a copy of the
+     * matching entries on the heap.
+     *
+     * @param prefix selects the keys
+     * @param listener called serially on the listener executor, until the subscription or this gossiper is closed. Its exceptions are
+     *     counted, and the call is not repeated
+     * @param <T> the type of the values
+     * @return the registration
+     * @throws InvalidValueException if an argument is null
+     * @throws LifecycleException if this gossiper is closed
+     */
+    default <T> Subscription subscribeToPrefix(final KeyPrefix<T> prefix, final PrefixListener<? super T> listener) {
+        throw new UnsupportedOperationException("this implementation has no prefix subscriptions, class="
+                + getClass().getName());
     }
 
     /**

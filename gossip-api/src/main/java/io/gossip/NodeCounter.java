@@ -197,7 +197,7 @@ public enum NodeCounter implements LabelledCounters.Labelled {
     LISTENER_EVENTS_DROPPED(91, "listener events dropped"),
     /** Exceptions thrown by listeners. The first is logged. */
     LISTENER_FAILURES(92, "listener failures"),
-    /** Listener tasks that the executor rejected. A {@code RejectedExecutionException} ends the subscription. */
+    /** Deliveries that the executor rejected. Each is retried until it is accepted or the executor is shut down. */
     LISTENERS_REJECTED(93, "listener executors that refused"),
     /**
      * Failures to open the transport at the start or when the failure domain became active. The port is in use, or the address does

@@ -153,6 +153,11 @@ public record NodeInfo(
             return value == null;
         }
 
+        /** {@return the length of the value in bytes, or 0 for a tombstone} */
+        public int valueLength() {
+            return isTombstone() ? 0 : value.length;
+        }
+
         /** {@return a copy of the bytes; empty for a tombstone} */
         public Optional<byte[]> value() {
             return Optional.ofNullable(value).map(byte[]::clone);

@@ -3,12 +3,19 @@ package io.gossip.core.callback;
 import io.gossip.CodecException;
 import io.gossip.InvalidValueException;
 import io.gossip.LimitExceededException;
+import io.gossip.NodeCounter;
 import io.gossip.ValueCodec;
+import io.gossip.core.counters.NodeCounters;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.UserCode;
+import java.lang.ref.Reference;
+import org.agrona.DirectBuffer;
 
 /** Values of letters to bytes and back, by codecs of the application. */
 public final class Encoding {
+    /** If this many bytes can be allocated, the heap is not full. */
+    private static final int HEAP_PROBE_LENGTH = 256 << 10;
+
     private Encoding() {}
 
     /**
@@ -34,7 +41,11 @@ public final class Encoding {
         return bytes;
     }
 
-    /** @throws RuntimeException when it is no such value, or the codec fails in any other way */
+    /**
+     * Decodes a whole array.
+     *
+     * @throws RuntimeException if the codec fails in any way
+     */
     public static <T> T decode(final ValueCodec<T> codec, final byte[] bytes) {
         final T value;
         try {
@@ -46,5 +57,39 @@ public final class Encoding {
             throw new CodecException("codec decoded to null");
         }
         return value;
+    }
+
+    /** Decodes a whole array, as {@link #decodeOrNull(ValueCodec, DirectBuffer, int, int, NodeCounters)} does. */
+    public static <T> T decodeOrNull(final ValueCodec<T> codec, final byte[] bytes, final NodeCounters counters) {
+        return decodeOrNull(codec, NioBuffer.wrapping(bytes), 0, bytes.length, counters);
+    }
+
+    /**
+     * Decodes a value, or counts the failure and returns null.
+     *
+     * @throws OutOfMemoryError if the heap is full, so that a valid value is not mistaken for an invalid one
+     */
+    public static <T> T decodeOrNull(
+            final ValueCodec<T> codec,
+            final DirectBuffer buffer,
+            final int offset,
+            final int length,
+            final NodeCounters counters) {
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                final T value = codec.decode(buffer, offset, length);
+                if (value != null) {
+                    return value;
+                }
+                break;
+            } catch (final OutOfMemoryError e) {
+                // A corrupt length can cause this error too. Only a full heap also fails the following allocation.
+                Reference.reachabilityFence(new byte[HEAP_PROBE_LENGTH + length]);
+            } catch (final Throwable e) {
+                break;
+            }
+        }
+        counters.increment(NodeCounter.VALUES_UNDECODED);
+        return null;
     }
 }

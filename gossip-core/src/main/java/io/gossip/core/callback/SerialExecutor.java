@@ -95,7 +95,7 @@ public final class SerialExecutor implements Runnable {
             executor.execute(this);
         } catch (final Throwable e) {
             if (tryMove(SUBMITTED, DELAYED)) {
-                supervisor.onRejected();
+                reportDelay(null);
             }
         }
     }
@@ -116,9 +116,20 @@ public final class SerialExecutor implements Runnable {
                 // A concurrent signal either sees IDLE and submits, or is seen here.
             } while (isSignalled && tryMove(IDLE, RUNNING));
         } catch (final Throwable e) {
-            // This store comes first: on a full heap, even linking the next call can fail.
             state = DELAYED;
-            supervisor.onFailed(e);
+            reportDelay(e);
+        }
+    }
+
+    private void reportDelay(final Throwable failureOrNull) {
+        try {
+            if (failureOrNull == null) {
+                supervisor.onRejected();
+            } else {
+                supervisor.onFailed(failureOrNull);
+            }
+        } catch (final OutOfMemoryError e) {
+            // On a full heap, even linking a call can fail. The drain stays delayed, so it is not lost.
         }
     }
 

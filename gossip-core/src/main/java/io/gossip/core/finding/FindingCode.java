@@ -113,7 +113,11 @@ public enum FindingCode {
     DEFAULT_CLUSTER(
             "default-cluster",
             "no clusterId is set, so this cluster would merge with any other unnamed cluster that it meets",
-            "give each cluster its own clusterId");
+            "give each cluster its own clusterId"),
+    LISTENERS_DELAYED(
+            "listeners-delayed",
+            "the listenerExecutor rejects tasks or was shut down, or a listener has made no progress for ten seconds",
+            "give the executor more threads, or take a thread dump to see what blocks the listener");
 
     /** Long enough that a condition looked at now and then stays found in between. */
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);

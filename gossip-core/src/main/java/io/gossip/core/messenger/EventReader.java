@@ -128,28 +128,32 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         if (known == null) {
             marks.put(owner, now);
         }
+        // The position moves last, so that a read that fails for lack of memory can be repeated.
+        final List<Event> events = found.isEmpty() ? List.of() : take(now, known == null);
         now.counter = counter;
         now.nonce = nonce;
         now.version = version;
-        return found.isEmpty() ? List.of() : take(now, known == null);
+        return events;
     }
 
     private List<Event> take(final Mark mark, final boolean isFirst) {
         final List<Event> events = new ArrayList<>();
+        long last = mark.last;
         if (run != mark.run && mark.run != 0) {
             events.add(Event.REPLACED);
-            mark.last = 0;
+            last = 0;
         } else if (isFirst) {
-            mark.last = found.get(0).number - 1;
+            last = found.get(0).number - 1;
         }
-        mark.run = run;
         for (final Entry entry : found) {
-            if (entry.number > mark.last) {
-                final long lost = entry.number - mark.last - (entry.isGone ? 0 : 1);
+            if (entry.number > last) {
+                final long lost = entry.number - last - (entry.isGone ? 0 : 1);
                 events.add(new Event(entry.number, lost, entry.topic, entry.value));
-                mark.last = entry.number;
+                last = entry.number;
             }
         }
+        mark.run = run;
+        mark.last = last;
         return events;
     }
 

@@ -1,5 +1,6 @@
 package io.gossip.core.node;
 
+import io.gossip.NodeId;
 import java.util.Set;
 
 /** Hears of values of shown peers under keys that it names. */
@@ -41,6 +42,27 @@ public interface KeyListener {
      */
     default void onChanges(final OwnerValues changes) {}
 
-    /** This node's own values are others now. On the thread that wrote them; must cost next to nothing, and not throw. */
+    /** Reports that this node has written, deleted or expired keys. Called on any thread; must be quick and must not throw. */
     default void onOwnWrite() {}
+
+    /**
+     * Reports a change of a peer's record, whatever its keys and its status. Called during the merge, so it must neither throw nor call
+     * application code. {@link #onReported} follows.
+     *
+     * @param owner the peer
+     * @param fromVersionExclusive the version to which entries were added, or 0 if the record may have been replaced or removed
+     */
+    default void onRecordChanged(final NodeId owner, final long fromVersionExclusive) {}
+
+    /** Reports that events or values may have gone unreported because the heap was full. {@link #onReported} follows. */
+    default void onReportsLost() {}
+
+    /**
+     * Ends a group of reports, all of which the store and the view now show. Called after each duty cycle or, while the node is not
+     * running, on the thread that made a change. Must not throw.
+     *
+     * @param haveMembersChanged whether the status or generation of a member may have changed
+     * @param hasDeclarationChanged whether the application has declared members or statuses
+     */
+    default void onReported(final boolean haveMembersChanged, final boolean hasDeclarationChanged) {}
 }

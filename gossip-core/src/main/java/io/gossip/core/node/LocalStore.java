@@ -5,12 +5,14 @@ import io.gossip.ClusterDomainState;
 import io.gossip.ClusterView;
 import io.gossip.Generation;
 import io.gossip.GossipStore;
+import io.gossip.KeyPrefix;
 import io.gossip.NodeId;
 import io.gossip.NodeInfo;
 import io.gossip.NodeMetaInfo;
 import io.gossip.NodeStatus;
 import io.gossip.NodeValue;
 import io.gossip.NodeValueVisitor;
+import io.gossip.PrefixVisitor;
 import io.gossip.StoreKey;
 import io.gossip.UnknownNodeException;
 import io.gossip.ValueCodec;
@@ -184,6 +186,21 @@ final class LocalStore implements GossipStore, LifePredicate {
                 member.status(),
                 lookup.value(),
                 lookup.error());
+    }
+
+    @Override
+    public <T> Map<NodeId, T> values(final StoreKey<T> key) {
+        return memory.liveValues.values(key);
+    }
+
+    @Override
+    public <T> Map<NodeId, Map<String, T>> entries(final KeyPrefix<T> prefix) {
+        return memory.liveValues.entries(prefix);
+    }
+
+    @Override
+    public int forEachEntry(final KeyPrefix<?> prefix, final PrefixVisitor visitor) {
+        return memory.liveValues.forEachEntry(prefix, visitor);
     }
 
     @Override

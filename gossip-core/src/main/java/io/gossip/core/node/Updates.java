@@ -1,6 +1,5 @@
 package io.gossip.core.node;
 
-import io.gossip.ClusterView;
 import io.gossip.Generation;
 import io.gossip.GossipStore;
 import io.gossip.InvalidValueException;
@@ -146,18 +145,18 @@ public final class Updates {
      */
     public void tell(final Set<NodeId> changed) {
         final Set<String> keys = memory.keyListener().keys();
-        if (keys.isEmpty()) {
-            return;
-        }
+
         for (final NodeId owner : Arguments.notNull(changed, "changed")) {
-            final ClusterView.Member member = memory.snapshots.view().members().get(owner);
-            if (member != null && member.status().isValid()) {
+            memory.keyListener().onRecordChanged(owner, 0);
+            if (!keys.isEmpty() && memory.status(owner).isValid()) {
                 final OwnerValues values = OwnerValues.read(memory.reader(), owner, keys);
-                if (memory.snapshots.isShownIn(member, values.generation())) {
+                final Generation generation = values.generation();
+                if (memory.isCurrentGeneration(owner, generation.counter(), generation.nonce())) {
                     memory.keyListener().onValues(values);
                 }
             }
         }
+        memory.keyListener().onReported(false, false);
     }
 
     /** In open membership nobody is shown who is no member, declared or not. */

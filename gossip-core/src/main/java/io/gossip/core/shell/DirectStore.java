@@ -1,10 +1,13 @@
 package io.gossip.core.shell;
 
 import io.gossip.GossipStore;
+import io.gossip.KeyPrefix;
 import io.gossip.NodeId;
+import io.gossip.PrefixVisitor;
 import io.gossip.StoreKey;
 import io.gossip.ValueHandle;
 import io.gossip.spi.StoreLayer;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
@@ -32,6 +35,21 @@ abstract class DirectStore extends StoreLayer {
     @Override
     public void updateSelf(final StoreKey<?> key, final DirectBuffer buffer, final int offset, final int length) {
         store.updateSelf(key, buffer, offset, length);
+    }
+
+    @Override
+    public <T> Map<NodeId, T> values(final StoreKey<T> key) {
+        return store.values(key);
+    }
+
+    @Override
+    public <T> Map<NodeId, Map<String, T>> entries(final KeyPrefix<T> prefix) {
+        return store.entries(prefix);
+    }
+
+    @Override
+    public int forEachEntry(final KeyPrefix<?> prefix, final PrefixVisitor visitor) {
+        return store.forEachEntry(prefix, visitor);
     }
 
     @Override

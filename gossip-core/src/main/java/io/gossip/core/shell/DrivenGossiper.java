@@ -14,6 +14,7 @@ import io.gossip.NodeHealth;
 import io.gossip.NodeId;
 import io.gossip.NodeInfo;
 import io.gossip.NodeStatus;
+import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.address.Names;
@@ -35,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -50,6 +52,7 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
 
     private final Host host;
     private final ModuleNode module;
+    private final ListenerScheduler listeners;
     private final EventDispatch events;
     private final AllCounters counters;
     private final ReportedHealth health;
@@ -88,12 +91,12 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
         super(configuration(config, host.address()), memory);
         this.host = host;
         this.module = module;
-        this.events = new EventDispatch(
-                memory.store(),
-                memory.reader(),
-                new ListenerCounters(config.nodeId(), memory.counters()),
-                LISTENER_CAPACITY,
-                task -> module.runAfter(Duration.ZERO, task));
+        this.listeners = new ListenerScheduler(memory.counters());
+        listeners.runOn(
+                task -> module.runAfter(Duration.ZERO, task), new ListenerCounters(config.nodeId(), memory.counters()));
+        listeners.retryOn(module::runAfter);
+        memory.listeners().retryOn(module::runAfter);
+        this.events = new EventDispatch(memory, listeners, LISTENER_CAPACITY);
         this.counters = new AllCounters(memory, new TransportCounters());
         this.health = new ReportedHealth(() -> HealthCheck.of(configuration, memory));
         memory.keyListener(events);
@@ -113,6 +116,13 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
                 Optional.empty(),
                 Optional.empty(),
                 false);
+    }
+
+    /** Runs all listeners and answerers on an executor, as {@link io.gossip.GossiperBuilder#listenerExecutor} does in a real process. */
+    public void listenerExecutor(final Executor executor) {
+        final ListenerCounters failures = new ListenerCounters(nodeId(), memory.counters());
+        listeners.runOn(executor, failures);
+        memory.listeners().runOn(executor, failures);
     }
 
     /** The node has reported something. */

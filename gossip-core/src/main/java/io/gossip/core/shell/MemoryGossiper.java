@@ -6,11 +6,13 @@ import io.gossip.Gossiper;
 import io.gossip.GossiperConfiguration;
 import io.gossip.InvalidValueException;
 import io.gossip.JournalException;
+import io.gossip.KeyPrefix;
 import io.gossip.Messenger;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
+import io.gossip.PrefixListener;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.core.node.NodeMemory;
@@ -92,12 +94,14 @@ abstract class MemoryGossiper extends DirectStore implements Gossiper {
         return events().subscribe(Arguments.notNull(listener, "listener"), validKeys(keys));
     }
 
-    /** Other subscriptions do not hear of this node's own writes. */
     @Override
     public <T> Subscription watch(final StoreKey<T> key, final Consumer<? super Map<NodeId, T>> listener) {
-        final Subscription watch = Gossiper.super.watch(key, listener);
-        events().tellOwnWritesTo(watch);
-        return watch;
+        return events().watch(key, listener);
+    }
+
+    @Override
+    public <T> Subscription subscribeToPrefix(final KeyPrefix<T> prefix, final PrefixListener<? super T> listener) {
+        return events().subscribeToPrefix(prefix, listener);
     }
 
     private static Set<String> validKeys(final Set<String> keys) {

@@ -6,11 +6,13 @@ import com.sun.management.ThreadMXBean;
 import io.gossip.Generation;
 import io.gossip.Message;
 import io.gossip.MessageListener;
+import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.Subscription;
 import io.gossip.Topic;
+import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.counters.NodeCounters;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.OwnerStore;
@@ -20,6 +22,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** What listeners cost, and what one hears that has no time for long. */
@@ -32,8 +36,9 @@ class MessageDispatchTest {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final OwnerStore store =
             OwnerStore.create(SELF, new Generation(1, 7), KeyedHash.of("orders", "v1"), StoreLimits.defaults(), 3);
+    private final ListenerScheduler scheduler = new ListenerScheduler(new NodeCounters());
     private final MessageDispatch dispatch =
-            new MessageDispatch(store.self(), store.reader(), new NodeCounters(), 10, shown -> true, () -> {});
+            new MessageDispatch(store.self(), store.reader(), scheduler, 10, shown -> true, () -> {});
 
     MessageDispatchTest() {
         store.self().events().open(SLOTS, 1 << 20, Duration.ofSeconds(3));
@@ -70,11 +75,30 @@ class MessageDispatchTest {
         assertEquals(0, fewest);
     }
 
+    @Test
+    void shouldCountEachEventOnceWhenSeveralThreadsWrite() {
+        final AtomicBoolean isDone = new AtomicBoolean();
+        final CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
+            while (!isDone.get()) {
+                dispatch.onOwnWrite();
+            }
+        });
+        try {
+            for (long i = 1; i <= 50_000; i++) {
+                publish(i);
+            }
+        } finally {
+            isDone.set(true);
+        }
+        writer.join();
+        assertEquals(50_000, scheduler.counters().value(NodeCounter.EVENTS_PUBLISHED));
+    }
+
     /** Events are kept for it, not only those that still have their place in the record. */
     @Test
     void shouldTellASlowListenerAllThatFitsAndCountTheRest() {
         final Queue<Runnable> later = new ArrayDeque<>();
-        dispatch.listenOn(later::add, failure -> {});
+        scheduler.runOn(later::add, failure -> {});
         final List<Long> heard = new ArrayList<>();
         final List<Long> missed = new ArrayList<>();
         final Subscription subscription = dispatch.subscribe(

@@ -2,125 +2,111 @@ package io.gossip.core.shell.events;
 
 import io.gossip.GossipEvent;
 import io.gossip.GossipListener;
-import io.gossip.GossipStore;
+import io.gossip.KeyPrefix;
 import io.gossip.LifecycleException;
+import io.gossip.NodeId;
+import io.gossip.PrefixListener;
+import io.gossip.StoreKey;
 import io.gossip.Subscription;
+import io.gossip.core.callback.CopyOnWriteArray;
+import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.node.KeyListener;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.core.node.OwnerValues;
-import io.gossip.core.shell.monitoring.ListenerCounters;
-import io.gossip.store.OwnerReader;
 import java.util.HashSet;
-import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
- * Hands events to all subscriptions, and wakes those who wait for one. Its locks are held for moving events only: neither
- * code of the user nor the view is called under one.
+ * Announces every change of a node's membership and store, its own writes included, to the subscriptions that follow it. Thread-safe; no
+ * application code runs under its locks.
  */
 public final class EventDispatch implements GossipListener, KeyListener {
-    private final List<EventQueue> queues = new CopyOnWriteArrayList<>();
-    final GossipStore store;
-    private final OwnerReader reader;
-    final ListenerCounters counters;
+    final NodeMemory memory;
+    final ListenerScheduler scheduler;
     final int capacity;
-    final Executor executor;
-    private final AtomicInteger waiters = new AtomicInteger();
-    /** No monitor: on JDK 21 to 23 virtual threads that wait for one keep all others from running. */
-    private final ReentrantLock lock = new ReentrantLock();
+    private final CopyOnWriteArray<EventQueue> queues = new CopyOnWriteArray<>(new EventQueue[0]);
+    private final ChangeRouter router;
+    private final ProgressSignal progress = new ProgressSignal();
 
-    private final Condition arrival = lock.newCondition();
-    /** Those of all subscriptions together. */
+    /** The keys of all event queues together. */
     private volatile Set<String> keys = Set.of();
-    /** Whether any subscription hears of this node's own writes. */
-    private volatile boolean isTellingOwnWrites;
 
-    private long arrivals;
     private boolean isClosed;
 
-    /**
-     * @param store of the node whose events these are
-     * @param reader of the values in it
-     * @param counters of what goes wrong with listeners
-     * @param capacity events a listener may lag behind
-     * @param executor runs the listeners
-     */
-    public EventDispatch(
-            final GossipStore store,
-            final OwnerReader reader,
-            final ListenerCounters counters,
-            final int capacity,
-            final Executor executor) {
-        this.store = store;
-        this.reader = reader;
-        this.counters = counters;
+    /** Creates a dispatcher whose event queues hold at most {@code capacity} events each. */
+    public EventDispatch(final NodeMemory memory, final ListenerScheduler scheduler, final int capacity) {
+        this.memory = memory;
+        this.scheduler = scheduler;
         this.capacity = capacity;
-        this.executor = executor;
+        this.router = new ChangeRouter(memory.reader());
     }
 
-    /** @param wanted names of keys, valid; none for a listener that does not want any */
+    /** Subscribes to events and to the peers' values of some keys. The set is immutable, and may be empty. */
     public Subscription subscribe(final GossipListener listener, final Set<String> wanted) {
-        final EventQueue queue = new EventQueue(listener, new KeyFeed(wanted, store, reader), this);
-        lock.lock();
-        try {
-            if (isClosed) {
-                throw new LifecycleException("closed, nodeId=" + store.nodeId());
-            }
-            // First the keys: what is published once the queue has begun must not pass it by.
+        final EventQueue queue = new EventQueue(listener, wanted, this);
+        synchronized (this) {
+            open(queue);
+            // The keys come first, so that every report that reaches the queue includes them.
             keys = union(wanted);
             queues.add(queue);
-        } finally {
-            lock.unlock();
         }
-        queue.schedule();
+        queue.signal();
         return queue;
     }
 
-    /** @param subscription made here; from now on it hears of this node's own values under its keys, too */
-    public void tellOwnWritesTo(final Subscription subscription) {
-        for (final EventQueue queue : queues) {
-            if (queue.equals(subscription)) {
-                queue.tellOwnWrites();
-                isTellingOwnWrites = true;
-                queue.offerOwnWrite();
-                queue.schedule();
-            }
-        }
+    /** See {@link io.gossip.Gossiper#watch}. */
+    public <T> Subscription watch(final StoreKey<T> key, final Consumer<? super Map<NodeId, T>> listener) {
+        return add(new KeyWatch<>(key, listener, this));
     }
 
-    @Override
-    public void onOwnWrite() {
-        if (isTellingOwnWrites) {
-            for (final EventQueue queue : queues) {
-                queue.offerOwnWrite();
-                queue.schedule();
-            }
-        }
+    /** See {@link io.gossip.Gossiper#subscribeToPrefix}. */
+    public <T> Subscription subscribeToPrefix(final KeyPrefix<T> prefix, final PrefixListener<? super T> listener) {
+        return add(new PrefixSubscription<>(prefix, listener, this));
     }
 
-    /** It is closed. */
-    void remove(final EventQueue queue) {
-        if (queues.remove(queue)) {
-            lock.lock();
-            try {
-                keys = union(Set.of());
-                isTellingOwnWrites &= queues.stream().anyMatch(EventQueue::isTellingOwnWrites);
-            } finally {
-                lock.unlock();
-            }
+    private Subscription add(final StoreSubscription subscription) {
+        synchronized (this) {
+            open(subscription);
+            router.subscriptions.add(subscription);
         }
+        subscription.mark(null, false);
+        subscription.signalIfMarked();
+        return subscription;
+    }
+
+    private void open(final SerialSubscription subscription) {
+        if (isClosed) {
+            throw new LifecycleException("closed, nodeId=" + memory.store().nodeId());
+        }
+        subscription.open();
+    }
+
+    synchronized void remove(final EventQueue queue) {
+        queues.remove(queue);
+        keys = union(Set.of());
+    }
+
+    void remove(final StoreSubscription subscription) {
+        router.subscriptions.remove(subscription);
     }
 
     private Set<String> union(final Set<String> wanted) {
         final Set<String> all = new HashSet<>(wanted);
-        for (final EventQueue queue : queues) {
+        for (final EventQueue queue : queues.snapshot()) {
             all.addAll(queue.feed.keys);
         }
         return Set.copyOf(all);
+    }
+
+    @Override
+    public void onEvent(final GossipEvent event) {
+        for (final EventQueue queue : queues.snapshot()) {
+            queue.offer(event);
+        }
+        progress.wakeWaiters();
     }
 
     @Override
@@ -130,7 +116,9 @@ public final class EventDispatch implements GossipListener, KeyListener {
 
     @Override
     public void onValues(final OwnerValues values) {
-        offer(values, false);
+        for (final EventQueue queue : queues.snapshot()) {
+            queue.offer(values, false);
+        }
     }
 
     @Override
@@ -140,85 +128,63 @@ public final class EventDispatch implements GossipListener, KeyListener {
 
     @Override
     public void onChanges(final OwnerValues changes) {
-        offer(changes, true);
-    }
-
-    private void offer(final OwnerValues values, final boolean isChanges) {
-        for (final EventQueue queue : queues) {
-            if (!queue.feed.keys.isEmpty()) {
-                queue.offer(values, isChanges);
-                queue.schedule();
-            }
+        for (final EventQueue queue : queues.snapshot()) {
+            queue.offer(changes, true);
         }
     }
 
     @Override
-    public void onEvent(final GossipEvent event) {
-        for (final EventQueue queue : queues) {
-            queue.offer(event);
-            queue.schedule();
-        }
-        wakeWaiters();
-    }
-
-    /** @param change 1 when there is one more thread that waits, -1 when there is one less */
-    public void onWaiter(final int change) {
-        waiters.addAndGet(change);
-    }
-
-    /**
-     * The protocol thread did something that is no event, a merge for instance. Costs a read while nobody waits: who
-     * begins to wait registers before it looks, and so sees what was done before this read.
-     */
-    public void onProgress() {
-        if (waiters.get() > 0) {
-            wakeWaiters();
+    public void onOwnWrite() {
+        if (!router.isEmpty()) {
+            router.routeOwnWrites();
+            router.signalMarked();
         }
     }
 
-    /** What is seen was moved by something that is no event. */
-    public void wakeWaiters() {
-        lock.lock();
-        try {
-            arrivals++;
-            arrival.signalAll();
-        } finally {
-            lock.unlock();
+    @Override
+    public void onRecordChanged(final NodeId owner, final long fromVersionExclusive) {
+        if (!router.isEmpty()) {
+            router.route(owner, fromVersionExclusive);
         }
     }
 
-    /** @return events so far, to be taken before the look after which {@link #awaitArrivalAfter} waits */
-    public long arrivals() {
-        lock.lock();
-        try {
-            return arrivals;
-        } finally {
-            lock.unlock();
+    @Override
+    public void onReported(final boolean haveMembersChanged, final boolean hasDeclarationChanged) {
+        if (haveMembersChanged || hasDeclarationChanged) {
+            router.markAll(null, false);
         }
-    }
-
-    /** Waits until there were more events than so many, or the time is over. */
-    public void awaitArrivalAfter(final long seen, final long timeoutNs) throws InterruptedException {
-        lock.lockInterruptibly();
-        try {
-            for (long leftNs = timeoutNs; arrivals == seen && leftNs > 0; ) {
-                leftNs = arrival.awaitNanos(leftNs);
+        if (hasDeclarationChanged) {
+            for (final EventQueue queue : queues.snapshot()) {
+                queue.onDeclarationChanged();
             }
-        } finally {
-            lock.unlock();
+        }
+        router.signalMarked();
+    }
+
+    @Override
+    public void onReportsLost() {
+        router.markAll(null, true);
+        for (final EventQueue queue : queues.snapshot()) {
+            queue.dropAll();
+            queue.signal();
         }
     }
 
+    public ProgressSignal progress() {
+        return progress;
+    }
+
+    /** Closes all subscriptions, and refuses new ones. */
     public void close() {
-        lock.lock();
-        try {
+        synchronized (this) {
             isClosed = true;
-        } finally {
-            lock.unlock();
         }
-        for (final EventQueue queue : queues) {
+        for (final EventQueue queue : queues.snapshot()) {
             queue.close();
         }
-        wakeWaiters();
+        for (final StoreSubscription subscription : router.subscriptions.snapshot()) {
+            subscription.close();
+        }
+        progress.wakeWaiters();
     }
 }

@@ -2,226 +2,233 @@ package io.gossip.core.shell.events;
 
 import io.gossip.GossipEvent;
 import io.gossip.GossipListener;
-import io.gossip.Subscription;
+import io.gossip.GossipStore;
+import io.gossip.NodeCounter;
+import io.gossip.NodeInfo;
+import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.node.OwnerValues;
-import io.gossip.spi.UserCode;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * One listener's queue. Filled by the protocol thread, emptied on the executor, one event at a time and by one thread at
- * a time. Bounded: when it is full it is emptied, and the listener is given a fresh view in place of what it missed.
+ * The events that one {@link GossipListener} has yet to receive, bounded in number and in bytes. The first event is a snapshot. Every
+ * later one is either delivered in order or replaced by a {@link GossipEvent.Resync}, also if the heap is full.
  *
- * <p>Guarantees: the first event is a snapshot, and what happens after it was composed follows; what {@link #offer} adds
- * is delivered or counted as dropped. The lock is held for moving one event, never while the listener runs or a view is
- * composed, so that the protocol thread waits for neither.
+ * <p>Thread-safe. The lock is never held while the listener runs or a view is composed.
  */
-final class EventQueue implements Subscription, Runnable, UserCode.Steps {
-    /** This node's own values may be others. */
-    private static final Item OWN_WRITE = new Item(null, null, false);
+final class EventQueue extends SerialSubscription {
+    private static final int MAX_BYTES = 8 << 20;
 
-    private final GossipListener listener;
-    /** What it is told of keys. */
+    /** The approximate heap size of an entry, without its key and value. */
+    private static final int OVERHEAD = 128;
+
     final KeyFeed feed;
-
+    private final GossipListener listener;
     private final EventDispatch dispatch;
-    private final Deque<Item> events = new ArrayDeque<>();
-    /** Of the feed's beginning, before all others. */
-    private final Deque<GossipEvent> first = new ArrayDeque<>();
 
-    private volatile boolean isTellingOwnWrites;
-    private boolean isScheduled;
-    private boolean hasBegun;
-    private boolean isClosed;
-    private long droppedSinceResync;
+    /** Linked, because an {@code ArrayDeque} loses its elements if it fails to grow. */
+    private final Queue<Item> items = new ConcurrentLinkedQueue<>();
+
+    private final Object lock = new Object();
+    private int count;
+    private long bytes;
     private long dropped;
+    private long droppedSinceResync;
+    private volatile boolean isDeclarationChanged;
 
-    /** Something to be told; one of the two is there, but for {@link #OWN_WRITE}. */
-    private record Item(GossipEvent event, OwnerValues values, boolean isChanges) {}
+    // Confined to the delivery.
+    private boolean hasBegun;
+    /** Values that were read from the store. They precede the queued items. */
+    private Iterator<GossipEvent> fromStore = Collections.emptyIterator();
 
-    EventQueue(final GossipListener listener, final KeyFeed feed, final EventDispatch dispatch) {
+    /** Holds either an event or a peer's values. */
+    private record Item(GossipEvent event, OwnerValues values, boolean isDelta, long length) {}
+
+    EventQueue(final GossipListener listener, final Set<String> keys, final EventDispatch dispatch) {
+        super(dispatch.scheduler);
         this.listener = listener;
-        this.feed = feed;
+        this.feed = new KeyFeed(keys, dispatch.memory);
         this.dispatch = dispatch;
     }
 
-    /** Adds an event; to be followed by {@link #schedule}. */
     void offer(final GossipEvent event) {
-        offer(new Item(event, null, false));
+        try {
+            add(new Item(event, null, false, 0));
+        } catch (final OutOfMemoryError e) {
+            dropAll();
+        }
+        signal();
     }
 
-    /** Adds all of a peer's values under the keys of all subscriptions, or only the changes; to be followed by {@link #schedule}. */
-    void offer(final OwnerValues values, final boolean isChanges) {
-        offer(new Item(null, values, isChanges));
+    /** Queues those of a peer's values that this subscription follows. */
+    void offer(final OwnerValues values, final boolean isDelta) {
+        try {
+            final Item item = feed.keys.isEmpty() ? null : selectOrNull(values, isDelta);
+            if (item == null) {
+                return;
+            }
+            add(item);
+        } catch (final OutOfMemoryError e) {
+            dropAll();
+        }
+        signal();
     }
 
-    /** From now on it hears of this node's own writes. */
-    void tellOwnWrites() {
-        isTellingOwnWrites = true;
+    private Item selectOrNull(final OwnerValues all, final boolean isDelta) {
+        int followed = 0;
+        long length = 0;
+        for (final Map.Entry<String, NodeInfo.Entry> entry : all.values().entrySet()) {
+            if (feed.keys.contains(entry.getKey())) {
+                followed++;
+                length += OVERHEAD + entry.getKey().length() + entry.getValue().valueLength();
+            }
+        }
+        if (followed == 0 && isDelta) {
+            return null;
+        }
+        if (followed == all.values().size()) {
+            return new Item(null, all, isDelta, length);
+        }
+        final Map<String, NodeInfo.Entry> values = new TreeMap<>(all.values());
+        values.keySet().retainAll(feed.keys);
+        return new Item(null, new OwnerValues(all.node(), all.generation(), all.version(), values), isDelta, length);
     }
 
-    boolean isTellingOwnWrites() {
-        return isTellingOwnWrites;
-    }
-
-    /** This node has written; of several writes in a row the listener hears once. To be followed by {@link #schedule}. */
-    void offerOwnWrite() {
-        if (isTellingOwnWrites) {
-            synchronized (events) {
-                if (!OWN_WRITE.equals(events.peekLast())) {
-                    offer(OWN_WRITE);
-                }
+    private void add(final Item item) {
+        synchronized (lock) {
+            // The last item may exceed the limit, so that a large batch does not force a resync by itself.
+            if (droppedSinceResync > 0 || count >= dispatch.capacity || (item.length() > 0 && bytes >= MAX_BYTES)) {
+                dropAll();
+            } else if (!isClosed()) {
+                items.add(item);
+                count++;
+                bytes += item.length();
             }
         }
     }
 
-    private void offer(final Item item) {
-        synchronized (events) {
-            if (isClosed) {
-                return;
-            }
-            if (events.size() < dispatch.capacity && droppedSinceResync == 0) {
-                events.addLast(item);
-                return;
-            }
-            final long lost = events.size() + 1L;
+    /** Replaces the queued items, and one that was lost, by a resync. Allocates nothing. */
+    void dropAll() {
+        synchronized (lock) {
+            final long lost = count + 1L;
             droppedSinceResync += lost;
             dropped += lost;
-            dispatch.counters.onDropped(lost);
-            events.clear();
+            clear();
+            scheduler.counters().add(NodeCounter.LISTENER_EVENTS_DROPPED, lost);
         }
     }
 
-    /** Has the queue emptied, unless that is under way. Runs the listener only where the executor runs it here. */
-    void schedule() {
-        synchronized (events) {
-            if (isScheduled || !hasNext()) {
-                return;
-            }
-            isScheduled = true;
-        }
-        try {
-            dispatch.executor.execute(this);
-        } catch (final RejectedExecutionException e) {
-            // The executor is shut down: nobody listens any more.
-            dispatch.counters.onRejected();
-            close();
-        } catch (final RuntimeException | Error e) {
-            // No thread to be had, or a bug of the executor's: tried again with the next event.
-            synchronized (events) {
-                isScheduled = false;
-            }
-            dispatch.counters.onRejected();
+    private void clear() {
+        while (count > 0) {
+            poll();
         }
     }
 
-    private boolean hasNext() {
-        return !isClosed && (!hasBegun || !first.isEmpty() || droppedSinceResync > 0 || !events.isEmpty());
+    private Item poll() {
+        final Item item = items.poll();
+        if (item != null) {
+            count--;
+            bytes -= item.length();
+        }
+        return item;
     }
 
-    /** Delivers until there is nothing more; on the executor. */
-    @Override
-    public void run() {
-        UserCode.run(this);
+    void onDeclarationChanged() {
+        if (!feed.keys.isEmpty()) {
+            isDeclarationChanged = true;
+            signal();
+        }
     }
 
     @Override
-    public void onFailure(final Throwable thrown) {
-        dispatch.counters.accept(thrown);
-    }
-
-    @Override
-    public boolean tryStep() {
-        final boolean isSnapshotDue;
+    protected boolean deliverNext() {
         final long lost;
-        final GossipEvent early;
         final Item item;
-        synchronized (events) {
-            isScheduled = hasNext();
-            if (!isScheduled) {
-                return false;
-            }
-            isSnapshotDue = !hasBegun;
-            hasBegun = true;
+        synchronized (lock) {
             lost = droppedSinceResync;
+            item = hasBegun && lost == 0 && !fromStore.hasNext() ? poll() : null;
             droppedSinceResync = 0;
-            early = isSnapshotDue || lost > 0 ? null : first.pollFirst();
-            item = isSnapshotDue || lost > 0 || early != null ? null : events.pollFirst();
         }
-        if (isSnapshotDue || lost > 0) {
-            final GossipEvent view = composeOrPutOff(isSnapshotDue, lost);
-            if (view == null) {
-                return false;
+        if (hasBegun && lost == 0 && item == null && !fromStore.hasNext() && !isDeclarationChanged) {
+            fromStore = Collections.emptyIterator();
+            return false;
+        }
+        final GossipEvent event = prepareOrNull(item, lost);
+        try {
+            if (event != null) {
+                listener.onEvent(event);
             }
-            begin(view);
-        } else if (early != null) {
-            listener.onEvent(early);
-        } else {
-            deliver(item);
+        } catch (final Throwable e) {
+            scheduler.onFailure(e);
         }
         return true;
     }
 
-    /** @return what is due in place of what was missed; null when there is no view to be had: it is due with the next event */
-    private GossipEvent composeOrPutOff(final boolean isSnapshot, final long lost) {
+    /** If this fails, the feed may be ahead of the listener, so a resync follows. */
+    private GossipEvent prepareOrNull(final Item itemOrNull, final long lost) {
         try {
-            return isSnapshot
-                    ? new GossipEvent.Snapshot(dispatch.store.nodeId(), dispatch.store.view())
-                    : new GossipEvent.Resync(dispatch.store.nodeId(), dispatch.store.view(), lost);
+            return itemOrNull == null ? readStoreOrNull(lost) : toEventOrNull(itemOrNull);
         } catch (final Throwable e) {
-            dispatch.counters.accept(e);
-            synchronized (events) {
-                hasBegun = !isSnapshot;
+            synchronized (lock) {
                 droppedSinceResync += lost;
-                isScheduled = false;
+                if (count > 0 || (hasBegun && lost == 0)) {
+                    dropAll();
+                }
             }
-            return null;
+            throw e;
         }
     }
 
-    private void deliver(final Item item) {
-        if (item.event() instanceof GossipEvent.Snapshot) {
-            begin(item.event());
-            return;
+    private GossipEvent readStoreOrNull(final long lost) {
+        final GossipStore store = dispatch.memory.store();
+        if (!hasBegun) {
+            return begin(new GossipEvent.Snapshot(store.nodeId(), store.view()));
         }
-        final GossipEvent event = item.event() != null ? item.event() : keysChanged(item);
-        if (event != null) {
-            listener.onEvent(event);
+        if (lost > 0) {
+            return begin(new GossipEvent.Resync(store.nodeId(), store.view(), lost));
         }
+        if (fromStore.hasNext()) {
+            return fromStore.next();
+        }
+        isDeclarationChanged = false;
+        fromStore = feed.reconcile().iterator();
+        return null;
     }
 
-    private GossipEvent keysChanged(final Item item) {
-        if (item.values() == null) {
-            return feed.next(feed.own());
+    private GossipEvent toEventOrNull(final Item item) {
+        if (item.event() == null) {
+            return item.isDelta() ? feed.apply(item.values()) : feed.next(item.values());
         }
-        return item.isChanges() ? feed.apply(item.values()) : feed.next(item.values());
+        if (item.event() instanceof GossipEvent.PeerStatusChanged change && !feed.keys.isEmpty()) {
+            feed.onStatus(change.node(), change.after());
+        }
+        return item.event() instanceof GossipEvent.Snapshot ? begin(item.event()) : item.event();
     }
 
-    /** What was told before is void; what there is of keys follows, before everything that is queued. */
-    private void begin(final GossipEvent view) {
-        final List<GossipEvent> values = feed.keys.isEmpty() ? List.of() : feed.begin();
-        synchronized (events) {
-            first.clear();
-            first.addAll(values);
+    private GossipEvent begin(final GossipEvent view) {
+        if (!feed.keys.isEmpty()) {
+            fromStore = feed.begin().iterator();
         }
-        listener.onEvent(view);
+        hasBegun = true;
+        return view;
     }
 
     @Override
-    public void close() {
-        synchronized (events) {
-            isClosed = true;
-            events.clear();
-            first.clear();
+    protected void onClose() {
+        synchronized (lock) {
+            clear();
         }
         dispatch.remove(this);
     }
 
     @Override
     public long droppedCount() {
-        synchronized (events) {
+        synchronized (lock) {
             return dropped;
         }
     }

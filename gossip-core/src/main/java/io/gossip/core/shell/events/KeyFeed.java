@@ -1,13 +1,12 @@
 package io.gossip.core.shell.events;
 
-import io.gossip.ClusterView;
 import io.gossip.Generation;
 import io.gossip.GossipEvent;
-import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import io.gossip.NodeInfo;
+import io.gossip.NodeStatus;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.core.node.OwnerValues;
-import io.gossip.store.OwnerReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -15,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What one subscription was told of its keys, and so what is new to it. Invariants: put together, what it was told since the
@@ -23,9 +23,11 @@ import java.util.TreeMap;
  */
 final class KeyFeed {
     final Set<String> keys;
-    private final GossipStore store;
-    private final OwnerReader reader;
+    private final NodeMemory memory;
     private final Map<NodeId, Told> told = new HashMap<>();
+
+    /** The peers that had a valid status when they were last read or reported. */
+    private final Set<NodeId> shown = new HashSet<>();
 
     /** The state of one owner that was told last: the number of the write of each key. */
     private record Told(Generation generation, long version, Map<String, Long> writes) {
@@ -36,34 +38,61 @@ final class KeyFeed {
     }
 
     /** @param keys immutable */
-    KeyFeed(final Set<String> keys, final GossipStore store, final OwnerReader reader) {
+    KeyFeed(final Set<String> keys, final NodeMemory memory) {
         this.keys = keys;
-        this.store = store;
-        this.reader = reader;
+        this.memory = memory;
     }
 
     /** @return everything there is now: what was told before is void */
     List<GossipEvent> begin() {
         told.clear();
+        shown.clear();
+        return reconcile();
+    }
+
+    /** Notes a reported status. If it shows or hides the peer, a report of the values follows. */
+    void onStatus(final NodeId peer, final NodeStatus status) {
+        if (status.isValid()) {
+            shown.add(peer);
+        } else {
+            shown.remove(peer);
+        }
+    }
+
+    /**
+     * Returns the changes of the peers that were shown or hidden without a report. A stopped node reports no statuses, and a running
+     * one does not report a declaration that is undone within one duty cycle.
+     */
+    List<GossipEvent> reconcile() {
+        final Set<NodeId> peers = new TreeSet<>(shown);
+        peers.addAll(told.keySet());
+        memory.forEachStatus((node, status) -> {
+            if (status.isValid() && shown.contains(node)) {
+                peers.remove(node);
+            } else if (status.isValid()) {
+                peers.add(node);
+            }
+        });
+        peers.remove(memory.reader().selfId());
         final List<GossipEvent> events = new ArrayList<>();
-        for (final ClusterView.Member member : store.view().members().values()) {
-            if (member.status().isValid() && !member.id().equals(store.nodeId())) {
-                final OwnerValues values = OwnerValues.read(reader, member.id(), keys);
-                final Generation shown = member.incarnation().generation();
-                // Of another life it is told when record and member agree.
-                final boolean isShown = shown.equals(Generation.NONE) || shown.equals(values.generation());
-                final GossipEvent event = isShown ? next(values) : null;
-                if (event != null) {
-                    events.add(event);
-                }
+        for (final NodeId peer : peers) {
+            final GossipEvent event = next(read(peer));
+            if (event != null) {
+                events.add(event);
             }
         }
         return events;
     }
 
-    /** @return what this node itself has now under the keys */
-    OwnerValues own() {
-        return OwnerValues.read(reader, store.nodeId(), keys);
+    /** Returns the values that a read of the store returns for a peer now. */
+    private OwnerValues read(final NodeId peer) {
+        final NodeStatus status = memory.status(peer);
+        onStatus(peer, status);
+        final OwnerValues values = OwnerValues.read(memory.reader(), peer, keys);
+        final Generation generation = values.generation();
+        return status.isValid() && memory.isCurrentGeneration(peer, generation.counter(), generation.nonce())
+                ? values
+                : new OwnerValues(peer, Generation.NONE, 0, Map.of());
     }
 
     /**
@@ -98,7 +127,7 @@ final class KeyFeed {
         }
         if (last == null || !last.generation().equals(changes.generation())) {
             // The subscription began while this generation was not shown, so there is nothing to apply them to.
-            final OwnerValues all = OwnerValues.read(reader, changes.node(), keys);
+            final OwnerValues all = read(changes.node());
             return all.generation().equals(changes.generation()) ? next(all) : null;
         }
         final Map<String, NodeInfo.Entry> values = new TreeMap<>();

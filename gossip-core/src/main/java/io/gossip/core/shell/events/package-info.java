@@ -1,2 +1,2 @@
-/** Delivers events to the application's listeners through bounded queues. */
+/** Delivers changes of the membership and of the store to the application's listeners. */
 package io.gossip.core.shell.events;

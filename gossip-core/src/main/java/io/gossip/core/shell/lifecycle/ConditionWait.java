@@ -1,6 +1,6 @@
 package io.gossip.core.shell.lifecycle;
 
-import io.gossip.core.shell.events.EventDispatch;
+import io.gossip.core.shell.events.ProgressSignal;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -9,13 +9,13 @@ import java.util.function.BooleanSupplier;
  */
 public final class ConditionWait implements Driver.Awaited, AutoCloseable {
     private final Run run;
-    private final EventDispatch events;
+    private final ProgressSignal events;
     private final BooleanSupplier condition;
     private boolean holds;
     private long seen;
 
     /** Registers the waiter, until it is closed. */
-    public ConditionWait(final Run run, final EventDispatch events, final BooleanSupplier condition) {
+    public ConditionWait(final Run run, final ProgressSignal events, final BooleanSupplier condition) {
         this.run = run;
         this.events = events;
         this.condition = condition;

@@ -169,7 +169,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
 
     @Override
     public void onProgress() {
-        events.onProgress();
+        events.progress().onProgress();
     }
 
     /** A stop without good-bye, too, is a change of status. */
@@ -177,7 +177,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
     public void onEnd() {
         final NodeStatus before = memory.onStopped();
         if (before == NodeStatus.DOWN) {
-            events.wakeWaiters();
+            events.progress().wakeWaiters();
         } else {
             events.onEvent(new GossipEvent.SelfStatusChanged(memory.store().nodeId(), before, NodeStatus.DOWN));
         }

@@ -8,11 +8,9 @@ import java.util.function.Consumer;
 
 /** Counts what goes wrong with listeners. The first failure is logged. Any thread. */
 public final class ListenerCounters implements Consumer<Throwable> {
-    private final NodeCounters counters;
     private final CountedFailures failures;
 
     public ListenerCounters(final NodeId node, final NodeCounters counters) {
-        this.counters = counters;
         this.failures = new CountedFailures(
                 node,
                 counters,
@@ -21,17 +19,9 @@ public final class ListenerCounters implements Consumer<Throwable> {
                 "a listener threw; further ones are only counted");
     }
 
-    public void onDropped(final long count) {
-        counters.add(NodeCounter.LISTENER_EVENTS_DROPPED, count);
-    }
-
     /** One threw. */
     @Override
     public void accept(final Throwable cause) {
         failures.onFailure(cause);
-    }
-
-    public void onRejected() {
-        counters.increment(NodeCounter.LISTENERS_REJECTED);
     }
 }

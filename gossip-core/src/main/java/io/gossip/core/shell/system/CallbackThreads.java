@@ -1,6 +1,8 @@
 package io.gossip.core.shell.system;
 
+import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.spi.UserCode;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,13 +12,15 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /**
- * Threads for code of the user: one for each piece that has something to do, so that none waits for another, gone soon
- * after. So nothing of the user's runs on the protocol thread, unless by an executor of his own that runs it there.
+ * Threads for code of the user: one for each piece that has something to do, so that none waits for another, and most end soon
+ * after. Application code therefore runs on the protocol thread only if the application's own executor runs it there.
  */
-public final class CallbackThreads implements Executor {
+public final class CallbackThreads implements Executor, ListenerScheduler.Timer {
+    private static final int MAX_RETAINED = 8;
     private static final int IDLE_SECONDS = 5;
     /** Longer than an idle thread takes to end, whatever else there is to do. */
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
@@ -27,9 +31,23 @@ public final class CallbackThreads implements Executor {
         this.pool = new Pool(threads);
     }
 
+    /** Keeps an idle thread for each open subscription, up to a limit, so that a rare event need not wait for a thread to start. */
+    public void retainFor(final ListenerScheduler listeners) {
+        pool.listeners = listeners;
+    }
+
+    @Override
+    public void runAfter(final Duration delay, final Runnable task) {
+        pool.execute(() -> {
+            LockSupport.parkNanos(delay.toNanos());
+            task.run();
+        });
+    }
+
     /** Knows which threads have nothing to do. */
     private static final class Pool extends ThreadPoolExecutor {
         private final Set<Thread> idle = ConcurrentHashMap.newKeySet();
+        private volatile ListenerScheduler listeners;
 
         Pool(final ThreadFactory threads) {
             super(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
@@ -48,6 +66,12 @@ public final class CallbackThreads implements Executor {
                 }
             }
             idle.add(Thread.currentThread());
+            // Never more than exist: below its core size, the pool starts a thread even if one is idle.
+            final int wanted = listeners == null ? 0 : Math.min(MAX_RETAINED, listeners.subscriptionCount());
+            final int retained = Math.min(wanted, getPoolSize());
+            if (retained != getCorePoolSize()) {
+                setCorePoolSize(retained);
+            }
         }
     }
 

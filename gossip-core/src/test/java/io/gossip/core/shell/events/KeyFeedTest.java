@@ -35,7 +35,7 @@ class KeyFeedTest {
             Cluster.address(0),
             new Random(3),
             () -> 0);
-    private final KeyFeed feed = new KeyFeed(Set.of("a", "b", "c"), memory.store(), memory.reader());
+    private final KeyFeed feed = new KeyFeed(Set.of("a", "b", "c"), memory);
 
     private static OwnerValues state(final long life, final long version, final Map<String, Entry> values) {
         return new OwnerValues(B, life == 0 ? Generation.NONE : new Generation(life, 0), version, values);
@@ -116,7 +116,7 @@ class KeyFeedTest {
     void shouldAddUpToTheLastState() {
         for (long seed = 0; seed < 300; seed++) {
             final Random random = new Random(seed);
-            final KeyFeed fed = new KeyFeed(Set.of("a", "b", "c"), memory.store(), memory.reader());
+            final KeyFeed fed = new KeyFeed(Set.of("a", "b", "c"), memory);
             final Map<String, Entry> listener = new HashMap<>();
             long life = 1;
             long version = 0;

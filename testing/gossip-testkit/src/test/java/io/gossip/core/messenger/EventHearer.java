@@ -6,6 +6,7 @@ import io.gossip.MessageListener;
 import io.gossip.NodeId;
 import io.gossip.StoreLimits;
 import io.gossip.Topic;
+import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.counters.NodeCounters;
 import io.gossip.store.ChunkBuffer;
 import io.gossip.store.KeyedHash;
@@ -40,7 +41,12 @@ final class EventHearer implements MessageListener<Long> {
         store = OwnerStore.create(NodeId.of(id), new Generation(1, 1), hash, StoreLimits.defaults(), 0);
         store.replica().hold(publisher);
         dispatch = new MessageDispatch(
-                store.self(), store.reader(), new NodeCounters(), MAX_OWNERS, shown -> true, () -> {});
+                store.self(),
+                store.reader(),
+                new ListenerScheduler(new NodeCounters()),
+                MAX_OWNERS,
+                shown -> true,
+                () -> {});
         dispatch.subscribe(Interest.in(Topic.int64(EventRun.TOPIC)), this, false);
     }
 

@@ -1,0 +1,124 @@
+package io.gossip.core.callback;
+
+import io.gossip.NodeCounter;
+import io.gossip.Subscription;
+
+/**
+ * The base of all subscriptions: calls one listener serially until it is closed. A subclass keeps what is still to be delivered, and
+ * bounds it. Thread-safe.
+ */
+public abstract class SerialSubscription implements Subscription {
+    private static final int CHECKS_UNTIL_RESUBMIT = 4;
+    private static final int CHECKS_UNTIL_REPORT = 20;
+
+    protected final ListenerScheduler scheduler;
+    private final Drain drain = new Drain();
+    private final SerialExecutor executor;
+    private volatile boolean isClosed;
+    private volatile boolean hasProgressed;
+
+    // Each stays set across failed retries, so that one delay is counted once.
+    private volatile boolean isRejected;
+    private volatile boolean hasFailed;
+
+    /** The number of consecutive checks without progress. Confined to the checking thread. */
+    private long stalledChecks;
+
+    protected SerialSubscription(final ListenerScheduler scheduler) {
+        this.scheduler = scheduler;
+        this.executor = new SerialExecutor(scheduler, drain, drain);
+    }
+
+    /**
+     * Delivers the next item, and passes the listener's exceptions to the scheduler. If this method itself throws, it is called again
+     * after a delay, and must then make up for what it did not deliver.
+     *
+     * @return whether there may be more to deliver
+     */
+    protected abstract boolean deliverNext();
+
+    /** Releases the queue and the registration. May be called more than once, and concurrently with a delivery. */
+    protected abstract void onClose();
+
+    /** Registers this subscription for retries. Must precede the first signal. */
+    public final void open() {
+        scheduler.add(this);
+    }
+
+    /** Requests delivery. The caller must hold no lock, because the listener may run on the calling thread. */
+    public final void signal() {
+        if (!isClosed) {
+            executor.signal();
+        }
+    }
+
+    @Override
+    public final void close() {
+        isClosed = true;
+        onClose();
+        scheduler.remove(this);
+    }
+
+    protected final boolean isClosed() {
+        return isClosed;
+    }
+
+    final void retry() {
+        executor.retry();
+    }
+
+    /** See {@link ListenerScheduler#check}. */
+    final DeliveryDelay check() {
+        stalledChecks = hasProgressed || executor.isIdle() ? 0 : stalledChecks + 1;
+        hasProgressed = false;
+        executor.retry();
+        // The intervals double, so that an executor that is only slow collects few duplicates.
+        if (stalledChecks >= CHECKS_UNTIL_RESUBMIT && Long.bitCount(stalledChecks) == 1) {
+            executor.resubmit();
+        }
+        if (executor.isIdle()) {
+            return null;
+        }
+        if (isRejected || hasFailed) {
+            return isRejected ? DeliveryDelay.REJECTED : DeliveryDelay.FAILED;
+        }
+        if (stalledChecks <= CHECKS_UNTIL_REPORT) {
+            return null;
+        }
+        return executor.isRunning() ? DeliveryDelay.BLOCKED : DeliveryDelay.NOT_STARTED;
+    }
+
+    private final class Drain implements SerialExecutor.Work, SerialExecutor.Supervisor {
+        @Override
+        public boolean runNext() {
+            isRejected = false;
+            hasProgressed = true;
+            final boolean hasMore = !isClosed && deliverNext();
+            hasFailed = false;
+            return hasMore;
+        }
+
+        @Override
+        public void onRejected() {
+            if (!isRejected) {
+                isRejected = true;
+                scheduler.counters().increment(NodeCounter.LISTENERS_REJECTED);
+            }
+            scheduler.onRejected(SerialSubscription.this);
+        }
+
+        @Override
+        public void onFailed(final Throwable cause) {
+            if (!hasFailed) {
+                hasFailed = true;
+                scheduler.onFailure(cause);
+            }
+            scheduler.scheduleRetry();
+        }
+
+        @Override
+        public boolean isRetryScheduled() {
+            return scheduler.isRetryScheduled();
+        }
+    }
+}
