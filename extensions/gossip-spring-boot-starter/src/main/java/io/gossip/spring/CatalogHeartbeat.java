@@ -1,30 +1,29 @@
 package io.gossip.spring;
 
-import java.time.Duration;
+import io.gossip.Subscription;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
-/**
- * Publishes a {@link HeartbeatEvent} with a new value whenever the catalog has changed; Spring Cloud Gateway then rebuilds its routes. It
- * polls local memory, because a subscription to the store needs the names of its keys, and those of future services are unknown.
- */
+/** Publishes a {@link HeartbeatEvent} with a new value whenever the catalog has changed; Spring Cloud Gateway then rebuilds its routes. */
 final class CatalogHeartbeat implements SmartLifecycle {
-    private static final Duration INTERVAL = Duration.ofMillis(250);
-
-    /** A scan reads the names of all keys. After a slow one, pausing this many times as long limits the cost to about 2% of a core. */
-    private static final int PAUSE_FACTOR = 50;
-
-    private static final long MAX_PAUSE_NS = Duration.ofSeconds(5).toNanos();
+    /** Changes within this time share one event, because rebuilding the routes is expensive. */
+    private static final long DELAY_MS = 100;
 
     private final ServiceCatalog catalog;
     private final ApplicationEventPublisher events;
     private final AtomicLong changes = new AtomicLong();
-    private volatile Poller poller;
+    private volatile Publisher publisher;
 
     CatalogHeartbeat(final ServiceCatalog catalog, final ApplicationEventPublisher events) {
         this.catalog = catalog;
@@ -33,43 +32,59 @@ final class CatalogHeartbeat implements SmartLifecycle {
 
     @Override
     public void start() {
-        poller = Poller.start("gossip-discovery", INTERVAL, new Scan());
+        final Publisher started = new Publisher();
+        started.subscriptions = catalog.onChange(started::schedule);
+        publisher = started;
     }
 
     @Override
     public void stop() {
-        final Poller running = poller;
-        poller = null;
+        final Publisher running = publisher;
+        publisher = null;
         if (running != null) {
-            running.close();
+            running.subscriptions.forEach(Subscription::close);
+            running.executor.shutdown();
         }
     }
 
     @Override
     public boolean isRunning() {
-        return poller != null;
+        return publisher != null;
     }
 
-    /** Confined to the thread of one poller. */
-    private final class Scan implements Runnable {
+    /** Has a thread of its own, because the application's event listeners may block. */
+    private final class Publisher {
+        private final ScheduledThreadPoolExecutor executor;
+        private final AtomicBoolean isScheduled = new AtomicBoolean();
+        private List<Subscription> subscriptions = List.of();
         private Map<String, List<ServiceInstance>> published;
-        private long lastCostNs;
-        private long dueNs = System.nanoTime();
 
-        @Override
-        public void run() {
-            final long startNs = System.nanoTime();
-            if (startNs - dueNs < 0) {
-                return;
+        Publisher() {
+            final CustomizableThreadFactory threads = new CustomizableThreadFactory("gossip-discovery-");
+            threads.setDaemon(true);
+            executor = new ScheduledThreadPoolExecutor(1, threads, new ThreadPoolExecutor.DiscardPolicy());
+            executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        }
+
+        void schedule() {
+            if (!isScheduled.getAndSet(true)) {
+                final Future<?> unused = executor.schedule(this::publishIfChanged, DELAY_MS, TimeUnit.MILLISECONDS);
             }
-            final Map<String, List<ServiceInstance>> current = catalog.all();
-            final long costNs = System.nanoTime() - startNs;
-            // One slow scan may be due to class loading or a busy machine; two in a row are due to the store.
-            dueNs = startNs + Math.min(MAX_PAUSE_NS, PAUSE_FACTOR * Math.min(costNs, lastCostNs));
-            lastCostNs = costNs;
-            if (!current.equals(published)) {
-                published = current;
-                events.publishEvent(new HeartbeatEvent(CatalogHeartbeat.this, changes.incrementAndGet()));
+        }
+
+        private void publishIfChanged() {
+            isScheduled.set(false);
+            try {
+                final Map<String, List<ServiceInstance>> current = catalog.all();
+                if (!current.equals(published)) {
+                    published = current;
+                    events.publishEvent(new HeartbeatEvent(CatalogHeartbeat.this, changes.incrementAndGet()));
+                }
+            } catch (final RuntimeException | Error e) {
+                if (!executor.isShutdown()) {
+                    System.getLogger("io.gossip")
+                            .log(System.Logger.Level.WARNING, "publishing a HeartbeatEvent failed", e);
+                }
             }
         }
     }

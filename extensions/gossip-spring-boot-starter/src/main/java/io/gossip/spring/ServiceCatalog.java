@@ -2,19 +2,27 @@ package io.gossip.spring;
 
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
+import io.gossip.KeyPrefix;
+import io.gossip.NodeId;
+import io.gossip.PrefixListener;
 import io.gossip.QuorumStatus;
+import io.gossip.Subscription;
 import io.gossip.services.Instance;
 import io.gossip.services.Services;
 import io.gossip.services.record.ServiceRecord;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** The services of the cluster in the terms of Spring Cloud. All answers come from local memory. */
 final class ServiceCatalog {
+    private static final KeyPrefix<byte[]> OFFERS = KeyPrefix.bytes(ServiceRecord.PREFIX);
+
     private final Services services;
     private final Gossiper node;
 
@@ -26,11 +34,40 @@ final class ServiceCatalog {
     /** Returns the instances of each service that has any, in the order of names. */
     Map<String, List<ServiceInstance>> all() {
         final Map<String, List<ServiceInstance>> all = new TreeMap<>();
-        for (final String key : node.storeKeys()) {
+        for (final String key : offerKeys()) {
             ServiceRecord.service(key).ifPresent(service -> all.put(service, instances(service)));
         }
         all.values().removeIf(List::isEmpty);
         return all;
+    }
+
+    /** Only a node that is cut off or stopped lists the services of members that are down. */
+    private Set<String> offerKeys() {
+        if (isCutOff() || !node.selfStatus().countsAsUp()) {
+            return node.storeKeys();
+        }
+        final Set<String> keys = new HashSet<>();
+        node.forEachEntry(
+                OFFERS,
+                (owner, buffer, keyOffset, keyLength, valueOffset, valueLength) ->
+                        keys.add(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength)));
+        return keys;
+    }
+
+    /** Runs a task now and whenever {@link #all} may have changed. Besides the offers, that depends on suspicions and the quorum. */
+    List<Subscription> onChange(final Runnable task) {
+        final PrefixListener<byte[]> offers = new PrefixListener<>() {
+            @Override
+            public void onPut(final NodeId owner, final String service, final byte[] offer) {
+                task.run();
+            }
+
+            @Override
+            public void onRemove(final NodeId owner, final String service) {
+                task.run();
+            }
+        };
+        return List.of(node.subscribeToPrefix(OFFERS, offers), node.subscribe(event -> task.run()));
     }
 
     /** Returns the live instances or, while this node is cut off from the cluster, the instances that it knew last. */
