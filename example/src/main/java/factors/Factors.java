@@ -6,10 +6,7 @@ import java.util.StringJoiner;
 final class Factors {
     private Factors() {}
 
-    /**
-     * @param number from 2
-     * @return its prime factors, for example {@code 2 * 2 * 3}
-     */
+    /** Returns the prime factors of a number that is at least 2, for example {@code 2 * 2 * 3}. */
     static String of(final long number) {
         final StringJoiner factors = new StringJoiner(" * ");
         long rest = number;

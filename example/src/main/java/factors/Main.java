@@ -16,7 +16,7 @@ public final class Main {
 
     private Main() {}
 
-    /** @param arguments port of the web server; any free one without it */
+    /** Starts the process. The optional argument is the port of the web server, by default any free port. */
     public static void main(final String... arguments) throws IOException {
         final Gossiper node = Gossiper.builder().configured().build();
         final RecentAnswers<Long, String> own = new RecentAnswers<>(

@@ -20,10 +20,7 @@ final class RecentAnswers<K, V> {
         }
     };
 
-    /**
-     * @param source finds an answer, and may take its time
-     * @param threads where it runs
-     */
+    /** Creates a cache that computes missing values with {@code source} on the given executor. */
     RecentAnswers(final Function<K, V> source, final Executor threads) {
         this.source = source;
         this.threads = threads;

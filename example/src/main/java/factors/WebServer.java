@@ -23,10 +23,7 @@ final class WebServer {
     private final HttpServer server;
     private final LongFunction<CompletableFuture<String>> answers;
 
-    /**
-     * @param port of this machine, to be reached from here only; 0 is any free one
-     * @param answers what is found for a number from 2
-     */
+    /** Binds the server to a loopback port, or to any free one if the port is 0. */
     WebServer(final int port, final LongFunction<CompletableFuture<String>> answers) throws IOException {
         this.answers = answers;
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
@@ -51,7 +48,7 @@ final class WebServer {
         try (exchange) {
             final String path = exchange.getRequestURI().getPath().substring(1);
             if (!"GET".equals(exchange.getRequestMethod())) {
-                send(exchange, WRONG_METHOD, "only GET is known here, method=" + exchange.getRequestMethod());
+                send(exchange, WRONG_METHOD, "only GET is supported, method=" + exchange.getRequestMethod());
             } else if (!path.matches("[0-9]{1,18}") || Long.parseLong(path) < 2) {
                 send(exchange, BAD_REQUEST, "ask for a whole number from 2, of up to 18 digits, path=/" + path);
             } else {

@@ -7,7 +7,7 @@ final class BenchmarkChecks {
     static void equal(final long expected, final long actual, final String what) {
         if (expected != actual) {
             throw new IllegalStateException(
-                    "measured something else, " + what + "=" + actual + " expected=" + expected);
+                    "the benchmark produced an unexpected result, " + what + "=" + actual + " expected=" + expected);
         }
     }
 }

@@ -16,13 +16,13 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Which benchmarks are meant by what a user typed, with the baselines they are compared with. */
+/** Resolves the user's regular expressions to benchmarks and their baselines. */
 final class Selection {
     private Selection() {}
 
     /**
-     * @param asked each matches any part of JMH's name of a benchmark, or of its name in the report, such as {@code Merge.allNewer}
-     * @return JMH's names of the benchmarks that at least one expression matches
+     * Returns JMH's names of the matching benchmarks. An expression may match any part of that name or of the name in the report,
+     * such as {@code Merge.allNewer}.
      */
     static Set<String> matching(final List<Pattern> asked) {
         return all().stream()
@@ -56,7 +56,7 @@ final class Selection {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** {@return the first words of all names, for those who mistyped one} */
+    /** {@return the short names of all benchmark classes, for error messages} */
     static Collection<String> subjects() {
         return all().stream()
                 .map(entry -> Rows.subject(entry.getUserClassQName()))
@@ -80,7 +80,7 @@ final class Selection {
     }
 
     private static Collection<String> operations(final BenchmarkListEntry entry) {
-        // Of a group each method has a row.
+        // Each method of a group has its own row.
         return entry.getThreadGroupLabels()
                 .orElse(List.of(
                         entry.getUsername().substring(entry.getUserClassQName().length() + 1)));

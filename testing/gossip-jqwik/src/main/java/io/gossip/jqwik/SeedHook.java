@@ -10,11 +10,11 @@ import net.jqwik.api.lifecycle.PropertyExecutor;
 import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /**
- * Gives each property the same seed, so that it draws the same values in every build: what was good once stays good until the code changes.
- * jqwik finds this on the class path; a property that fixes its seed itself keeps that.
+ * Gives every jqwik property a fixed seed, unless it sets its own, so that builds are reproducible. jqwik finds this hook on the
+ * class path.
  *
- * <p>Two system properties change it: {@code seed}, a whole number; and {@code seconds}, for which each property is repeated, every time with
- * a new seed, until it fails.
+ * <p>The system property {@code seed} selects another seed. With {@code seconds}, each property is repeated with new seeds for that
+ * long, or until it fails.
  */
 public final class SeedHook implements AroundPropertyHook {
     private static long given(final String name, final long otherwise) {
@@ -29,8 +29,8 @@ public final class SeedHook implements AroundPropertyHook {
 
     @Override
     public int aroundPropertyProximity() {
-        // Inside jqwik's statistics (-50), which it can begin only once; outside methods before and after a property
-        // (-10).
+        // Run inside jqwik's statistics hook (-50), which can start only once, and outside the before and after
+        // methods (-10).
         return -20;
     }
 

@@ -13,18 +13,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The nodes of a cluster by the region in their ids, which is what stands before the slash, as in {@code r0/n3}. What a region sends to the
- * others shares one link, and so does what the last region gets from them. Nodes that come later are in none. One thread.
+ * Simulates the links between the regions of a cluster. A node's region is the part of its id before the slash, as in {@code r0/n3}.
+ * Each region has one shared outbound link, and the last region also has a shared inbound link. Nodes that are added later belong to
+ * no region. Not thread-safe.
  */
 public final class Regions {
-    /** More are refused. */
+    /** Maximum number of regions. */
     public static final int MAX_REGIONS = 100;
 
     private static final Bandwidth NARROW = Bandwidth.ofKilobits(512);
 
-    /** What each region sends to the others. */
+    /** The outbound link of each region. */
     private final List<SharedLink> outward = new ArrayList<>();
-    /** What the last one gets from them. */
+    /** The inbound link of the last region. */
     private final SharedLink toLast;
 
     private Bandwidth bandwidth = Bandwidth.UNLIMITED;
@@ -39,7 +40,7 @@ public final class Regions {
                     .add(id);
         }
         if (byRegion.size() < 2) {
-            throw new InvalidValueException("must be two regions at least, regions=" + byRegion.keySet());
+            throw new InvalidValueException("at least two regions are required, regions=" + byRegion.keySet());
         }
         Set<String> last = Set.of();
         Set<String> others = Set.of();
@@ -53,10 +54,10 @@ public final class Regions {
     }
 
     /**
-     * {@return their ids, {@code r0/n0}, {@code r1/n0} and so on; {@code n0} and so on for one region}
+     * {@return node ids such as {@code r0/n0} and {@code r1/n0}, or {@code n0} and so on for a single region}
      *
-     * @param nodes how many, from 1
-     * @param regions in how many regions, as equally as can be, from 1
+     * @param nodes the number of nodes, at least 1
+     * @param regions the number of regions, over which the nodes are spread evenly
      */
     public static String[] ids(final int nodes, final int regions) {
         Arguments.inRange(regions, 1, MAX_REGIONS, "regions");
@@ -68,11 +69,11 @@ public final class Regions {
     }
 
     /**
-     * Connects the regions of a cluster by links that they share.
+     * Connects the regions of a cluster by shared links.
      *
-     * @param cluster whose regions are connected from now on
-     * @param between how packets fare from one to another
-     * @throws InvalidValueException when all nodes are in one region
+     * @param cluster the cluster
+     * @param between the latency and loss between regions
+     * @throws InvalidValueException if all nodes are in one region
      */
     public static Regions connect(final VirtualCluster cluster, final LinkModel between) {
         final Regions regions = new Regions(Arguments.notNull(cluster, "cluster"));
@@ -80,21 +81,21 @@ public final class Regions {
         return regions;
     }
 
-    /** Changes how packets fare from one region to another. */
+    /** Sets the latency and loss between regions. */
     public void link(final LinkModel between) {
         Arguments.notNull(between, "between");
         outward.forEach(link -> link.link(between));
     }
 
-    /** Limits what the last region sends to the others, and what it gets from them. */
+    /** Limits the bandwidth of the last region's link in both directions. */
     public void narrow(final Bandwidth value) {
         bandwidth = Arguments.notNull(value, "bandwidth");
         carry(value);
     }
 
     /**
-     * Lets a long transfer of somebody else fill both directions of the last region's link, until {@link #relieve}. One that is not limited
-     * has 512 kbit/s from now on.
+     * Congests the last region's link with background traffic until {@link #relieve}. An unlimited link is first limited to 512
+     * kbit/s, and stays so.
      */
     public void fill() {
         bandwidth = bandwidth.equals(Bandwidth.UNLIMITED) ? NARROW : bandwidth;
@@ -116,7 +117,7 @@ public final class Regions {
         return outward.stream().mapToLong(SharedLink::packets).sum();
     }
 
-    /** {@return their bytes, without headers below the packet} */
+    /** {@return the bytes sent between regions so far, excluding network headers} */
     public long bytes() {
         return outward.stream().mapToLong(SharedLink::bytes).sum();
     }

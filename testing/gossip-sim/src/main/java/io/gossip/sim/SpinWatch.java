@@ -1,8 +1,11 @@
 package io.gossip.sim;
 
-/** Finds a node that asks for its next cycle at once, again and again. A real one would keep a core busy; a virtual one only makes a run slow. */
+/**
+ * Detects a node that keeps scheduling its next cycle immediately. In production it would occupy a core, but a simulation would only
+ * be slow.
+ */
 final class SpinWatch {
-    /** Cycles in a row, each at a time of its own. A large job that is done in slices takes far fewer. */
+    /** Maximum number of consecutive busy cycles. Legitimate work that is done in slices needs far fewer. */
     static final int MAX_CYCLES = 10_000;
 
     private static final long AT_ONCE_NS = 1_000;
@@ -15,7 +18,7 @@ final class SpinWatch {
         cycleNs = nowNs;
     }
 
-    /** @return whether the node has not rested for {@link #MAX_CYCLES}, with that deadline after its last cycle */
+    /** Takes the node's next deadline, and returns whether it has been busy for more than {@link #MAX_CYCLES}. */
     boolean spins(final long deadlineNs) {
         cycles = deadlineNs < cycleNs + AT_ONCE_NS ? cycles : 0;
         return cycles > MAX_CYCLES;

@@ -3,7 +3,7 @@ package io.gossip.sim;
 import io.gossip.spi.Arguments;
 import java.util.PriorityQueue;
 
-/** What code of modules and tests wants to be called for in one life of a node, in the order of time and then of coming. */
+/** The timers that modules and tests schedule on a virtual node. They run in order of deadline, and then of registration. */
 final class UserTimers {
     private final PriorityQueue<Timer> queue = new PriorityQueue<>();
     private long count;
@@ -19,7 +19,7 @@ final class UserTimers {
         queue.add(new Timer(atNs, count++, Arguments.notNull(task, "task")));
     }
 
-    /** The process has ended, maybe by one of them. */
+    /** Cancels all timers when the process ends. A running timer may call this. */
     void clear() {
         queue.clear();
     }
@@ -28,7 +28,7 @@ final class UserTimers {
         return queue.isEmpty() ? Long.MAX_VALUE : queue.peek().atNs;
     }
 
-    /** @return how many were due; those that are added meanwhile are left for the next time */
+    /** Runs the due timers and returns their number. Timers that they add wait for the next call. */
     int run(final long nowNs) {
         final long end = count;
         int done = 0;

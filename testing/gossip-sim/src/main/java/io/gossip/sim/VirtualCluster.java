@@ -169,7 +169,8 @@ public final class VirtualCluster {
     public Duration await(final String what, final BooleanSupplier condition, final Duration limit) {
         Arguments.notNull(what, "what");
         return runUntil(condition, limit)
-                .orElseThrow(() -> failure("did not come in time, awaited='" + what + "' limit=" + limit, null));
+                .orElseThrow(() ->
+                        failure("the condition was not met in time, awaited='" + what + "' limit=" + limit, null));
     }
 
     // Changing
@@ -378,7 +379,8 @@ public final class VirtualCluster {
     /** For code that waits. In a duty cycle it would wait for itself. */
     void runFromOutside(final BooleanSupplier condition, final Duration limit) {
         if (cycles > 0) {
-            throw new LifecycleException("would wait for itself: called by a listener, elapsed=" + elapsed());
+            throw new LifecycleException(
+                    "a listener must not wait for the cluster or advance its time, elapsed=" + elapsed());
         }
         final Optional<Duration> unused = runUntil(condition, limit);
     }

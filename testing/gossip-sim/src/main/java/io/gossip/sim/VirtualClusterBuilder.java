@@ -77,7 +77,7 @@ public final class VirtualClusterBuilder {
         final Set<NodeId> named = new LinkedHashSet<>();
         for (final String name : names) {
             if (!named.add(NodeId.of(name))) {
-                throw new InvalidValueException("named twice, nodeId=" + name);
+                throw new InvalidValueException("duplicate node id, nodeId=" + name);
             }
         }
         ids = List.copyOf(named);

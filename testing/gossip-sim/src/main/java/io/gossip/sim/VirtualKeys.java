@@ -15,14 +15,14 @@ import io.gossip.sim.time.VirtualClock;
 import java.time.Duration;
 import java.util.List;
 
-/** The keys of one virtual node in all its lives, as a file beside it would list them. */
+/** Simulates the key file of a virtual node, which survives restarts. */
 final class VirtualKeys {
     private static final long GRACE_NS = Duration.ofMinutes(10).toNanos();
 
     private final VirtualCluster cluster;
     private final NodeId id;
     private KeySet listed;
-    /** What the present life has not seen yet, or null. */
+    /** A change that the running node has not yet polled, or null. */
     private KeySet next;
 
     VirtualKeys(final VirtualCluster cluster, final NodeId id, final List<String> lines) {

@@ -522,7 +522,7 @@ public final class VirtualNode implements ModuleNode {
         public long nextDeadlineNs() {
             final long deadlineNs = current.nextDeadlineNs();
             if (spinWatch.spins(deadlineNs)) {
-                throw cluster.failure("node does not rest between its cycles, nodeId=" + id, null);
+                throw cluster.failure("node is spinning without becoming idle, nodeId=" + id, null);
             }
             return Math.min(deadlineNs, timers.deadlineNs());
         }

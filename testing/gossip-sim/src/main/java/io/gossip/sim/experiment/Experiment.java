@@ -108,13 +108,13 @@ public final class Experiment {
         }
         for (final ExperimentSettings act : acts) {
             if (!act.isOfSameClusterAs(acts.get(0))) {
-                throw new InvalidValueException(
-                        "not the same cluster, scenario=" + act.scenario().name() + " nodes=" + act.nodes());
+                throw new InvalidValueException("all scenarios must use the same cluster settings, scenario="
+                        + act.scenario().name() + " nodes=" + act.nodes());
             }
         }
         for (final ExperimentSettings act : acts.subList(0, acts.size() - 1)) {
             if (!act.scenario().isHarmless()) {
-                throw new InvalidValueException("nothing can follow in the same cluster, scenario="
+                throw new InvalidValueException("this scenario must be the last in a shared cluster, scenario="
                         + act.scenario().name());
             }
         }
@@ -152,8 +152,8 @@ public final class Experiment {
                         },
                         JOIN_LIMIT)
                 .orElseThrow(() -> new SimulationException(
-                        "nodes do not find each other, nodes=" + acts.get(0).nodes() + " seed=" + seed + " limit="
-                                + JOIN_LIMIT,
+                        "the nodes did not form a cluster in time, nodes="
+                                + acts.get(0).nodes() + " seed=" + seed + " limit=" + JOIN_LIMIT,
                         null));
     }
 

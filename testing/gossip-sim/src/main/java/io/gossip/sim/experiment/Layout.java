@@ -12,11 +12,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Where the nodes of an experiment are. Immutable.
+ * The network topology of an experiment. Immutable.
  *
- * @param regions of equally many nodes, from 1
- * @param roundTrip between two regions; up to a fifth on top at random
- * @param bandwidth of the last region's link to the others, one way
+ * @param regions the number of equally large regions, at least 1
+ * @param roundTrip the round-trip time between regions, to which jitter adds up to a fifth
+ * @param bandwidth the bandwidth of the last region's link in each direction
  */
 public record Layout(int regions, Duration roundTrip, Bandwidth bandwidth) {
     /** One data centre. */
@@ -24,14 +24,18 @@ public record Layout(int regions, Duration roundTrip, Bandwidth bandwidth) {
 
     private static final double JITTER = 0.2;
 
-    /** @throws InvalidValueException when a component is null or out of range */
+    /**
+     * Validates the components.
+     *
+     * @throws InvalidValueException if a component is null or out of range
+     */
     public Layout {
         Arguments.inRange(regions, 1, Regions.MAX_REGIONS, "regions");
         VirtualTime.notNegative(roundTrip, "roundTrip");
         Arguments.notNull(bandwidth, "bandwidth");
     }
 
-    /** {@return how packets fare from one region to another} */
+    /** {@return the link model between regions, with the given packet loss} */
     public LinkModel between(final double loss) {
         final Duration shortest = roundTrip.dividedBy(2);
         final Duration longest = Duration.ofNanos((long) (shortest.toNanos() * (1 + JITTER)));

@@ -6,24 +6,24 @@ import io.gossip.sim.time.VirtualTime;
 import io.gossip.spi.Lane;
 
 /**
- * What operating systems tell of the processes on them: a port takes a connection as long as a process has it open, frozen or not; it
- * refuses one when nobody does; and when a process ends, so do all its connections. Nobody tells anything through a cut. One thread.
+ * Simulates the TCP events that the failure detector uses. A port accepts connections while its process exists, even if that is
+ * paused, and refuses them otherwise. A process that exits closes its connections. No event crosses a cut link. Not thread-safe.
  */
 final class Kernels {
-    /** Linux sends a connection request again after a second at first. */
+    /** The initial SYN retransmission timeout of Linux. */
     private static final long REPEAT_NS = 1_000_000_000L;
 
     private static final int MAX_REPEATS = 3;
     private static final long RETRY_NS = 5_000_000_000L;
-    /** Of TCP's first packet each way, beyond the headers of a datagram; */
+    /** Length of a SYN or SYN-ACK beyond the headers of a datagram. */
     private static final int REQUEST_LENGTH = 32;
-    /** and of the two that follow, until the connection is closed. */
+    /** Length of the remaining packets in each direction, until the connection is closed. */
     private static final int CLOSE_LENGTH = 90;
 
     private final VirtualTime time;
     private final Hosts hosts;
     private final NetworkFaults faults;
-    private final SeededRandom fate = new SeededRandom(0);
+    private final SeededRandom random = new SeededRandom(0);
     private boolean isSilent;
 
     Kernels(final VirtualTime time, final Hosts hosts, final NetworkFaults faults) {
@@ -32,17 +32,17 @@ final class Kernels {
         this.faults = faults;
     }
 
-    /** From now on nobody is told anything, as over a transport that cannot ask. */
+    /** Disables TCP events, to simulate a transport without them. */
     void silence() {
         isSilent = true;
     }
 
-    /** A connection that is held open to see it end. */
+    /** A connection that is held open to detect the exit of a process. */
     static final class Watch {
         private final VirtualTransport watcher;
         private final Host host;
-        /** The process that took it, null while it is not open. */
-        private VirtualTransport taker;
+        /** The process that accepted the connection, or null while it is not open. */
+        private VirtualTransport acceptor;
 
         Watch(final VirtualTransport watcher, final Host host) {
             this.watcher = watcher;
@@ -50,7 +50,7 @@ final class Kernels {
         }
     }
 
-    /** Whoever is not known yet cannot be reached: it is tried when it is asked for again. */
+    /** Starts a watch. Returns null if events are disabled or the host does not exist yet, and the caller may retry. */
     Watch watchOrNull(final VirtualTransport watcher, final NodeAddress address) {
         final Host host = isSilent ? null : hosts.findOrNull(address);
         if (host == null) {
@@ -72,12 +72,12 @@ final class Kernels {
         final long beganNs = time.nowNs();
         final Host from = caller.host();
         final LinkModel link = faults.linkOf(from, to);
-        fate.reseed(from.fates.nextLong());
-        final long thereNs = link.latencyNs(fate);
-        long backNs = faults.linkOf(to, from).latencyNs(fate);
+        random.reseed(from.fates.nextLong());
+        final long thereNs = link.latencyNs(random);
+        long backNs = faults.linkOf(to, from).latencyNs(random);
         // The request may be lost, or the answer.
         final double loss = 1 - (1 - link.loss()) * (1 - link.loss());
-        for (int repeats = 0; repeats < MAX_REPEATS && fate.nextDouble() < loss; repeats++) {
+        for (int repeats = 0; repeats < MAX_REPEATS && random.nextDouble() < loss; repeats++) {
             backNs += REPEAT_NS << repeats;
         }
         if (!SharedLink.isAny(from, to) && !SharedLink.isAny(to, from)) {
@@ -87,7 +87,7 @@ final class Kernels {
         }
     }
 
-    /** A connection that begins over shared links. Its packets wait in front of them as others do, and are sent again when they get lost. */
+    /** A connection attempt over shared links. Its packets are queued like others, and retransmitted if they are dropped. */
     private final class Attempt {
         private final VirtualTransport caller;
         private final Host to;
@@ -154,15 +154,15 @@ final class Kernels {
                 || faults.isCut(from, to)
                 || faults.isCut(to, from)
                 || (!isRejected && faults.isFiltered(Lane.RELIABLE, from, to, 0));
-        final boolean isTaken = !isSilent && !isRejected && to.transport != null;
-        if (watchOrNull != null && isTaken) {
-            watchOrNull.taker = to.transport;
+        final boolean isAccepted = !isSilent && !isRejected && to.transport != null;
+        if (watchOrNull != null && isAccepted) {
+            watchOrNull.acceptor = to.transport;
         } else if (watchOrNull != null) {
             retry(watchOrNull);
         }
         if (!isSilent) {
             caller.putSign(
-                    isTaken ? VirtualTransport.SignKind.ACCEPTED : VirtualTransport.SignKind.REFUSED,
+                    isAccepted ? VirtualTransport.SignKind.ACCEPTED : VirtualTransport.SignKind.REFUSED,
                     to.address,
                     time.nowNs() - beganNs);
         }
@@ -176,15 +176,15 @@ final class Kernels {
         });
     }
 
-    /** A process has ended, or has closed its port: whoever has a connection to it is told. */
+    /** Notifies the watchers of a process that has exited or closed its port. */
     void onClosed(final VirtualTransport closed) {
         final Host host = closed.host();
         for (final Host other : hosts.inOrder()) {
             final Watch watch = other.transport == null ? null : other.transport.watchAtOrNull(host.address);
-            if (watch != null && watch.taker == closed && !faults.isCut(host, other)) {
-                watch.taker = null;
-                fate.reseed(host.fates.nextLong());
-                final long atNs = time.nowNs() + faults.linkOf(host, other).latencyNs(fate);
+            if (watch != null && watch.acceptor == closed && !faults.isCut(host, other)) {
+                watch.acceptor = null;
+                random.reseed(host.fates.nextLong());
+                final long atNs = time.nowNs() + faults.linkOf(host, other).latencyNs(random);
                 time.schedule(atNs, () -> onEnd(watch));
             }
         }

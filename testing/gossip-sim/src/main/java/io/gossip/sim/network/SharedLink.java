@@ -8,9 +8,8 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * One direction of a link that several pairs of hosts share: its packets leave it one after the other, and those that find the queue full
- * are lost. A message of the reliable lane goes in segments, which wait while half of the queue is full, as TCP learns to. It counts what
- * is sent over it. One thread.
+ * One direction of a simulated link that several hosts share, with a drop-tail queue and traffic counters. Reliable messages are
+ * sent in segments that pause while the queue is half full, which approximates TCP congestion control. Not thread-safe.
  */
 public final class SharedLink {
     private static final long LOST = -1;
@@ -22,13 +21,13 @@ public final class SharedLink {
 
     private final Trace trace;
     private final String name;
-    /** Places of the hosts at its ends; null: all. */
+    /** The indexes of the hosts at each end, or null for all hosts. */
     private final BitSet from;
 
     private final BitSet to;
     private Bandwidth bandwidth = Bandwidth.UNLIMITED;
     private LinkModel model;
-    /** When all that waits has left. */
+    /** The time at which the queue will be empty. */
     private long freeNs = Long.MIN_VALUE / 2;
 
     private long packets;
@@ -42,33 +41,33 @@ public final class SharedLink {
         this.to = to;
     }
 
-    /** Changes how much it carries; what waits already goes on at the old rate. Unlimited at first. */
+    /** Sets the bandwidth, which is initially unlimited. Queued packets keep their departure times. */
     public void bandwidth(final Bandwidth value) {
         bandwidth = Arguments.notNull(value, "bandwidth");
         trace.note(TraceKind.FAULT, name, "carries " + value);
     }
 
     /**
-     * Sets how packets fare behind the queue.
+     * Sets the latency and loss after the queue, except for host pairs with a model of their own.
      *
-     * @param value how its packets fare behind the queue, but for pairs with a link of their own; null: as those of other hosts
+     * @param value the model, or null to use that of the hosts
      */
     public void link(final LinkModel value) {
         model = value;
         trace.note(TraceKind.FAULT, name, "link " + value);
     }
 
-    /** {@return packets and messages that were sent over it so far, those that found its queue full included} */
+    /** {@return the packets and messages sent so far, including dropped ones} */
     public long packets() {
         return packets;
     }
 
-    /** {@return their bytes, without headers below the packet} */
+    /** {@return the bytes sent so far, excluding network headers} */
     public long bytes() {
         return bytes;
     }
 
-    /** {@return packets that found its queue full} */
+    /** {@return the packets dropped because the queue was full} */
     public long dropped() {
         return dropped;
     }
@@ -82,10 +81,9 @@ public final class SharedLink {
     }
 
     /**
-     * Takes what there is room for.
+     * Queues as many bytes as possible and subtracts them from {@link Flight#left}.
      *
-     * @param flight of which {@link Flight#left} bytes are to be sent, less when this returns
-     * @return when to go on with it, negative when it is lost
+     * @return the time of the flight's next step, or a negative value if it was dropped
      */
     long send(final Flight flight, final long nowNs) {
         if (flight.lane == Lane.RELIABLE) {
@@ -105,7 +103,7 @@ public final class SharedLink {
         return add(length, nowNs);
     }
 
-    /** @return whether there is any on the way from one host to another */
+    /** Returns whether the path between two hosts has a shared link. */
     static boolean isAny(final Host sender, final Host receiver) {
         boolean isAny = !receiver.incoming.isEmpty();
         for (final SharedLink link : sender.outgoing) {
@@ -115,9 +113,9 @@ public final class SharedLink {
     }
 
     /**
-     * Sends a packet of the system's own through all shared links on its way at once. It is in no count of packets and bytes.
+     * Queues a TCP control packet on all shared links of its path, without counting it as traffic.
      *
-     * @return when it has left the last of them, negative when it is lost
+     * @return the time at which it leaves the last link, or a negative value if it was dropped
      */
     static long pass(final Host sender, final Host receiver, final int length, final long nowNs) {
         long leftNs = nowNs;
@@ -149,7 +147,7 @@ public final class SharedLink {
         return Math.max(freeNs - nowNs, bandwidth.othersNs());
     }
 
-    /** @return when it has left */
+    /** Queues a packet and returns its departure time. */
     private long add(final int length, final long nowNs) {
         freeNs = nowNs + waitNs(nowNs) + (long) ((length + OVERHEAD) * NS_PER_SECOND / bandwidth.bytesPerSecond());
         return freeNs;

@@ -4,7 +4,7 @@ import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.experiment.Stage;
 import java.time.Duration;
 
-/** Processes are stopped at the same moment and not killed, as by SIGSTOP; they go on when the time is over. */
+/** Pauses several processes at the same moment, as SIGSTOP does, and resumes them at the end. */
 final class Freeze implements Scenario {
     @Override
     public String name() {
@@ -13,7 +13,7 @@ final class Freeze implements Scenario {
 
     @Override
     public String summary() {
-        return "some nodes stand still from the same moment on, as by SIGSTOP";
+        return "some nodes are paused at the same moment, as by SIGSTOP";
     }
 
     @Override

@@ -4,7 +4,7 @@ import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.experiment.Stage;
 import java.time.Duration;
 
-/** A link is full for a while, by traffic that has nothing to do with the cluster. */
+/** Congests a link with background traffic for ten seconds. */
 final class Jam implements Scenario {
     private static final Duration FULL = Duration.ofSeconds(10);
     private static final int QUIET_PERCENT = 20;
@@ -17,7 +17,7 @@ final class Jam implements Scenario {
 
     @Override
     public String summary() {
-        return "somebody else fills the link of the last region for 10 s; without regions, those of some nodes";
+        return "background traffic congests the last region's link for 10 s, or without regions the links of some nodes";
     }
 
     @Override

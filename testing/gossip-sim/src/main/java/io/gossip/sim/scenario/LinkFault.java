@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** What is wrong with all links of a node. */
 public enum LinkFault {
     /** One way, inwards. */
-    DEAF("receive nothing, but are heard") {
+    DEAF("can send, but receive nothing") {
         @Override
         void begin(final VirtualCluster cluster, final VirtualNode faulty) {
             others(cluster, faulty)
@@ -17,7 +17,7 @@ public enum LinkFault {
         }
     },
     /** One way, outwards. */
-    MUTE("hear all, but nothing they send arrives") {
+    MUTE("can receive, but nothing they send arrives") {
         @Override
         void begin(final VirtualCluster cluster, final VirtualNode faulty) {
             others(cluster, faulty).forEach(other -> cluster.cut(faulty.id().value(), other));

@@ -5,17 +5,21 @@ import io.gossip.spi.Arguments;
 import java.time.Duration;
 
 /**
- * Nodes write in turn, at a steady rate, whether what was written before is everywhere or not.
+ * Makes the nodes write in turn at a constant rate, without waiting for earlier writes to spread.
  *
- * @param rate writes a second in the whole cluster, 1 to 100,000
- * @param valueLength bytes of each value, 32 to 60,000
+ * @param rate writes per second in the whole cluster, 1 to 100,000
+ * @param valueLength the length of each value in bytes, 32 to 60,000
  */
 public record SustainedWrites(int rate, int valueLength) implements Writing {
     private static final int MAX_RATE = 100_000;
     private static final int MIN_LENGTH = 32;
     private static final int MAX_LENGTH = 60_000;
 
-    /** @throws io.gossip.InvalidValueException when a value is out of range */
+    /**
+     * Validates the components.
+     *
+     * @throws io.gossip.InvalidValueException if a value is out of range
+     */
     public SustainedWrites {
         Arguments.inRange(rate, 1, MAX_RATE, "rate");
         Arguments.inRange(valueLength, MIN_LENGTH, MAX_LENGTH, "valueLength");
@@ -28,7 +32,7 @@ public record SustainedWrites(int rate, int valueLength) implements Writing {
 
     @Override
     public String summary() {
-        return "the nodes write in turn, " + rate + " values of " + valueLength + " B a second in all";
+        return "the nodes write in turn, " + rate + " values of " + valueLength + " B per second in total";
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.gossip.sim.scenario;
 
 import io.gossip.sim.experiment.Scenario;
 
-/** Nodes write, all of them unless told otherwise, and nothing happens to the cluster. */
+/** A scenario with writes and no faults. By default, all nodes write. */
 interface Writing extends Scenario {
     @Override
     default int affected(final int nodes) {

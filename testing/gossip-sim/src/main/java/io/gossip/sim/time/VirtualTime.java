@@ -116,7 +116,7 @@ public final class VirtualTime {
         try {
             return duration.toNanos();
         } catch (final ArithmeticException e) {
-            throw new InvalidValueException("longer than virtual time can be, " + name + "=" + duration, e);
+            throw new InvalidValueException("exceeds the range of virtual time, " + name + "=" + duration, e);
         }
     }
 }

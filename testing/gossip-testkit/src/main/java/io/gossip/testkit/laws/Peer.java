@@ -79,7 +79,7 @@ final class Peer {
 
             @Override
             public void onForgotten(final NodeId id) {
-                throw new AssertionError("forgotten without a reason, owner=" + id);
+                throw new AssertionError("the record disappeared unexpectedly, owner=" + id);
             }
         };
     }
@@ -114,7 +114,8 @@ final class Peer {
             }
             take(answer);
         }
-        throw new AssertionError("no end of chunks, digest=" + digest() + " other=" + other.snapshot());
+        throw new AssertionError(
+                "the transfer of chunks does not terminate, digest=" + digest() + " other=" + other.snapshot());
     }
 
     OwnerSnapshot snapshot() {

@@ -113,7 +113,7 @@ public interface QuorumVerdictLaws {
                 provider().evaluate(membership(observer, 0, statuses, states)).inQuorum();
         final boolean after =
                 provider().evaluate(membership(observer, 0, better, states)).inQuorum();
-        assertTrue(!before || after, () -> "lost by " + risen + " being up, statuses=" + statuses);
+        assertTrue(!before || after, () -> "the quorum was lost by " + risen + " being up, statuses=" + statuses);
     }
 
     /** The short way to the verdict leads where the long one does. */
@@ -140,8 +140,10 @@ public interface QuorumVerdictLaws {
             final ClusterView.Member member = asked.members().stream()
                     .filter(known -> known.id().equals(id))
                     .findFirst()
-                    .orElseThrow(() -> new AssertionError("no member is missing, id=" + id));
-            assertFalse(member.status().countsAsUp(), () -> "is up, member=" + member);
+                    .orElseThrow(
+                            () -> new AssertionError("a node that is not a member is reported as missing, id=" + id));
+            assertFalse(
+                    member.status().countsAsUp(), () -> "a member that is up is reported as missing, member=" + member);
             assertEquals(member.since(), since);
         });
     }

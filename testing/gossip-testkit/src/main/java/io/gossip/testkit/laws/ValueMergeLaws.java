@@ -13,8 +13,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /**
- * What a merge function must keep, so that all nodes make the same of what the members say, in whatever order and however often it reaches
- * them: {@code class OfferTest implements ValueMergeLaws<Offer>}. Merging is then the join of a semilattice, as in CRDTs.
+ * Property tests for a merge function, which ensure that all nodes reach the same result regardless of order and duplicates. Use it
+ * as in {@code class OfferTest implements ValueMergeLaws<Offer>}. A function that obeys these laws is the join of a semilattice, as
+ * in CRDTs.
  *
  * @param <T> type of the value
  */
@@ -23,8 +24,8 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
      * The function under test.
      *
      * @param a a value
-     * @param b another, or the same
-     * @return what a node makes of both
+     * @param b another value, or the same
+     * @return the merged value
      */
     T merge(T a, T b);
 
@@ -57,7 +58,7 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
         Counterexample.check("mergeIsIdempotent", List.of(toJava(value)), () -> assertSame(value, merge(value, value)));
     }
 
-    /** What a result was made of adds nothing to it: a value that arrives twice changes nothing. */
+    /** Merging a result with one of its inputs does not change it. */
     @Property
     default void mergeAgainChangesNothing(@ForAll("values") final T a, @ForAll("values") final T b) {
         Counterexample.check("mergeAgainChangesNothing", List.of(toJava(a), toJava(b)), () -> {
@@ -67,7 +68,7 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
         });
     }
 
-    /** Nodes that get the same values in another order, some of them repeatedly, end with the same. */
+    /** Reordering and repeating the inputs does not change the result. */
     @Property
     default void mergeIgnoresOrderAndRepetition(
             @ForAll("severalValues") final List<T> values, @ForAll final int shuffle) {
@@ -82,7 +83,7 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
         });
     }
 
-    /** A merge makes a new value or returns one of the two; others go on reading those. */
+    /** A merge does not modify its arguments, which other code may still read. */
     @Property
     default void mergeLeavesItsArguments(@ForAll("values") final T a, @ForAll("values") final T b) {
         final String before = toJava(a) + ", " + toJava(b);
@@ -101,6 +102,6 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
     }
 
     private void assertSame(final T expected, final T actual) {
-        assertTrue(isSame(expected, actual), () -> toJava(expected) + " is not " + toJava(actual));
+        assertTrue(isSame(expected, actual), () -> toJava(expected) + " differs from " + toJava(actual));
     }
 }

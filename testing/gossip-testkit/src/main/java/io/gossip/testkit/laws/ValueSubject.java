@@ -5,7 +5,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Provide;
 
 /**
- * The values that laws are tried on. One class may hold its type to {@link CodecLaws} and to {@link ValueMergeLaws}.
+ * Supplies the values for property tests. One test class can implement both {@link CodecLaws} and {@link ValueMergeLaws}.
  *
  * @param <T> type of the value
  */

@@ -48,7 +48,7 @@ abstract class CloseContract extends WaitContract {
                     return handedOver[0] > 0;
                 },
                 a);
-        assertEquals(1, handedOver[0], "nothing comes after the close");
+        assertEquals(1, handedOver[0], "no packet may be delivered after close");
         assertClosed(b);
     }
 

@@ -59,7 +59,7 @@ abstract class FlowContract extends LaneContract {
         while (a.send(Lane.RELIABLE, b, message) == Transport.SENT) {
             sent++;
             a.poll();
-            assertTrue(sent < 4_096, "no end to what is taken");
+            assertTrue(sent < 4_096, "the transport never applies back pressure");
         }
         assertEquals(Transport.BACK_PRESSURED, a.send(Lane.RELIABLE, b, message));
         final int accepted = sent;
@@ -117,6 +117,6 @@ abstract class FlowContract extends LaneContract {
                     return lanes.contains(other);
                 },
                 a);
-        assertTrue(lanes.size() < 3 * FLOOD, () -> "lets the flood go first, at=" + lanes.size());
+        assertTrue(lanes.size() < 3 * FLOOD, () -> "a flood on one lane starves the other, at=" + lanes.size());
     }
 }

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * What cannot hold for one of a kind (names, memory, files, threads) has a method here to override; a test that is left
  * out for it shows as skipped. Needs the engine of JUnit Jupiter on the class path.
  */
-@Isolated("looks at all threads there are")
+@Isolated("inspects all threads of the JVM")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 public abstract class TransportContract extends CloseContract {
     private static final int WARM_UP = 3_000;
@@ -83,7 +83,7 @@ public abstract class TransportContract extends CloseContract {
     @ParameterizedTest
     @EnumSource
     public void shouldSayThatANameIsUnknown(final Lane lane) {
-        assumeTrue(unresolvable().isPresent(), "every host may exist");
+        assumeTrue(unresolvable().isPresent(), "the transport has no unresolvable address");
         final TransportPeer a = peer();
         final NodeAddress nowhere = unresolvable().orElseThrow();
         TransportPeer.until(() -> a.send(lane, nowhere, new byte[1]) == Transport.UNREACHABLE, a);

@@ -38,7 +38,7 @@ abstract class TransportFixture {
     }
 
     final void assumeConcurrent() {
-        assumeTrue(isConcurrent(), "all belongs to one thread, which never waits");
+        assumeTrue(isConcurrent(), "the transport is single-threaded and never blocks");
     }
 
     final TransportPeer peer() {

@@ -115,7 +115,7 @@ public final class TransportPeer implements AutoCloseable {
                 idle = 0;
             }
             if (System.nanoTime() > deadlineNs) {
-                fail("did not happen in time, peers=" + List.of(peers));
+                fail("the condition was not met in time, peers=" + List.of(peers));
             }
         }
     }
