@@ -1,18 +1,18 @@
 package io.gossip;
 
 /**
- * Answers what members ask, now or later and on any thread. Called for each question once at the most, one after the other, on the
- * executor for listeners. When it throws, the question is refused.
+ * Handles queries from members. It is called serially on the listener executor, at most once for each query, and may respond later from
+ * any thread. If it throws, the query is refused.
  *
- * @param <Q> type of what is asked
- * @param <A> type of the answers
+ * @param <Q> the request type
+ * @param <A> the response type
  */
 @FunctionalInterface
 public interface Answerer<Q, A> {
     /**
-     * Called with each question that arrives.
+     * Called for each incoming query.
      *
-     * @param asked what, and the way to answer it
+     * @param asked the request, with the methods to respond
      */
     void onQuestion(Asked<Q, A> asked);
 }

@@ -5,35 +5,35 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
 /**
- * The answers of several members, as they arrive. Any thread; nothing here blocks. Each member that was asked ends up among the answers or
- * among the {@linkplain #missing missing}, at the limit at the latest.
+ * Collects the responses to a query that was sent to several members. By the timeout, each member has either responded or is {@linkplain
+ * #missing missing}. Thread-safe and non-blocking.
  *
- * @param <A> type of the answers
+ * @param <A> the response type
  */
 public interface Answers<A> extends AutoCloseable {
     /**
-     * Hands each answer to a consumer as it comes.
+     * Passes each response to a consumer, starting with those that have already arrived.
      *
-     * @param consumer is given each answer once, those that are there first, one at a time, on the threads that futures complete on
-     * @throws InvalidValueException when it is null
+     * @param consumer called serially, once for each response, on the threads that complete the futures
+     * @throws InvalidValueException if it is null
      */
     void forEach(BiConsumer<? super NodeId, ? super A> consumer);
 
     /**
-     * {@return completes with the answers there are as soon as these are so many, or no more will come; never fails}
+     * {@return a future that completes with the responses once there are enough or no more can arrive; it never fails}
      *
-     * @param count how many are enough, from 1
-     * @throws InvalidValueException when the count is below 1
+     * @param count the number of responses to wait for, at least 1
+     * @throws InvalidValueException if the count is less than 1
      */
     CompletableFuture<Map<NodeId, A>> first(int count);
 
-    /** {@return completes with the answers there are when no more will come; never fails} */
+    /** {@return a future that completes with the responses once no more can arrive; it never fails} */
     CompletableFuture<Map<NodeId, A>> all();
 
-    /** {@return members without an answer so far, each with the reason: {@link NoAnswer#SILENT} if it may still answer} */
+    /** {@return the members that have not responded, each with the reason; {@link NoAnswer#SILENT} if it may still respond} */
     Map<NodeId, NoAnswer> missing();
 
-    /** Stops waiting, and tells members that are still working on an answer; idempotent. */
+    /** Cancels the query, and notifies the members that are still processing it. Idempotent. */
     @Override
     void close();
 }

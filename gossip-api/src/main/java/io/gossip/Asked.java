@@ -5,35 +5,36 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A question from a member; reply with {@link #answer} or {@link #refuse}. The first reply counts, from any thread.
+ * An incoming query. Respond with {@link #answer} or {@link #refuse}, from any thread. Only the first response counts.
  *
- * @param <Q> type of what is asked
- * @param <A> type of the answer
+ * @param <Q> the request type
+ * @param <A> the response type
  */
 public interface Asked<Q, A> {
-    /** {@return the member that asks} */
+    /** {@return the member that sent the query} */
     NodeId from();
 
-    /** {@return the question} */
+    /** {@return the request} */
     Q value();
 
-    /** {@return how much longer it waits; zero when it has given up} */
+    /** {@return the time until the sender's timeout; zero if the sender has stopped waiting} */
     Duration left();
 
     /**
-     * {@return whether it was the first}
+     * Sends the response.
      *
-     * @param answer the answer
-     * @throws InvalidValueException when it is null
-     * @throws LimitExceededException when it is longer than {@link MessageLimits#maxLength}
+     * @param answer the response
+     * @return whether this was the first response
+     * @throws InvalidValueException if it is null
+     * @throws LimitExceededException if the value is longer than {@link MessageLimits#maxLength}
      */
     boolean answer(A answer);
 
     /**
-     * Answers once the future completes. If it fails, or the answer is too long, the member gets the reason instead.
+     * Responds when the future completes. If it fails or its result is too long, the sender receives the reason instead.
      *
-     * @param answer completes on any thread
-     * @throws InvalidValueException when it is null
+     * @param answer the response; it may complete on any thread
+     * @throws InvalidValueException if it is null
      */
     default void answerWith(final CompletionStage<? extends A> answer) {
         Arguments.notNull(answer, "answer").thenAccept(this::answer).exceptionally(failure -> {
@@ -43,10 +44,11 @@ public interface Asked<Q, A> {
     }
 
     /**
-     * {@return whether it was the first}
+     * Refuses the query.
      *
-     * @param reason why there is no answer, for people; beyond 1,000 bytes it is cut off
-     * @throws InvalidValueException when it is null
+     * @param reason a readable explanation, which is truncated to 1,000 bytes
+     * @return whether this was the first response
+     * @throws InvalidValueException if it is null
      */
     boolean refuse(String reason);
 }

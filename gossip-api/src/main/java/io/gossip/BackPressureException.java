@@ -2,22 +2,24 @@ package io.gossip;
 
 import java.time.Duration;
 
-/** This node publishes events faster than they can reach all members. Nothing was published; after a while it can be. */
+/** Thrown when a node publishes events faster than they can reach all members. The event was not published and can be retried. */
 public final class BackPressureException extends LimitExceededException {
     private static final long serialVersionUID = 1L;
 
     private final Duration retryAfter;
 
     /**
-     * @param message lower-case fact, then {@code name=value} and {@code limit=value}
-     * @param retryAfter longest time until there is room again
+     * Creates the exception.
+     *
+     * @param message the fact in lower case, then {@code name=value} and {@code limit=value}
+     * @param retryAfter the maximum time until there is capacity again
      */
     public BackPressureException(final String message, final Duration retryAfter) {
         super(message);
         this.retryAfter = retryAfter;
     }
 
-    /** {@return how long to wait at the most before trying again} */
+    /** {@return the maximum time to wait before a retry} */
     public Duration retryAfter() {
         return retryAfter;
     }

@@ -3,35 +3,37 @@ package io.gossip;
 import java.util.List;
 
 /**
- * The keys under which a node seals its packets, see docs/security.md. Their lines are those of a key file, one a line: the newest first,
- * {@code plain} as the last while nodes without keys are members, too, and {@code revoked} with the id of a key that was stolen. Any thread.
+ * Manages the keys with which a node encrypts and authenticates packets; see docs/security.md. Thread-safe.
+ *
+ * <p>Keys are given as the lines of a key file, newest first. A last line {@code plain} admits members without keys. A line with {@code
+ * revoked} and a key id disables a compromised key.
  */
 public interface GossipKeys {
     /**
-     * {@return a new key, for the list of each node of a cluster. Keep it secret: with it one can read and forge all that the nodes
-     * send}
+     * Generates a key to be shared by all nodes of a cluster. Keep it secret: it allows reading and forging all of their traffic.
      *
-     * @throws GossipException when no implementation is present
+     * @return the key, as a line of a key file
+     * @throws GossipException if no implementation is present
      */
     static String newKey() {
         return Implementation.find().newKey();
     }
 
     /**
-     * Replaces the keys. A key that is no longer listed can be used for another ten minutes, since other nodes may not have the new list
-     * yet; a revoked one cannot. In every phase.
+     * Replaces the keys, whether or not the node is running. A key that is no longer listed stays usable for ten minutes, because other
+     * nodes may not have the new list yet. A revoked key is disabled at once.
      *
-     * @param lines all keys, in place of those before
-     * @throws InvalidValueException when there is none, or a line is wrong; the message says which, and shows nothing of it
-     * @throws GossipException when this node was built without keys, or reads them from a file
+     * @param lines the complete new list
+     * @throws InvalidValueException if there is no key or a line is invalid; the message identifies the line without showing it
+     * @throws GossipException if this node was built without keys, or reads them from a file
      */
     void replace(String... lines);
 
     /**
-     * Shows how each key is used, so that you know when you can remove it.
+     * Reports the usage of each key, so that you know when you can remove it.
      *
-     * @return the keys that this node can use, newest first; none when it was built without
-     * @throws LifecycleException when it does not run
+     * @return the usable keys, newest first; empty if the node was built without keys
+     * @throws LifecycleException if the node is not running
      */
     List<KeyUse> uses();
 }

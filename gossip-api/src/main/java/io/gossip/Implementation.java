@@ -4,11 +4,11 @@ import io.gossip.spi.GossiperProvider;
 import java.util.Iterator;
 import java.util.ServiceLoader;
 
-/** The module that makes nodes, stores and keys: this package knows none, and takes the one that is present. */
+/** Locates the implementation of this API, which creates nodes, stores and keys. */
 final class Implementation {
     private Implementation() {}
 
-    /** @throws GossipException when none is present */
+    /** @throws GossipException if none is present */
     static GossiperProvider find() {
         final Iterator<GossiperProvider> found = ServiceLoader.load(
                         GossiperProvider.class, GossiperProvider.class.getClassLoader())

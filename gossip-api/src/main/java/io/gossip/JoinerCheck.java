@@ -4,12 +4,13 @@ package io.gossip;
 @FunctionalInterface
 public interface JoinerCheck {
     /**
-     * Asked on the protocol thread of each node that is not known yet, whether it comes itself or others speak of it, and again when it was
-     * forgotten. Must be quick, and say the same on all nodes: if nodes decide differently, they exchange news about that member for ever.
+     * Decides whether an unknown node may become a member. It is called on the protocol thread when the node joins or a peer reports it,
+     * and again after the node has been forgotten. It must return quickly and agree on all nodes; otherwise they exchange updates about
+     * that member indefinitely.
      *
-     * @param node the id that it gives
-     * @param address the address that it gives
-     * @return whether it may become a member; an exception counts as no
+     * @param node the id that the node claims
+     * @param address the address that the node claims
+     * @return whether to admit it; an exception counts as false
      */
     boolean mayJoin(NodeId node, NodeAddress address);
 }

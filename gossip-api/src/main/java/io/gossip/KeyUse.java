@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One of the keys of a node, without the key. Immutable.
+ * The usage of one encryption key. Immutable, and contains no key material.
  *
- * @param id eight hexadecimal digits that follow from it, or {@code plain} for packets that are not sealed
- * @param endsIn how long it can still be used; empty for one that is listed
- * @param idle how long ago a packet came under it; empty for never
- * @param users members that are UP, this node included, that have it and are not known to have a newer one that this node has, too: while
- *     there are any, it is needed
- * @param holders members that are UP and known to have it, this node included
+ * @param id eight hexadecimal digits derived from the key, or {@code plain} for unencrypted packets
+ * @param endsIn the remaining grace period; empty while the key is listed
+ * @param idle the time since a packet with this key arrived; empty if none has
+ * @param users the UP members, including this node, that have this key and are not known to share a newer one with this node. The key is
+ *     needed while there are any
+ * @param holders the UP members, including this node, that are known to have this key
  */
 public record KeyUse(
         String id, Optional<Duration> endsIn, Optional<Duration> idle, Set<NodeId> users, Set<NodeId> holders)
         implements PlainData {
-    /** @throws InvalidValueException when a component is null */
+    /** @throws InvalidValueException if a component is null */
     public KeyUse {
         Arguments.notNull(id, "id");
         Arguments.notNull(endsIn, "endsIn");

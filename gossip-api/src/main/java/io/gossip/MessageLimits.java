@@ -4,7 +4,7 @@ import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.Objects;
 
-/** Bounds of the {@linkplain Messenger events, messages and questions} of a node. Immutable; grows by methods. */
+/** The limits on a node's {@linkplain Messenger events, direct messages and queries}. Immutable. */
 public final class MessageLimits {
     private static final int MAX_SLOTS = 1_000;
     private static final int MIN_BYTES = 1_024;
@@ -19,7 +19,7 @@ public final class MessageLimits {
 
     private final Values values;
 
-    /** Written while a copy is made, and never after. */
+    /** Modified only while a copy is being created. */
     private static final class Values {
         private int eventSlots = 64;
         private int eventBytes = 64 << 10;
@@ -46,22 +46,25 @@ public final class MessageLimits {
         this.values = values;
     }
 
-    /** {@return 64 events of 64 KiB together, kept for a minute; letters of 64 KiB at the most, 512,000 bytes of them a second} */
+    /**
+     * {@return the defaults: 64 events with 64 KiB in total, kept for a minute; direct messages of up to 64 KiB, at 512,000 bytes a
+     * second}
+     */
     public static MessageLimits defaults() {
         return DEFAULTS;
     }
 
-    /** {@return how many events stay in this node's record} */
+    /** {@return the number of events that this node's record retains} */
     public int eventSlots() {
         return values.eventSlots;
     }
 
     /**
-     * More let a node publish larger bursts, and be away for more events without missing one; each used one counts in {@link
-     * StoreLimits#maxKeysPerOwner}.
+     * Sets the number of retained events. More slots allow larger bursts and longer outages without a missed event. Each used slot counts
+     * towards {@link StoreLimits#maxKeysPerOwner}.
      *
-     * @param value 0, for a node that publishes nothing, to 1,000
-     * @throws InvalidValueException when out of range
+     * @param value 0 to 1,000; 0 disables publishing
+     * @throws InvalidValueException if it is out of range
      */
     public MessageLimits withEventSlots(final int value) {
         final Values next = values.copy();
@@ -70,16 +73,17 @@ public final class MessageLimits {
         return new MessageLimits(next);
     }
 
-    /** {@return bytes of all events in this node's record} */
+    /** {@return the maximum total size of the retained events, in bytes} */
     public int eventBytes() {
         return values.eventBytes;
     }
 
     /**
-     * More costs every node memory for each publisher; with less a node has to wait sooner.
+     * Sets the total size of the retained events. A larger value uses more memory on every node, and a smaller one causes back pressure
+     * sooner.
      *
-     * @param value 1,024 to 64 MiB
-     * @throws InvalidValueException when out of range
+     * @param value 1,024 bytes to 64 MiB
+     * @throws InvalidValueException if it is out of range
      */
     public MessageLimits withEventBytes(final int value) {
         final Values next = values.copy();
@@ -88,16 +92,16 @@ public final class MessageLimits {
         return new MessageLimits(next);
     }
 
-    /** {@return how long after the last event they are all cleaned up} */
+    /** {@return the time after the last event at which all events are removed} */
     public Duration keepEvents() {
         return values.keepEvents;
     }
 
     /**
-     * More lets members be away for longer without missing an event; less frees their memory sooner.
+     * Sets the retention time of events. A longer time lets members recover from longer outages, and a shorter one frees memory sooner.
      *
      * @param value 1 second to 1 day
-     * @throws InvalidValueException when null or out of range
+     * @throws InvalidValueException if it is null or out of range
      */
     public MessageLimits withKeepEvents(final Duration value) {
         final Values next = values.copy();
@@ -106,16 +110,16 @@ public final class MessageLimits {
         return new MessageLimits(next);
     }
 
-    /** {@return bytes of one message to a member, question or answer} */
+    /** {@return the maximum length of a direct message, request or response, in bytes} */
     public int maxLength() {
         return values.maxLength;
     }
 
     /**
-     * What does not fit a datagram goes by the reliable lane.
+     * Sets the maximum message length. A message that does not fit in a datagram uses the reliable lane.
      *
-     * @param value 1 to 1,000,000
-     * @throws InvalidValueException when out of range
+     * @param value 1 to 1,000,000 bytes
+     * @throws InvalidValueException if it is out of range
      */
     public MessageLimits withMaxLength(final int value) {
         final Values next = values.copy();
@@ -124,16 +128,16 @@ public final class MessageLimits {
         return new MessageLimits(next);
     }
 
-    /** {@return how many questions of members may wait here, half of them of one member} */
+    /** {@return the maximum number of queued incoming queries; one member may use half of it} */
     public int queueLength() {
         return values.queueLength;
     }
 
     /**
-     * More has patience with slow answerers; with less members hear sooner that this node is busy.
+     * Sets the capacity of the query queue. A longer queue tolerates slow handlers, and a shorter one reports overload sooner.
      *
      * @param value 1 to 1,048,576
-     * @throws InvalidValueException when out of range
+     * @throws InvalidValueException if it is out of range
      */
     public MessageLimits withQueueLength(final int value) {
         final Values next = values.copy();
@@ -142,16 +146,16 @@ public final class MessageLimits {
         return new MessageLimits(next);
     }
 
-    /** {@return bytes of the questions that wait here, and as many of the answers that may be asked for again} */
+    /** {@return the byte limit of the query queue, and separately of the responses that are kept for retransmission} */
     public int queueBytes() {
         return values.queueBytes;
     }
 
     /**
-     * The same as the length, in bytes.
+     * Sets the byte limit of the query queue and of the retained responses.
      *
-     * @param value 1,024 to 64 MiB
-     * @throws InvalidValueException when out of range
+     * @param value 1,024 bytes to 64 MiB
+     * @throws InvalidValueException if it is out of range
      */
     public MessageLimits withQueueBytes(final int value) {
         final Values next = values.copy();
@@ -160,16 +164,16 @@ public final class MessageLimits {
         return new MessageLimits(next);
     }
 
-    /** {@return bytes of messages to members, questions and answers that this node sends in a second; as much is saved up} */
+    /** {@return the send rate for direct messages, requests and responses, in bytes a second; it is also the burst size} */
     public long bytesPerSecond() {
         return values.bytesPerSecond;
     }
 
     /**
-     * They are apart from {@link NodeConfig#byteBudget}: neither delays the other.
+     * Sets the send rate. It is independent of {@link NodeConfig#byteBudget}, so messages and gossip do not delay each other.
      *
-     * @param value 1,024 to 2^33
-     * @throws InvalidValueException when out of range
+     * @param value 1,024 to 2^33 bytes a second
+     * @throws InvalidValueException if it is out of range
      */
     public MessageLimits withBytesPerSecond(final long value) {
         final Values next = values.copy();

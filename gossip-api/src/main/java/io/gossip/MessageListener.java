@@ -1,25 +1,25 @@
 package io.gossip;
 
 /**
- * Hears what members publish: of each member in its order, one at a time, on the executor for listeners. Exceptions are counted, and end
+ * Receives published events. It is called serially on the listener executor, in each publisher's order. An exception is counted, and ends
  * neither the node nor the subscription.
  *
- * @param <T> type of the values
+ * @param <T> the payload type
  */
 @FunctionalInterface
 public interface MessageListener<T> {
     /**
-     * Called with each message of the topic.
+     * Called once for each message on the topic.
      *
-     * @param message each once
+     * @param message the message
      */
     void onMessage(Message<T> message);
 
     /**
-     * This listener has missed events of a member for good: it was away, or busy, for too long. Called before the next event.
+     * Reports that events were lost because this node was disconnected or the listener was too slow. Called before the next event.
      *
-     * @param from the member
-     * @param atMost how many, of any topic; 0 if that is not known, since its process was replaced
+     * @param from the publisher
+     * @param atMost the maximum number of lost events on all topics; 0 if it is unknown because the publisher has restarted
      */
     default void onMissed(final NodeId from, final long atMost) {}
 }

@@ -5,45 +5,47 @@ import java.util.Collection;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Publishes events to all members, and sends messages and questions to single ones. An event travels in the publisher's own record: a
- * member that receives it can read everything that the publisher wrote before. Any thread; nothing here blocks. Listeners, answerers and
- * callbacks of futures never run on the protocol thread.
+ * Publishes events to all members, and sends direct messages and queries to individual ones. An event is replicated in the publisher's
+ * record, so a member that receives it can read everything that the publisher wrote before.
+ *
+ * <p>Thread-safe and non-blocking. Listeners and query handlers run on the listener executor. They run on the protocol thread only if you
+ * configure a direct {@link GossiperBuilder#listenerExecutor}.
  */
 public interface Messenger {
     /**
-     * Publishes an event to all members, this node included. Listeners get the events of one node in order and once, and learn how many
-     * they have missed. To write keys in the same step, see {@link Batch#publish}.
+     * Publishes an event to all members, including this node. Listeners receive each publisher's events once and in order, and are told
+     * how many they have missed. To write keys atomically with the event, use {@link Batch#publish}.
      *
-     * @param topic on what
-     * @param value what
-     * @param <T> type of the value
-     * @return its number, from 1
-     * @throws InvalidValueException when an argument is null
-     * @throws BackPressureException when earlier ones need their place for longer; it says how long. Nothing was published
-     * @throws LimitExceededException when the value is too long
-     * @throws LifecycleException when this node does not run
+     * @param topic the topic
+     * @param value the payload
+     * @param <T> the payload type
+     * @return the event's sequence number, starting at 1
+     * @throws InvalidValueException if an argument is null
+     * @throws BackPressureException if earlier events still occupy the buffer; the event is not published
+     * @throws LimitExceededException if the value is too long
+     * @throws LifecycleException if this node is not running
      */
     <T> long publish(Topic<T> topic, T value);
 
     /**
-     * Subscribes to the events of all topics from now on, for logs and bridges. Otherwise as {@link #subscribe}.
+     * As {@link #subscribe}, but for all topics. This is useful for logs and bridges.
      *
-     * @param listener gets the values as bytes
-     * @return the registration
-     * @throws InvalidValueException when it is null
-     * @throws LifecycleException when closed
+     * @param listener receives the encoded payloads
+     * @return the subscription
+     * @throws InvalidValueException if it is null
+     * @throws LifecycleException if the node is closed
      */
     Subscription subscribeToAll(MessageListener<byte[]> listener);
 
     /**
-     * Subscribes to the events of a topic from now on. Works in every phase; the subscription outlives stop and start.
+     * Subscribes to the future events of a topic. The node need not be running, and the subscription survives a stop and start.
      *
-     * @param topic on what
+     * @param topic the topic
      * @param listener called until the subscription or the node is closed
-     * @param <T> type of the values
-     * @return the registration
-     * @throws InvalidValueException when an argument is null
-     * @throws LifecycleException when closed
+     * @param <T> the payload type
+     * @return the subscription
+     * @throws InvalidValueException if an argument is null
+     * @throws LifecycleException if the node is closed
      */
     <T> Subscription subscribe(Topic<T> topic, MessageListener<T> listener);
 
@@ -51,75 +53,77 @@ public interface Messenger {
     <T> Subscription subscribeWithEarlier(Topic<T> topic, MessageListener<T> listener);
 
     /**
-     * Sends a message to one member, whose {@link #subscribe subscribers} get it at most once, in no order, with number 0.
+     * Sends a direct message to one member. Its {@link #subscribe subscribers} receive it at most once, unordered, with sequence number 0.
      *
-     * @param node to whom
-     * @param topic on what
-     * @param value what
-     * @param <T> type of the value
-     * @return false when there is no room for it; true promises nothing
-     * @throws InvalidValueException when an argument is null
-     * @throws LimitExceededException when the value is longer than {@link MessageLimits#maxLength}
-     * @throws LifecycleException when this node does not run, or takes no part
+     * @param node the recipient
+     * @param topic the topic
+     * @param value the payload
+     * @param <T> the payload type
+     * @return false if there is no capacity to send it; true does not guarantee delivery
+     * @throws InvalidValueException if an argument is null
+     * @throws LimitExceededException if the value is longer than {@link MessageLimits#maxLength}
+     * @throws LifecycleException if this node is not running or not participating in the cluster
      */
     <T> boolean tell(NodeId node, Topic<T> topic, T value);
 
     /**
-     * Asks one member. Its {@link Answerer} is called once at the most, however often packets are lost and repeated.
+     * Sends a query to one member. Its {@link Answerer} is called at most once, even if packets are retransmitted.
      *
-     * @param node whom, this node itself maybe
-     * @param question on what
-     * @param value what
-     * @param limit longest wait, 1 ms to 1 h
-     * @param <Q> type of what is asked
-     * @param <A> type of the answer
-     * @return the answer; fails with a {@link NoAnswerException}, at once when the member fails, leaves or is replaced; with an {@link
-     *     UnknownNodeException} when there is no such member; with a {@link LifecycleException} when this node does not run or takes
-     *     no part. Cancelling it tells the member
-     * @throws InvalidValueException when an argument is null or out of range
-     * @throws LimitExceededException when the value is longer than {@link MessageLimits#maxLength}
+     * <p>Without a response, the future fails with a {@link NoAnswerException}; it does so at once if the member fails, leaves or
+     * restarts. It fails with an {@link UnknownNodeException} if there is no such member, and with a {@link LifecycleException} if this
+     * node is not running or not participating in the cluster. Cancelling the future notifies the member.
+     *
+     * @param node the recipient, which may be this node
+     * @param question the query type
+     * @param value the request
+     * @param limit the timeout, 1 ms to 1 hour
+     * @param <Q> the request type
+     * @param <A> the response type
+     * @return the response
+     * @throws InvalidValueException if an argument is null or out of range
+     * @throws LimitExceededException if the value is longer than {@link MessageLimits#maxLength}
      */
     <Q, A> CompletableFuture<A> ask(NodeId node, Question<Q, A> question, Q value, Duration limit);
 
     /**
-     * Asks several members at once. Choose them by their values, for instance: {@link GossipStore#values}.
+     * Sends a query to several members, which you might select with {@link GossipStore#values}.
      *
-     * @param nodes the members; a node that is none is {@linkplain Answers#missing missing} as {@link NoAnswer#LEFT}
-     * @param question on what
-     * @param value what
-     * @param limit longest wait, 1 ms to 1 h
-     * @param <Q> type of what is asked
-     * @param <A> type of the answers
-     * @return the answers as they come
-     * @throws InvalidValueException when an argument is null or out of range
-     * @throws LimitExceededException when the value is longer than {@link MessageLimits#maxLength}
-     * @throws LifecycleException when this node does not run, or takes no part
+     * @param nodes the recipients; one that is not a member is reported as {@linkplain Answers#missing missing} with {@link NoAnswer#LEFT}
+     * @param question the query type
+     * @param value the request
+     * @param limit the timeout, 1 ms to 1 hour
+     * @param <Q> the request type
+     * @param <A> the response type
+     * @return the collector of the responses
+     * @throws InvalidValueException if an argument is null or out of range
+     * @throws LimitExceededException if the value is longer than {@link MessageLimits#maxLength}
+     * @throws LifecycleException if this node is not running or not participating in the cluster
      */
     <Q, A> Answers<A> askEach(Collection<NodeId> nodes, Question<Q, A> question, Q value, Duration limit);
 
-    /** The same for all members that are up now, without this node. */
+    /** As {@link #askEach}, for all other members that are currently up. */
     <Q, A> Answers<A> askAll(Question<Q, A> question, Q value, Duration limit);
 
     /**
-     * Answers a question from now on. Works in every phase; the registration outlives stop and start.
+     * Registers the handler of a query type. The node need not be running, and the registration survives a stop and start.
      *
-     * @param question what is answered
-     * @param answerer called for each
-     * @param <Q> type of what is asked
-     * @param <A> type of the answers
+     * @param question the query type
+     * @param answerer called for each query
+     * @param <Q> the request type
+     * @param <A> the response type
      * @return the registration
-     * @throws InvalidValueException when an argument is null
-     * @throws LifecycleException when closed, or when it is answered already: close that registration first
+     * @throws InvalidValueException if an argument is null
+     * @throws LifecycleException if the node is closed, or the query type already has a handler
      */
     <Q, A> Subscription answer(Question<Q, A> question, Answerer<Q, A> answerer);
 
     /**
-     * Finds out which members have everything that this node has written and published until now.
+     * Tracks which members have replicated everything that this node has written and published so far.
      *
-     * @param limit longest wait, 1 ms to 1 h
-     * @return the members that have it, as they confirm it
-     * @throws InvalidValueException when the limit is null or out of range
-     * @throws LifecycleException when this node does not run, or takes no part
+     * @param limit the timeout, 1 ms to 1 hour
+     * @return the progress, which is updated as members acknowledge
+     * @throws InvalidValueException if the timeout is null or out of range
+     * @throws LifecycleException if this node is not running or not participating in the cluster
      */
     Spread spread(Duration limit);
 }

@@ -1,30 +1,30 @@
 package io.gossip;
 
-/** Why a member has not answered, and so whether the question may have been acted on. */
+/** The reason why a query got no response. It also tells whether the handler may have run. */
 public enum NoAnswer {
-    /** Nothing was heard of it in time. */
+    /** Nothing arrived from the member before the timeout. */
     SILENT(true),
-    /** It has begun with the question, and was not done in time. */
+    /** The member began to process the query, but did not finish before the timeout. */
     AT_WORK(true),
-    /** It failed meanwhile. */
+    /** The member failed. */
     FAILED(true),
-    /** It left meanwhile. */
+    /** The member left the cluster. */
     LEFT(true),
-    /** It was replaced by a new process of the same name, which does not answer for the old one. */
+    /** The member restarted. A new process does not respond to queries that were sent to the old one. */
     NEW_LIFE(true),
-    /** It said no; {@link NoAnswerException} has its reason. */
+    /** The member refused the query. The {@link NoAnswerException} contains the reason. */
     REFUSED(true),
-    /** It has answered, and the answer is lost: it has forgotten it, or it could not be read. */
+    /** The member responded, but the response is no longer available or could not be decoded. */
     ANSWER_LOST(true),
-    /** Nobody here waits any more. */
+    /** The caller cancelled the query. */
     CANCELLED(true),
-    /** Nothing there answers this question. */
+    /** The member has no handler for this query type. */
     NO_ANSWERER(false),
-    /** Too many questions wait there. */
+    /** The member's query queue is full. */
     BUSY(false),
-    /** It is of a release that knows no questions. */
+    /** The member runs a release that does not support queries. */
     OLDER_RELEASE(false),
-    /** There was no room to send it, in time. */
+    /** This node had no capacity to send the query before the timeout. */
     NOT_SENT(false);
 
     private final boolean mayHaveRun;
@@ -33,7 +33,7 @@ public enum NoAnswer {
         this.mayHaveRun = mayHaveRun;
     }
 
-    /** {@return false when it is certain that no {@link Answerer} has seen the question, nor will} */
+    /** {@return false if it is certain that no {@link Answerer} has received the query or will receive it} */
     public boolean mayHaveRun() {
         return mayHaveRun;
     }

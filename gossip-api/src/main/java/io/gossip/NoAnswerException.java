@@ -1,21 +1,23 @@
 package io.gossip;
 
-/** A member has not answered. */
+/** Indicates that a query got no response. */
 public final class NoAnswerException extends GossipException {
     private static final long serialVersionUID = 1L;
 
     private final NoAnswer reason;
 
     /**
-     * @param message lower-case fact, then {@code name=value}
-     * @param reason why
+     * Creates the exception.
+     *
+     * @param message the fact in lower case, then {@code name=value}
+     * @param reason why there is no response
      */
     public NoAnswerException(final String message, final NoAnswer reason) {
         super(message);
         this.reason = reason;
     }
 
-    /** {@return why, and whether the question may have been acted on all the same} */
+    /** {@return why there is no response, and whether the handler may have run} */
     public NoAnswer reason() {
         return reason;
     }

@@ -4,17 +4,16 @@ import io.gossip.spi.Arguments;
 import java.util.List;
 
 /**
- * How a node does, for people and probes. Immutable.
+ * A snapshot of a node's health, for operators and for liveness and readiness probes. Immutable.
  *
- * @param live whether its protocol thread has turned within 5 s, in invoker mode whether {@link Gossiper#doWork} is overdue by no
- *     more than that; a restart of the process helps where it has not. True of a node that does not run because nobody has started
- *     it, or it was stopped
- * @param ready whether it runs, is live and is UP, that is in quorum
- * @param summary one sentence: what is so, and what to do; never empty
- * @param problems worst first, by cause: no seeds come before no quorum; copied
+ * @param live whether the protocol thread has run within the last 5 s or, in invoker mode, {@link Gossiper#doWork} is at most 5 s overdue.
+ *     If not, restart the process. Also true before the start and after a stop
+ * @param ready whether the node is running, live and in quorum, and no module delays its readiness
+ * @param summary one sentence with the state and the remedy; never empty
+ * @param problems the most severe first, and causes before their effects; copied
  */
 public record NodeHealth(boolean live, boolean ready, String summary, List<Problem> problems) implements PlainData {
-    /** @throws InvalidValueException when a component or a problem is null, or the summary is empty */
+    /** @throws InvalidValueException if a component or a problem is null, or the summary is empty */
     public NodeHealth {
         if (Arguments.notNull(summary, "summary").isBlank()) {
             throw new InvalidValueException("must not be empty, summary='" + summary + "'");
@@ -23,14 +22,14 @@ public record NodeHealth(boolean live, boolean ready, String summary, List<Probl
     }
 
     /**
-     * One thing that is wrong, or may surprise.
+     * A fault or an unexpected condition.
      *
-     * @param code what kind it is, the same in every version, for example {@code seeds-not-found}
-     * @param fact what is so
+     * @param code identifies the kind of problem in all versions, for example {@code seeds-not-found}
+     * @param fact what was observed
      * @param remedy what to do about it
      */
     public record Problem(String code, String fact, String remedy) implements PlainData {
-        /** @throws InvalidValueException when a component is null */
+        /** @throws InvalidValueException if a component is null */
         public Problem {
             Arguments.notNull(code, "code");
             Arguments.notNull(fact, "fact");

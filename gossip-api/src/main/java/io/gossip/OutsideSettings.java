@@ -13,21 +13,21 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * What a node is told from outside of its program: by a file, the environment and system properties, the later of which win. Each name
- * must be known, lest a slip of the finger passes for a default.
+ * Reads settings from a file, the environment and system properties, in rising order of precedence. Unknown names are rejected, so that a
+ * typo does not silently select a default.
  */
 final class OutsideSettings {
-    /** Names the file. */
+    /** The variable that holds the path of the settings file. */
     private static final String FILE_VARIABLE = "GOSSIP_CONFIG";
 
     private static final String FILE_PROPERTY = "gossip.config";
 
-    /** What Kubernetes sets in each container for services whose names begin with {@code gossip}. */
+    /** The variables that Kubernetes injects for services whose names begin with {@code gossip}. */
     private static final Pattern OF_A_SERVICE = Pattern.compile(
             "GOSSIP_(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?" + "|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
     private static final Pattern PORT_OF_A_SERVICE = Pattern.compile("GOSSIP_(.*_)?PORT");
-    /** With that begins each of {@link GossipKeys}. */
+    /** The prefix of every {@linkplain GossipKeys encryption key}. */
     private static final String KEY = "gossip1:";
 
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
@@ -38,17 +38,13 @@ final class OutsideSettings {
 
     private record Found(String value, String origin) {}
 
-    /**
-     * @param environment of the process
-     * @param properties of the system
-     * @throws InvalidValueException when the file cannot be read, or there is a name that nobody knows
-     */
+    /** @throws InvalidValueException if the file cannot be read or a name is unknown */
     OutsideSettings(final Map<String, String> environment, final Map<String, String> properties) {
         final String file = properties.getOrDefault(FILE_PROPERTY, environment.getOrDefault(FILE_VARIABLE, ""));
         if (!file.isBlank()) {
             readFile(file.strip());
         }
-        // Sorted, so that of several faults it is always the same that is told.
+        // Sorted, so that the same error is reported each time if there are several.
         new TreeMap<>(environment).forEach(this::addVariable);
         new TreeMap<>(properties).forEach((name, value) -> {
             if (name.startsWith(OutsideSetting.PROPERTY_PREFIX) && !name.equals(FILE_PROPERTY)) {
@@ -57,7 +53,7 @@ final class OutsideSettings {
         });
     }
 
-    /** @return those of this process, by name */
+    /** Returns the system properties by name. */
     static Map<String, String> systemProperties() {
         final Map<String, String> properties = new TreeMap<>();
         for (final String name : System.getProperties().stringPropertyNames()) {
@@ -67,8 +63,8 @@ final class OutsideSettings {
     }
 
     /**
-     * @return a sentence for each value that may not be what its writer meant, and is taken as it is: a cluster id that changed without a
-     *     word would part a cluster while it is upgraded
+     * Returns a warning for each value that is probably a mistake. Such values are used unchanged: silently correcting a cluster id would
+     * split the cluster during an upgrade.
      */
     List<String> doubts() {
         return doubts;
@@ -80,9 +76,9 @@ final class OutsideSettings {
     }
 
     /**
-     * Sets all that was found.
+     * Applies the settings to a builder.
      *
-     * @throws InvalidValueException when a value cannot be used; the message names setting, value and origin
+     * @throws InvalidValueException if a value is invalid; the message names the setting, the value and its source
      */
     void apply(final GossiperBuilder builder) {
         for (final Map.Entry<OutsideSetting, Found> setting : found.entrySet()) {
@@ -91,7 +87,7 @@ final class OutsideSettings {
                 setting.getKey().apply(told.value(), builder);
             } catch (final InvalidValueException e) {
                 if (told.value().contains(KEY)) {
-                    // The words of the cause may show it.
+                    // The cause is omitted, because its message may contain the key.
                     throw new InvalidValueException("a key has no place here: put it into a file, and name that by "
                             + OutsideSetting.KEYS.property() + ", "
                             + shown(setting.getKey().property(), told.value(), told.origin()));
@@ -109,7 +105,7 @@ final class OutsideSettings {
         try {
             entries = PropertyEntry.readAll(TextFile.read(Path.of(name)));
         } catch (final IOException | IllegalArgumentException e) {
-            // Of a malformed path, or of a backslash that begins no character.
+            // The path or a Unicode escape is malformed.
             throw new InvalidValueException(
                     "the settings cannot be read, " + FILE_VARIABLE + "='" + PlainText.of(name) + "' cause=" + e, e);
         }
@@ -180,10 +176,10 @@ final class OutsideSettings {
                         .toList());
     }
 
-    /** An empty value is none: templates leave such behind. */
+    /** An empty value counts as unset, because templates often produce one. */
     private void add(final OutsideSetting setting, final String value, final String origin) {
         final String trimmed = TextFile.strip(value);
-        // Quotes that a shell would take off stay where there is none: in files, and where Docker reads an env file.
+        // No shell removes the quotes in a properties file or a Docker env file.
         final String bare = QUOTED.matcher(trimmed).matches()
                 ? TextFile.strip(trimmed.substring(1, trimmed.length() - 1))
                 : trimmed;
@@ -198,7 +194,7 @@ final class OutsideSettings {
         }
     }
 
-    /** A key that was put in the wrong place must not come to light by that. */
+    /** Formats a setting for a message, and hides a value that contains an encryption key. */
     private static String shown(final String name, final String value, final String origin) {
         final String veiled = value.contains(KEY) ? "(a key)" : Checks.shown(value);
         return Checks.shown(name) + "='" + veiled + "' from='" + PlainText.of(origin) + "'";

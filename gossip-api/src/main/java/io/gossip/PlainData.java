@@ -4,13 +4,16 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.Map;
 
 /**
- * A value that Jackson writes as JSON without any configuration. Other libraries take {@link #toMap}. The names are those of the record's components, in their order, and stay as they are in later versions; an event's kind
- * comes first, as {@code event}.
+ * A value that Jackson serializes to JSON without configuration. With other libraries, serialize the result of {@link #toMap}. The fields
+ * have the names and order of the record's components, and are stable across versions. An event starts with its kind, in the field {@code
+ * event}.
  */
 public interface PlainData {
     /**
-     * {@return a fresh map of texts, numbers, booleans, bytes, lists and such maps. Ids are text, times and durations ISO 8601, and what
-     * is absent is null. Values of the user's own types are left as they are}
+     * Converts this value to strings, numbers, booleans, byte arrays, lists and maps. Ids become strings, times and durations use ISO
+     * 8601, and absent values become null. Values of application types are not converted.
+     *
+     * @return a new map
      */
     @JsonValue
     default Map<String, Object> toMap() {

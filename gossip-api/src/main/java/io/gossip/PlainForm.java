@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Turns records into plain data, by the names of their components. */
+/** Converts records to maps, keyed by component name. */
 final class PlainForm {
-    /** Without an annotation, since Jackson has always written them so, and as text where they are keys of a map. */
+    /** Records that have no annotation, because Jackson already serializes them this way, and as strings when they are map keys. */
     private static final List<Class<?>> PLAIN_ANYWAY = List.of(NodeAddress.class, Generation.class, Incarnation.class);
 
-    /** What tells all of itself as text. */
+    /** The types whose string form is complete. */
     private static final List<Class<?>> TEXTS = List.of(
             NodeId.class,
             StoreKey.class,
@@ -31,7 +31,7 @@ final class PlainForm {
 
     private PlainForm() {}
 
-    /** @param data a record */
+    /** Converts a record. */
     static Map<String, Object> ofRecord(final Object data) {
         final RecordComponent[] components = data.getClass().getRecordComponents();
         if (components == null) {
@@ -82,7 +82,7 @@ final class PlainForm {
         if (value instanceof final GossipException error) {
             return error.getMessage();
         }
-        // Users' own may have annotations for Jackson.
+        // The application's types may have their own Jackson annotations.
         if (value instanceof final Enum<?> constant
                 && constant.getDeclaringClass().getPackage() == OURS) {
             return constant.name();

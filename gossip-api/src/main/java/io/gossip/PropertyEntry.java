@@ -7,22 +7,21 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * One entry of a file of Java properties, and where it stands. {@link Properties} reads it, and alone would tell neither the line nor that
- * a name comes twice.
+ * An entry of a properties file, with its position. {@link Properties} alone reports neither line numbers nor duplicate names.
  *
- * @param name before the separator
- * @param value behind it
- * @param line number of the line where it begins, from 1
- * @param losesBackslash whether a backslash was written that is not in the value, and stands for nothing that a setting has
+ * @param name the key
+ * @param value the parsed value
+ * @param line the number of its first line, starting at 1
+ * @param losesBackslash whether parsing removed a backslash that was probably meant literally
  */
 record PropertyEntry(String name, String value, int line, boolean losesBackslash) {
-    /** What a backslash may stand before, its own kind apart, and is meant to vanish. */
+    /** The characters, other than a backslash, that are escaped on purpose. */
     private static final String ESCAPED = "u:=#! ";
 
     /**
-     * @param text of a file
-     * @return its entries in order
-     * @throws IllegalArgumentException when a backslash begins a character and does not end it
+     * Parses the text of a file into its entries, in order.
+     *
+     * @throws IllegalArgumentException if a Unicode escape is malformed
      */
     static List<PropertyEntry> readAll(final String text) throws IOException {
         final List<PropertyEntry> entries = new ArrayList<>();
@@ -50,7 +49,7 @@ record PropertyEntry(String name, String value, int line, boolean losesBackslash
         return begin.startsWith("#") || begin.startsWith("!");
     }
 
-    /** An even number of backslashes at the end stands for half as many. */
+    /** A line is continued if it ends with an odd number of backslashes. */
     private static boolean goesOn(final String line) {
         int first = line.length();
         while (first > 0 && line.charAt(first - 1) == '\\') {

@@ -3,11 +3,11 @@ package io.gossip;
 import io.gossip.spi.Arguments;
 
 /**
- * The name of a kind of question, with the types of question and answer. Two are equal when their names are. Immutable; make one per
- * question and keep it.
+ * A query type: a name with the codecs of its requests and responses. Instances with the same name are equal. Immutable; create one for
+ * each query type and reuse it.
  *
- * @param <Q> type of what is asked
- * @param <A> type of the answers
+ * @param <Q> the request type
+ * @param <A> the response type
  */
 public final class Question<Q, A> {
     private final Topic<Q> topic;
@@ -19,28 +19,27 @@ public final class Question<Q, A> {
     }
 
     /**
-     * {@return the question}
+     * {@return a query type}
      *
-     * @param topic what it is about, with the codec of what is asked
-     * @param answers how answers are encoded
-     * @param <Q> type of what is asked
-     * @param <A> type of the answers
-     * @throws InvalidValueException when an argument is null
+     * @param topic the name and the request codec
+     * @param answers the response codec
+     * @param <Q> the request type
+     * @param <A> the response type
+     * @throws InvalidValueException if an argument is null
      */
     public static <Q, A> Question<Q, A> of(final Topic<Q> topic, final ValueCodec<A> answers) {
         return new Question<>(Arguments.notNull(topic, "topic"), Arguments.notNull(answers, "answers"));
     }
 
     /**
-     * The same by name.
+     * {@return a query type}
      *
-     * @param name what it is about
-     * @param questions how questions are encoded
-     * @param answers how answers are encoded
-     * @param <Q> type of what is asked
-     * @param <A> type of the answers
-     * @return the question
-     * @throws InvalidValueException when an argument is null, or the name no valid {@linkplain Topic topic}
+     * @param name the name
+     * @param questions the request codec
+     * @param answers the response codec
+     * @param <Q> the request type
+     * @param <A> the response type
+     * @throws InvalidValueException if an argument is null or the name is not a valid {@linkplain Topic topic} name
      */
     public static <Q, A> Question<Q, A> of(
             final String name, final ValueCodec<Q> questions, final ValueCodec<A> answers) {
@@ -48,21 +47,21 @@ public final class Question<Q, A> {
     }
 
     /**
-     * {@return one that is asked and answered in text}
+     * {@return a query type whose requests and responses are strings}
      *
-     * @param name what it is about
-     * @throws InvalidValueException when the name is no valid {@linkplain Topic topic}
+     * @param name the name
+     * @throws InvalidValueException if it is not a valid {@linkplain Topic topic} name
      */
     public static Question<String, String> utf8(final String name) {
         return of(Topic.utf8(name), PlainCodecs.UTF_8);
     }
 
-    /** {@return what it is about, with the codec of what is asked} */
+    /** {@return the name and the request codec} */
     public Topic<Q> topic() {
         return topic;
     }
 
-    /** {@return how answers are encoded} */
+    /** {@return the response codec} */
     public ValueCodec<A> answers() {
         return answers;
     }

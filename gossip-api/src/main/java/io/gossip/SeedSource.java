@@ -3,15 +3,14 @@ package io.gossip;
 import java.io.IOException;
 import java.util.Set;
 
-/**
- * Where members may be found. Asked again and again, one call at a time, on a thread for that: it may block.
- */
+/** Supplies the addresses of seed nodes. It is called periodically and serially on a dedicated thread, and may block. */
 @FunctionalInterface
 public interface SeedSource {
     /**
-     * {@return all addresses known now, ports from 1, this node's own may be among them; empty when there is nobody yet}
+     * Looks up the seeds.
      *
-     * @throws IOException when it cannot be said now: what was found before stays in use
+     * @return all known addresses, with non-zero ports; the set may be empty or include this node
+     * @throws IOException if the lookup fails; the previous result then stays in use
      */
     Set<NodeAddress> seeds() throws IOException;
 }

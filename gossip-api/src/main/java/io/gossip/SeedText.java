@@ -8,25 +8,23 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 
-/**
- * Sources of seeds from text. What reads as {@code host:port} is a name or address; anything else begins with a scheme, which says
- * who knows the rest.
- */
+/** Parses a seed specification: either {@code host:port}, or a scheme that selects a provider, followed by the provider's argument. */
 final class SeedText {
-    /** Kind of a seed that bears no scheme. */
+    /** The default scheme. */
     private static final String DNS = "dns";
 
     private SeedText() {}
 
     /**
-     * @return a source that has not been asked yet
-     * @throws InvalidValueException when it is null or malformed, or nobody knows its scheme; the message lists those known
-     * @throws GossipException when no implementation is present
+     * Creates a source without querying it.
+     *
+     * @throws InvalidValueException if the text is null or malformed, or its scheme is unknown; the message lists the known schemes
+     * @throws GossipException if no implementation is present
      */
     static SeedSource open(final String text) {
         final String seed = Arguments.notNull(text, "seed").strip();
         final Map<String, SeedSourceProvider> providers = providers();
-        // A host name has no plus sign, so that this is never one.
+        // A host name cannot contain a plus sign, so this is unambiguous.
         final int plus = seed.indexOf('+');
         final int colon = seed.indexOf(':');
         final int end = plus >= 0 && (colon < 0 || plus < colon) ? plus : colon;
@@ -51,7 +49,7 @@ final class SeedText {
         }
     }
 
-    /** By scheme. */
+    /** Returns the providers by scheme. */
     private static Map<String, SeedSourceProvider> providers() {
         final ClassLoader own = SeedText.class.getClassLoader();
         final ClassLoader context = Thread.currentThread().getContextClassLoader();

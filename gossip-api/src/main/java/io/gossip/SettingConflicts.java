@@ -5,11 +5,11 @@ import io.gossip.spi.TransportProvider;
 import java.util.Optional;
 import java.util.Set;
 
-/** Settings of a node that are right one by one, and wrong together. */
+/** Rejects settings that are valid individually but conflict with each other. */
 final class SettingConflicts {
     private SettingConflicts() {}
 
-    /** @throws InvalidValueException that names the settings, and what to change */
+    /** @throws InvalidValueException if settings conflict; the message names them and the remedy */
     static void refuse(final NodeConfig config, final NodeOperations operations, final boolean hasCommaInMembers) {
         if (operations.maxByteBudget().orElse(Long.MAX_VALUE) < config.byteBudget()) {
             throw new InvalidValueException("must be at least byteBudget, maxByteBudget="

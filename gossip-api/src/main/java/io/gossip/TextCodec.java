@@ -4,7 +4,7 @@ import io.gossip.spi.Arguments;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Values by way of text, in UTF-8: that of {@link ValueCodec#text}. */
+/** Implements {@link ValueCodec#text}: encodes values as UTF-8 strings. */
 final class TextCodec<T> implements ValueCodec<T> {
     private final Conversion<? super T, String> write;
     private final Conversion<String, ? extends T> read;
@@ -44,7 +44,7 @@ final class TextCodec<T> implements ValueCodec<T> {
         final T value;
         try {
             value = read.convert(text);
-        } catch (final Exception | StackOverflowError e) { // text of a peer may be nested as deep as it likes
+        } catch (final Exception | StackOverflowError e) { // A peer can send arbitrarily nested text.
             throw new CodecException("text is no such value, text='" + Checks.shown(text) + "'", e);
         }
         if (value == null) {

@@ -3,13 +3,13 @@ package io.gossip;
 import io.gossip.spi.Arguments;
 
 /**
- * The name of a kind of event, with the type of its values: 1 to {@value #MAX_LENGTH} bytes of UTF-8 without control characters. Two topics
- * are equal when their names are. Immutable; make one per topic and keep it.
+ * An event type: a name with the codec of its payloads. The name has 1 to {@value #MAX_LENGTH} bytes of UTF-8 and no control characters.
+ * Topics with the same name are equal. Immutable; create one for each topic and reuse it.
  *
- * @param <T> type of the values
+ * @param <T> the payload type
  */
 public final class Topic<T> {
-    /** Longest name in bytes of UTF-8. */
+    /** The maximum length of a name, in bytes of UTF-8. */
     public static final int MAX_LENGTH = 64;
 
     private final String name;
@@ -23,12 +23,12 @@ public final class Topic<T> {
     }
 
     /**
-     * {@return the typed topic}
+     * {@return a topic}
      *
-     * @param name the topic
-     * @param codec how values are encoded
-     * @param <T> type of the values
-     * @throws InvalidValueException when an argument is null, or the name empty, over-long, or with control characters or unpaired
+     * @param name the name
+     * @param codec the payload codec
+     * @param <T> the payload type
+     * @throws InvalidValueException if an argument is null, or the name is empty, is too long, or contains control characters or unpaired
      *     surrogates
      */
     public static <T> Topic<T> of(final String name, final ValueCodec<T> codec) {
@@ -36,30 +36,30 @@ public final class Topic<T> {
     }
 
     /**
-     * {@return one whose values are text, as in {@link StoreKey#utf8}}
+     * {@return a topic of strings, encoded as by {@link StoreKey#utf8}}
      *
-     * @param name the topic
-     * @throws InvalidValueException when the name is no valid topic
+     * @param name the name
+     * @throws InvalidValueException if the name is not valid
      */
     public static Topic<String> utf8(final String name) {
         return of(name, PlainCodecs.UTF_8);
     }
 
     /**
-     * {@return one whose values are numbers, as in {@link StoreKey#int64}}
+     * {@return a topic of numbers, encoded as by {@link StoreKey#int64}}
      *
-     * @param name the topic
-     * @throws InvalidValueException when the name is no valid topic
+     * @param name the name
+     * @throws InvalidValueException if the name is not valid
      */
     public static Topic<Long> int64(final String name) {
         return of(name, PlainCodecs.INT64);
     }
 
     /**
-     * {@return one whose values are bytes as they are}
+     * {@return a topic of byte arrays}
      *
-     * @param name the topic
-     * @throws InvalidValueException when the name is no valid topic
+     * @param name the name
+     * @throws InvalidValueException if the name is not valid
      */
     public static Topic<byte[]> bytes(final String name) {
         return of(name, PlainCodecs.BYTES);
@@ -70,7 +70,7 @@ public final class Topic<T> {
         return name;
     }
 
-    /** {@return how its values are encoded} */
+    /** {@return the payload codec} */
     public ValueCodec<T> codec() {
         return codec;
     }

@@ -6,15 +6,15 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
- * Hands on the values of a key whenever an event finds them changed.
+ * Reads the values of a key after each event, and calls a listener if they have changed.
  *
- * @param <T> type of the values
+ * @param <T> the value type
  */
 final class ValueWatch<T> implements GossipListener {
     private final GossipStore store;
     private final StoreKey<T> key;
     private final Consumer<? super Map<NodeId, T>> listener;
-    /** One event comes after the other, but perhaps each on another thread. */
+    /** Events are delivered serially, but possibly on different threads. */
     private final AtomicReference<Map<NodeId, T>> last = new AtomicReference<>();
 
     ValueWatch(final GossipStore store, final StoreKey<T> key, final Consumer<? super Map<NodeId, T>> listener) {

@@ -3,23 +3,25 @@ package io.gossip.spi;
 import io.gossip.Gossiper;
 import io.gossip.NodeAddress;
 
-/** Answers over HTTP for a node. Found with {@link java.util.ServiceLoader}; stateless, callable from any thread. */
+/**
+ * Provides the HTTP server of a node. Implementations are found with {@link java.util.ServiceLoader}, and are stateless and thread-safe.
+ */
 public interface HttpProvider {
     /**
-     * {@return answers until it is closed}
+     * {@return a running server}
      *
-     * @param node the node; not started yet
-     * @param address where to listen; port 0 for any free one
-     * @throws io.gossip.GossipException when it cannot listen there
+     * @param node the node, which has not been started yet
+     * @param address the bind address; port 0 selects a free port
+     * @throws io.gossip.GossipException if the address cannot be bound
      */
     Server open(Gossiper node, NodeAddress address);
 
-    /** Answers for one node, in every phase of it. Any thread. */
+    /** The server of one node. It responds whether or not the node is running. Thread-safe. */
     interface Server extends AutoCloseable {
-        /** {@return where it listens, with the real port} */
+        /** {@return the bound address, with the actual port} */
         NodeAddress address();
 
-        /** Idempotent, never throws. Requests under way may end without an answer. */
+        /** Stops the server, and may abort requests in progress. Idempotent, and never throws. */
         @Override
         void close();
     }

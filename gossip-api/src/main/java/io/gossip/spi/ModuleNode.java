@@ -9,56 +9,52 @@ import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
- * What a module that stands on a node works with: the node, time, and somebody who calls it. A module that takes no clock and no thread from
- * elsewhere runs in virtual time as it does in earnest: {@code VirtualNode} of gossip-sim is one of these.
+ * The runtime of an extension module: the node, clocks and a scheduler. A module that uses no other clock or thread runs unchanged in
+ * virtual time, because the simulator's {@code VirtualNode} implements this interface.
  */
 public interface ModuleNode extends ModuleSupport {
-    /** {@return what the node holds of itself and of others} */
+    /** {@return the node's store} */
     GossipStore store();
 
-    /** {@return how it asks others, and is asked} */
+    /** {@return the node's messenger} */
     Messenger messenger();
 
-    /** {@return {@link System#nanoTime}, which may stand still while the machine is suspended} */
+    /** {@return the monotonic clock, as {@link System#nanoTime}; it may stop while the machine is suspended} */
     long nanoTime();
 
-    /** {@return the wall clock in milliseconds since 1970, which anybody may set} */
+    /** {@return the wall clock in epoch milliseconds, which may jump} */
     long epochMs();
 
-    /** {@return draws what other members must not draw, too; for {@link #runAfter} only} */
+    /** {@return a generator that is seeded differently on each member; use it only in tasks of {@link #runAfter}} */
     RandomGenerator random();
 
-    /**
-     * {@return completes when what the module has written is as durable as this node's values are: at once where nothing of them
-     * outlives the process}
-     */
+    /** {@return a future that completes when the module's writes are durable, or at once if the node has no durable storage} */
     CompletableFuture<Void> durable();
 
     /**
-     * Calls the module later. Never two tasks at the same time, and none when the process has ended.
+     * Schedules a task. Tasks run serially, and none runs after the process has ended.
      *
-     * @param delay from now; zero for as soon as possible, and not before this returns
-     * @param task must not wait for anything
-     * @throws io.gossip.InvalidValueException when an argument is null, or the delay negative
+     * @param delay the delay; with zero, the task runs as soon as possible after this method returns
+     * @param task must not block
+     * @throws io.gossip.InvalidValueException if an argument is null or the delay is negative
      */
     void runAfter(Duration delay, Runnable task);
 
     /**
-     * Calls the module when members come or go, or say something else under a key; this node's own writes do not count. So nobody has to
-     * look again and again.
+     * Notifies the module when the membership or a peer's value of a key changes. This node's own writes cause no notification.
      *
-     * @param key of what is said
-     * @param task calls {@link #runAfter}, and does nothing else
-     * @return the registration
-     * @throws io.gossip.InvalidValueException when an argument is null
-     * @throws io.gossip.LifecycleException when the node is closed
+     * @param key the key to watch
+     * @param task must do nothing but call {@link #runAfter}
+     * @return the subscription
+     * @throws io.gossip.InvalidValueException if an argument is null
+     * @throws io.gossip.LifecycleException if the node is closed
      */
     Subscription onNews(StoreKey<?> key, Runnable task);
 
     /**
-     * Runs code that may wait, such as the user's. Where there are threads none waits for another.
+     * Runs a task that may block, such as application code. On a real node such tasks run concurrently.
      *
-     * @param task what it throws is its own business
+     * @param task must handle its own exceptions
      */
     void runAside(Runnable task);
 }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Who may talk to a node, as the builder has collected it. Grows by methods, so that it can. Immutable, and shows no key. */
+/** The access control settings of a node: keys, allowed networks and the join check. Immutable; its string form contains no key. */
 public final class NodeAccess {
     private static final NodeAccess ANYBODY = new NodeAccess(List.of(), Optional.empty(), List.of(), Optional.empty());
 
@@ -27,70 +27,70 @@ public final class NodeAccess {
         this.joinerCheck = joinerCheck;
     }
 
-    /** {@return no limits: packets are not sealed} */
+    /** {@return settings without encryption or restrictions} */
     public static NodeAccess anybody() {
         return ANYBODY;
     }
 
-    /** {@return lines of {@link io.gossip.GossipKeys}; none when there are no keys, or a file lists them} */
+    /** {@return the {@linkplain io.gossip.GossipKeys key lines}; empty if there are no keys or they come from a file} */
     public List<String> keys() {
         return keys;
     }
 
     /**
-     * {@return the same with these keys}
+     * {@return a copy with these keys}
      *
-     * @param value in place of all before, and of a file
-     * @throws InvalidValueException when the list or an element is null
+     * @param value replaces earlier keys and the key file
+     * @throws InvalidValueException if it or an element is null
      */
     public NodeAccess withKeys(final List<String> value) {
         return new NodeAccess(Arguments.copyOf(value, "keys"), Optional.empty(), networks, joinerCheck);
     }
 
-    /** {@return the file that lists the keys, if one does} */
+    /** {@return the key file, if there is one} */
     public Optional<Path> keyFile() {
         return keyFile;
     }
 
     /**
-     * {@return the same with this file}
+     * {@return a copy with this key file}
      *
-     * @param value in place of an earlier one, and of keys
-     * @throws InvalidValueException when it is null
+     * @param value replaces an earlier file and earlier keys
+     * @throws InvalidValueException if it is null
      */
     public NodeAccess withKeyFile(final Path value) {
         return new NodeAccess(List.of(), Optional.of(Arguments.notNull(value, "keyFile")), networks, joinerCheck);
     }
 
-    /** {@return whether packets are sealed} */
+    /** {@return whether packets are encrypted and authenticated} */
     public boolean hasKeys() {
         return !keys.isEmpty() || keyFile.isPresent();
     }
 
-    /** {@return networks whose packets are taken, as in {@code 10.0.0.0/8}; empty for all} */
+    /** {@return the networks whose packets are accepted, such as {@code 10.0.0.0/8}; empty to accept all} */
     public List<String> networks() {
         return networks;
     }
 
     /**
-     * {@return the same with these networks}
+     * {@return a copy with these networks}
      *
-     * @param value in place of all before
-     * @throws InvalidValueException when the list or an element is null
+     * @param value replaces the earlier networks
+     * @throws InvalidValueException if it or an element is null
      */
     public NodeAccess withNetworks(final List<String> value) {
         return new NodeAccess(keys, keyFile, Arguments.copyOf(value, "networks"), joinerCheck);
     }
 
-    /** {@return asked of each node that would become a member, if anybody is} */
+    /** {@return the check that admits new members, if there is one} */
     public Optional<JoinerCheck> joinerCheck() {
         return joinerCheck;
     }
 
     /**
-     * {@return the same with this check}
+     * {@return a copy with this check}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeAccess withJoinerCheck(final JoinerCheck value) {
         return new NodeAccess(keys, keyFile, networks, Optional.of(Arguments.notNull(value, "joinerCheck")));

@@ -16,11 +16,11 @@ import java.util.TreeSet;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * How a node is run: what the builder has collected beside its configuration. Grows by methods, so that it can. Nobody changes one that
- * was handed out; values are checked by the builder.
+ * The operational settings that the builder collects in addition to a node's configuration. Effectively immutable. The builder validates
+ * the values.
  */
 public final class NodeOperations {
-    /** Bytes of packets a second at the most where neither that nor the byte budget is set. */
+    /** The maximum send rate in bytes a second if no byte budget is set. */
     public static final long DEFAULT_MAX_BYTE_BUDGET = 1_000_000;
 
     private static final NodeOperations NONE = new NodeOperations();
@@ -67,21 +67,21 @@ public final class NodeOperations {
         return copy;
     }
 
-    /** {@return nothing but what the configuration says} */
+    /** {@return the defaults} */
     public static NodeOperations none() {
         return NONE;
     }
 
-    /** {@return where members are looked for, again and again} */
+    /** {@return the seed sources, which are queried periodically} */
     public List<SeedSource> seedSources() {
         return seedSources;
     }
 
     /**
-     * {@return the same with these sources}
+     * {@return a copy with these seed sources}
      *
-     * @param value in place of all before, copied
-     * @throws InvalidValueException when the list or an element is null
+     * @param value replaces the earlier sources; copied
+     * @throws InvalidValueException if it or an element is null
      */
     public NodeOperations withSeedSources(final List<SeedSource> value) {
         final NodeOperations next = copy();
@@ -89,16 +89,16 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return the members declared by name, whose addresses come from the seeds; empty when nobody is} */
+    /** {@return the members that are declared by id and located through the seeds; may be empty} */
     public Set<NodeId> members() {
         return members;
     }
 
     /**
-     * {@return the same with these members}
+     * {@return a copy with these members}
      *
-     * @param value in place of all before, copied
-     * @throws InvalidValueException when the set or an element is null
+     * @param value replaces the earlier members; copied
+     * @throws InvalidValueException if it or an element is null
      */
     public NodeOperations withMembers(final Set<NodeId> value) {
         final NodeOperations next = copy();
@@ -112,9 +112,9 @@ public final class NodeOperations {
     }
 
     /**
-     * {@return the same with this time}
+     * {@return a copy with this expiry time of failed members}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withForgetFailedAfter(final Duration value) {
         final NodeOperations next = copy();
@@ -122,15 +122,15 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return how long a good-bye may take when the JVM ends; empty when there is none} */
+    /** {@return the timeout of the graceful leave at JVM shutdown; empty if the node does not leave then} */
     public Optional<Duration> leaveAtShutdown() {
         return leaveAtShutdown;
     }
 
     /**
-     * {@return the same with this time}
+     * {@return a copy with this leave timeout at JVM shutdown}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withLeaveAtShutdown(final Duration value) {
         final NodeOperations next = copy();
@@ -138,15 +138,15 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return how long a good-bye may take when the node is closed; empty when there is none} */
+    /** {@return the timeout of the graceful leave when the node is closed; empty if it does not leave then} */
     public Optional<Duration> leaveAtClose() {
         return leaveAtClose;
     }
 
     /**
-     * {@return the same with this time}
+     * {@return a copy with this leave timeout at close}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withLeaveAtClose(final Duration value) {
         final NodeOperations next = copy();
@@ -154,15 +154,15 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return who may talk to it; empty for anybody} */
+    /** {@return the access control settings; empty if access is unrestricted} */
     public Optional<NodeAccess> access() {
         return access;
     }
 
     /**
-     * {@return the same with this access}
+     * {@return a copy with these access control settings}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withAccess(final NodeAccess value) {
         final NodeOperations next = copy();
@@ -170,15 +170,15 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return how long a process may stand still without being taken for dead; empty for no longer than it takes to be sure} */
+    /** {@return how long a process may pause without being declared dead; empty for the normal detection time} */
     public Optional<Duration> toleratedPause() {
         return toleratedPause;
     }
 
     /**
-     * {@return the same with this time}
+     * {@return a copy with this tolerated pause}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withToleratedPause(final Duration value) {
         final NodeOperations next = copy();
@@ -186,15 +186,15 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return bounds of what the node publishes} */
+    /** {@return the limits on events, direct messages and queries} */
     public MessageLimits messageLimits() {
         return messageLimits;
     }
 
     /**
-     * {@return the same with these bounds}
+     * {@return a copy with these message limits}
      *
-     * @throws InvalidValueException when they are null
+     * @throws InvalidValueException if they are null
      */
     public NodeOperations withMessageLimits(final MessageLimits value) {
         final NodeOperations next = copy();
@@ -202,15 +202,15 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return where it answers over HTTP; empty when it does not} */
+    /** {@return the bind address of the HTTP server; empty if there is no server} */
     public Optional<NodeAddress> http() {
         return http;
     }
 
     /**
-     * {@return the same, answering there}
+     * {@return a copy with this HTTP bind address}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withHttp(final NodeAddress value) {
         final NodeOperations next = copy();
@@ -218,16 +218,16 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return who confirms duties; empty when nobody is named} */
+    /** {@return the members that grant leases; may be empty} */
     public Set<NodeId> voters() {
         return voters;
     }
 
     /**
-     * {@return the same with these voters}
+     * {@return a copy with these voters}
      *
-     * @param value in place of all before, copied
-     * @throws InvalidValueException when the set or an element is null
+     * @param value replaces the earlier voters; copied
+     * @throws InvalidValueException if it or an element is null
      */
     public NodeOperations withVoters(final Set<NodeId> value) {
         final NodeOperations next = copy();
@@ -235,15 +235,15 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return how long a duty stays with a member that is silent; empty for the default of duties} */
+    /** {@return the lease duration; empty for the default} */
     public Optional<Duration> dutyTime() {
         return dutyTime;
     }
 
     /**
-     * {@return the same with this time}
+     * {@return a copy with this lease duration}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withDutyTime(final Duration value) {
         final NodeOperations next = copy();
@@ -251,12 +251,12 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return bytes of packets a second while something waits; empty for no more than the byte budget} */
+    /** {@return the maximum send rate during a backlog, in bytes a second; empty if the byte budget is the maximum} */
     public OptionalLong maxByteBudget() {
         return maxByteBudget;
     }
 
-    /** {@return the same with that many bytes a second} */
+    /** {@return a copy with this maximum send rate, in bytes a second} */
     public NodeOperations withMaxByteBudget(final long value) {
         final NodeOperations next = copy();
         next.maxByteBudget = OptionalLong.of(value);
@@ -269,22 +269,22 @@ public final class NodeOperations {
         return hasDefaultByteBudgets;
     }
 
-    /** {@return the same for a node on which no byte budget was set} */
+    /** {@return a copy for a node on which no byte budget was set} */
     public NodeOperations withDefaultByteBudgets() {
         final NodeOperations next = withMaxByteBudget(DEFAULT_MAX_BYTE_BUDGET);
         next.hasDefaultByteBudgets = true;
         return next;
     }
 
-    /** {@return the zone it is in; empty for that of its id} */
+    /** {@return the node's zone; empty if it is derived from the node id} */
     public String zone() {
         return zone;
     }
 
     /**
-     * {@return the same in that zone}
+     * {@return a copy with this zone}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withZone(final String value) {
         final NodeOperations next = copy();
@@ -292,12 +292,12 @@ public final class NodeOperations {
         return next;
     }
 
-    /** {@return whether it only looks on, and is none of the members} */
+    /** {@return whether the node is a read-only observer} */
     public boolean isOnlooker() {
         return isOnlooker;
     }
 
-    /** {@return the same, which only looks on, or is a member} */
+    /** {@return a copy for a read-only observer, or for a member} */
     public NodeOperations withOnlooker(final boolean value) {
         final NodeOperations next = copy();
         next.isOnlooker = value;
@@ -312,7 +312,7 @@ public final class NodeOperations {
     /**
      * {@return a copy with this idle strategy}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withIdleStrategy(final IdleStrategy value) {
         final NodeOperations next = copy();
@@ -328,7 +328,7 @@ public final class NodeOperations {
     /**
      * {@return a copy with this provider}
      *
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public NodeOperations withTransportProvider(final TransportProvider value) {
         final NodeOperations next = copy();

@@ -5,15 +5,15 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
-/** Makes text that came from elsewhere fit to be seen: whatever is in it, it moves no cursor, sets no colour and forges no line. */
+/** Escapes untrusted text for display, so that it cannot control a terminal or forge a log line. */
 public final class PlainText {
     private PlainText() {}
 
     /**
-     * {@return the same, with its code in place of each character that has no glyph of its own}
+     * {@return the text with each non-printing character replaced by its code}
      *
-     * @param text anything
-     * @throws io.gossip.InvalidValueException when it is null
+     * @param text any text
+     * @throws io.gossip.InvalidValueException if it is null
      */
     public static String of(final String text) {
         final StringBuilder out =
@@ -32,10 +32,10 @@ public final class PlainText {
     }
 
     /**
-     * {@return the same as text where it is UTF-8, else as {@code 0x} and hexadecimal digits}
+     * {@return the escaped text if the bytes are UTF-8, otherwise {@code 0x} and hexadecimal digits}
      *
-     * @param value bytes of a value
-     * @throws io.gossip.InvalidValueException when it is null
+     * @param value any bytes
+     * @throws io.gossip.InvalidValueException if it is null
      */
     public static String of(final byte[] value) {
         try {

@@ -3,16 +3,19 @@ package io.gossip.spi;
 import io.gossip.InvalidValueException;
 import io.gossip.SeedSource;
 
-/** Makes sources of seeds of one kind. Found with {@link java.util.ServiceLoader}; stateless, callable from any thread. */
+/**
+ * Creates the seed sources of one scheme. Implementations are found with {@link java.util.ServiceLoader}, and are stateless and
+ * thread-safe.
+ */
 public interface SeedSourceProvider {
-    /** {@return what stands before the first {@code :} or {@code +} of a seed, for example {@code file}; lower case} */
+    /** {@return the lower-case scheme, such as {@code file}, that precedes the first {@code :} or {@code +} of a seed} */
     String scheme();
 
     /**
-     * {@return a source that has not been asked yet}
+     * {@return a new source, which has not been queried yet}
      *
-     * @param specification what stands behind it
-     * @throws InvalidValueException when the specification is malformed; the message shows it
+     * @param specification the text after the scheme
+     * @throws InvalidValueException if the specification is malformed; the message contains it
      */
     SeedSource open(String specification);
 }

@@ -3,24 +3,24 @@ package io.gossip.spi;
 import io.gossip.NodeAddress;
 
 /**
- * Gets signs of life or death of other processes from their operating systems, on the polling thread. Each is a reason to check, and never
- * a proof: filters and proxies answer for processes.
+ * Receives connection events about peers, on the polling thread. An event is a reason to check a peer and not a proof of its state,
+ * because a firewall or proxy may have caused it.
  */
 public interface SignHandler {
-    /** A connection was accepted there: a process listens, though it may be frozen. */
+    /** Called when a connection was accepted. A process listens at the address, although it may be frozen. */
     default void onAccepted(final NodeAddress address) {}
 
     /**
-     * The same, when it is known how long that took. The system there answers at once, however busy the process is, so the way there and
-     * back takes no longer.
+     * Called when a connection was accepted and the connect time is known. That time is an upper bound of the network round trip, and does
+     * not depend on the load of the peer's process.
      */
     default void onAccepted(final NodeAddress address, final long roundTripNs) {
         onAccepted(address);
     }
 
-    /** A connection that was {@linkplain Transport#watch watched} and open has ended, whatever ended it. */
+    /** Called when an open, {@linkplain Transport#watch watched} connection has closed for any reason. */
     default void onEnded(final NodeAddress address) {}
 
-    /** A connection was refused there, by name and at once: nobody listens. Nothing else that goes wrong is a refusal. */
+    /** Called when a connection was explicitly refused, so no process listens at the address. Not called for other failures. */
     default void onRefused(final NodeAddress address) {}
 }

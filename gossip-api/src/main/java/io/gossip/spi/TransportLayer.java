@@ -8,26 +8,27 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 
 /**
- * A transport around another one: hands on all that a subclass does not change. The other one can be replaced at any moment, by any
- * thread; a call goes to the one that was there when it began.
+ * A transport decorator that forwards every call that a subclass does not override. Any thread may replace the delegate; a call in
+ * progress keeps the delegate with which it began.
  */
 public abstract class TransportLayer implements Transport {
     private final AtomicReference<Transport> inner;
 
-    /** @param inner what is underneath; closed with this */
+    /** @param inner the delegate, which is closed with this transport */
     protected TransportLayer(final Transport inner) {
         this.inner = new AtomicReference<>(Arguments.notNull(inner, "transport"));
     }
 
-    /** {@return what is underneath now} */
+    /** {@return the current delegate} */
     protected final Transport inner() {
         return inner.get();
     }
 
     /**
-     * {@return what was until now, for the caller to close}
+     * Replaces the delegate.
      *
-     * @param next what is underneath from now on
+     * @param next the new delegate
+     * @return the previous delegate, which the caller must close
      */
     protected final Transport replace(final Transport next) {
         return inner.getAndSet(Arguments.notNull(next, "transport"));

@@ -3,16 +3,16 @@ package io.gossip.spi;
 import io.gossip.GossipException;
 
 /**
- * Calls of the application's code: codecs, listeners, checks, quorum providers. Such code may throw anything, an {@code Error} for want of
- * stack, or of a class that this version lacks. That is a failure of the one call, and of nothing else.
+ * Isolates failures of application code, such as codecs, listeners and quorum providers. That code may throw anything, including a {@code
+ * StackOverflowError} or a {@code LinkageError}. Only the one call fails.
  */
 public final class UserCode {
     private UserCode() {}
 
     /**
-     * {@return the same as an exception, for callers who expect one}
+     * {@return the throwable as a runtime exception, wrapped if necessary}
      *
-     * @param thrown what a call threw
+     * @param thrown what the application's code threw
      */
     public static RuntimeException failure(final Throwable thrown) {
         return Arguments.notNull(thrown, "thrown") instanceof final RuntimeException expected
@@ -20,20 +20,20 @@ public final class UserCode {
                 : new GossipException("failed by an error, cause=" + thrown, thrown);
     }
 
-    /** Work in steps, some of which call such code. */
+    /** A sequence of steps that may call application code. */
     public interface Steps {
-        /** {@return whether there is more to do} */
+        /** Runs the next step, and returns whether more remain. */
         boolean tryStep();
 
         /**
-         * A step threw. The next one follows.
+         * Called when a step has thrown. The next step runs afterwards.
          *
-         * @param thrown what it threw
+         * @param thrown what the step threw
          */
         void onFailure(Throwable thrown);
     }
 
-    /** Does all steps, whatever they throw. Without memory, it goes on when there is some again. */
+    /** Runs all steps, even if some throw. After an {@code OutOfMemoryError} it continues once memory is available. */
     public static void run(final Steps steps) {
         Arguments.notNull(steps, "steps");
         Throwable untold = null;
@@ -46,7 +46,7 @@ public final class UserCode {
                 }
                 isMore = steps.tryStep();
             } catch (final Throwable e) {
-                // Nothing is called here: without memory even the first call of a method may fail, and end the thread.
+                // Call nothing here: without memory, linking a method can fail and end the thread.
                 untold = e;
             }
         }

@@ -11,8 +11,9 @@ import java.net.URI;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets gRPC find services by name: {@code ManagedChannelBuilder.forTarget("gossip:///billing")}. Channels hear of each instance that comes, drains
- * or dies. Name {@code defaultLoadBalancingPolicy("round_robin")}, too: by default gRPC asks one instance only.
+ * Resolves gRPC targets by service name: {@code ManagedChannelBuilder.forTarget("gossip:///billing")}. Channels are updated when an
+ * instance starts, drains or fails. Also set {@code defaultLoadBalancingPolicy("round_robin")}, because gRPC calls only one instance by
+ * default.
  *
  * <p>Requires grpc-java 1.63 or later.
  */
@@ -27,11 +28,11 @@ public final class GossipTargets extends NameResolverProvider implements AutoClo
     }
 
     /**
-     * Registers the services for all channels of this process.
+     * Registers the resolver for all channels of this process. Close the registration before you register another cluster.
      *
-     * @param services of the cluster; of a second cluster only when this is closed
+     * @param services the cluster's service discovery
      * @return the registration
-     * @throws InvalidValueException when it is null
+     * @throws InvalidValueException if it is null
      */
     public static GossipTargets register(final Services services) {
         final GossipTargets targets = new GossipTargets(Arguments.notNull(services, "services"));
@@ -54,7 +55,7 @@ public final class GossipTargets extends NameResolverProvider implements AutoClo
         return SCHEME;
     }
 
-    /** {@return who resolves {@code gossip:///billing}; null for targets of another scheme, as gRPC wants it} */
+    /** {@return a resolver for a target such as {@code gossip:///billing}, or null if the target has another scheme} */
     @Override
     public @Nullable NameResolver newNameResolver(final URI target, final NameResolver.Args arguments) {
         if (!SCHEME.equals(Arguments.notNull(target, "target").getScheme())) {
@@ -65,12 +66,12 @@ public final class GossipTargets extends NameResolverProvider implements AutoClo
             throw new InvalidValueException("names no service, write gossip:///billing, target=" + target);
         }
         final String service = path.substring(1);
-        // Refuses what is no name at once, and not when the first call is made.
+        // Rejects an invalid name now instead of at the first call.
         final Object unused = services.instances(service);
         return new ServiceResolver(services, service, arguments, InetAddress::getAllByName);
     }
 
-    /** New channels find no services by it any more. */
+    /** Deregisters the resolver, so that new channels no longer use it. */
     @Override
     public void close() {
         NameResolverRegistry.getDefaultRegistry().deregister(this);

@@ -4,31 +4,31 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What is sent back.
+ * An HTTP response.
  *
- * @param status of HTTP
- * @param headers by name
- * @param text in UTF-8
+ * @param status the status code
+ * @param headers the headers by name
+ * @param text the body, which is sent as UTF-8
  */
 record Answer(int status, Map<String, String> headers, String text) {
     static final int OK = 200;
 
     private static final String PLAIN = "text/plain; charset=utf-8";
 
-    /** @param type its media type */
+    /** Returns a response with the given media type. */
     static Answer of(final int status, final String type, final String text) {
         return new Answer(
                 status,
                 Map.of(
                         "Content-Type", type,
-                        // It is about now, and for nobody else's page.
+                        // Responses describe the current state, and other sites must not embed them.
                         "Cache-Control", "no-store",
                         "Cross-Origin-Resource-Policy", "same-origin",
                         "X-Content-Type-Options", "nosniff"),
                 text);
     }
 
-    /** @param line for people */
+    /** Returns a response with one line of plain text. */
     static Answer plain(final int status, final String line) {
         return of(status, PLAIN, line + "\n");
     }

@@ -10,7 +10,7 @@ import io.gossip.spi.PlainText;
 import java.util.Map;
 import org.agrona.concurrent.EpochClock;
 
-/** The cluster as a node sees it, for the page: all text in it can be shown as it is. Any thread. */
+/** Renders {@code /cluster.json}, this node's view of the cluster. All text in it is safe to display. Thread-safe. */
 final class ClusterJson {
     private final Gossiper node;
     private final RecentEvents events;
@@ -22,7 +22,7 @@ final class ClusterJson {
         this.clock = clock;
     }
 
-    /** @param hasValues whether it tells what members say of themselves, which may be meant for members only */
+    /** @param hasValues whether to include the members' values, which may be confidential */
     String text(final boolean hasValues) {
         final ClusterView view = node.view();
         final NodeHealth health = node.health();
@@ -86,7 +86,7 @@ final class ClusterJson {
                 .put("since", member.since().toEpochMilli())
                 .put("link", member.link().state().name())
                 .put("values", said);
-        // Of a member that is gone the last one would look like a fresh one.
+        // The last round-trip time of a member that is down would look current.
         return member.status().countsAsUp() && member.link().roundTrip().isPresent()
                 ? json.put("roundTripNs", member.link().roundTrip().get().toNanos())
                 : json.putNull("roundTripNs");
@@ -100,7 +100,7 @@ final class ClusterJson {
                 .put("detail", shown(event.detail()));
     }
 
-    /** Markup in it is the page's business, which puts in text as text; here goes what turns the direction of writing or hides. */
+    /** Escapes invisible and bidirectional control characters. Markup needs no escaping, because the page inserts only text nodes. */
     private static String shown(final String text) {
         return PlainText.of(text);
     }

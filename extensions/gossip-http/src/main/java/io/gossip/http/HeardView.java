@@ -9,26 +9,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How a member sees the others, cut down to what is shown. Immutable.
+ * The member statuses that one peer reports, limited to what the page displays. Immutable.
  *
- * @param page where its page listens, if it has one
- * @param isWhole false when only members are kept that this node saw otherwise
- * @param seen how it sees members, at most {@link #MAX_MEMBERS}
+ * @param page the address of the peer's status page, if it has one
+ * @param isWhole false if only the statuses that differ from this node's are kept
+ * @param seen the status of each member, at most {@link #MAX_MEMBERS}
  */
 record HeardView(Optional<NodeAddress> page, boolean isWhole, Map<NodeId, String> seen) {
-    /** In a cluster with more only differences are kept. */
+    /** In a larger cluster only the differences are kept. */
     static final int MAX_MEMBERS = 50;
 
-    /** How a member is seen that the other one has never heard of. */
+    /** The status of a member that the peer does not know. */
     private static final String UNKNOWN = "unknown";
-    /** It joined after the question. */
+    /** The status of a member that joined after the query. */
     private static final String NOT_SAID = "";
 
     /**
-     * @param answer of the member
-     * @param asked how this node saw members when it asked
-     * @return nothing when they are too many for an answer
-     * @throws io.gossip.InvalidValueException when it is no such answer
+     * Parses a peer's response.
+     *
+     * @param answer the response
+     * @param asked this node's view when it sent the query
+     * @return empty if the peer has too many members for one response
+     * @throws io.gossip.InvalidValueException if the response is malformed
      */
     static Optional<HeardView> of(final String answer, final Map<NodeId, String> asked) {
         final boolean isWhole = asked.size() <= MAX_MEMBERS;
@@ -53,17 +55,17 @@ record HeardView(Optional<NodeAddress> page, boolean isWhole, Map<NodeId, String
         return kept;
     }
 
-    /** @return this node's own view in the same form */
+    /** Returns this node's own view in the same form. */
     static HeardView own(final Map<NodeId, String> own) {
         return new HeardView(Optional.empty(), false, own);
     }
 
-    /** @param own how this node sees members now */
+    /** Returns a member's status according to the peer, given this node's current view. */
     String sees(final NodeId id, final Map<NodeId, String> own) {
         return seen.getOrDefault(id, isWhole ? NOT_SAID : own.getOrDefault(id, UNKNOWN));
     }
 
-    /** @return the members that this node sees otherwise now */
+    /** Returns the members whose status differs from this node's current view. */
     Collection<NodeId> differing(final Map<NodeId, String> own) {
         return seen.keySet().stream()
                 .filter(id -> !seen.get(id).equals(own.getOrDefault(id, UNKNOWN)))

@@ -6,11 +6,11 @@ import io.gossip.spi.Arguments;
 import io.gossip.spi.HttpProvider;
 import java.time.Duration;
 
-/** Answers by the HTTP server that comes with the JDK, {@code jdk.httpserver}. */
+/** Serves a node's HTTP endpoints with the JDK's server, {@code jdk.httpserver}. */
 public final class JdkHttpProvider implements HttpProvider {
     private static final Duration LONGEST_REQUEST = Duration.ofSeconds(5);
 
-    /** For ServiceLoader. */
+    /** Called by {@link java.util.ServiceLoader}. */
     public JdkHttpProvider() {}
 
     @Override

@@ -10,13 +10,13 @@ import io.gossip.spi.ModuleReporter;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Writes what is measured of a node in the text format of Prometheus, version 0.0.4
- * (https://prometheus.io/docs/instrumenting/exposition_formats/). Any thread.
+ * Renders a node's metrics in the Prometheus text format, version 0.0.4 (https://prometheus.io/docs/instrumenting/exposition_formats/).
+ * Thread-safe.
  */
 final class MetricsText {
     static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-    /** Up to there each whole number is a double. */
+    /** A double represents every integer up to this one exactly. */
     private static final double LARGEST_WHOLE = 1L << 53;
 
     private final Gossiper node;
@@ -78,7 +78,7 @@ final class MetricsText {
         return switch (kind) {
             case GAUGE -> "gauge";
             case COUNTER -> "counter";
-            // One without quantiles.
+            // A summary without quantiles.
             case TIMER -> "summary";
         };
     }
@@ -91,7 +91,7 @@ final class MetricsText {
         return text.replace("\\", "\\\\").replace("\n", "\\n");
     }
 
-    /** As Go reads it: {@code NaN} is the same there, and infinity does not occur. */
+    /** Formats a number for Go's parser, which spells {@code NaN} as Java does. Infinity does not occur. */
     static String number(final double value) {
         final boolean isWhole = value == Math.rint(value) && Math.abs(value) <= LARGEST_WHOLE;
         return isWhole ? Long.toString((long) value) : Double.toString(value);

@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
-/** The paths of a node, and what is found there. Any thread. */
+/** Routes each request to the endpoint for its path. Thread-safe. */
 final class NodeAnswers {
     private static final Set<String> METHODS = Set.of("GET", "HEAD");
     private static final int FORBIDDEN = 403;
@@ -39,7 +39,7 @@ final class NodeAnswers {
         try {
             return read(request);
         } catch (final RuntimeException e) {
-            // A quorum provider of the user's that throws, for instance. Else the server would say nothing at all.
+            // A custom quorum provider may throw, for example. The server would otherwise send no response.
             return Answer.plain(FAILED, PlainText.of("failed, cause=" + e));
         }
     }

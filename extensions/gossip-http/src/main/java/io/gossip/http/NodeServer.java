@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.SystemEpochClock;
 
-/** Listens for one node, hands each request to {@link NodeAnswers}, and sends what that says. Any thread. */
+/** The HTTP server of one node. It passes each request to {@link NodeAnswers} and sends the response. Thread-safe. */
 final class NodeServer implements HttpProvider.Server {
     private static final String ALL_PATHS = "/";
     private static final int REQUESTS = 64;
@@ -27,9 +27,9 @@ final class NodeServer implements HttpProvider.Server {
     private final HttpServer server;
 
     /**
-     * @param wanted where to listen
-     * @param longest time for a request, from its first byte to the last one of the answer
-     * @throws GossipException when the address cannot be bound
+     * @param wanted the bind address
+     * @param longest the timeout from the first byte of a request to the last byte of its response
+     * @throws GossipException if the address cannot be bound
      */
     NodeServer(final Gossiper node, final NodeAddress wanted, final Duration longest) {
         server = listen(wanted);
@@ -41,7 +41,7 @@ final class NodeServer implements HttpProvider.Server {
         threads = new RequestThreads("gossip-" + node.nodeId() + "-http", REQUESTS, longest);
         server.setExecutor(threads);
         server.createContext(ALL_PATHS, this::handle);
-        // By a thread that is a daemon: then the server's own is one, too, and keeps no process alive.
+        // The server's thread inherits the daemon flag of the thread that starts it, and must not keep the JVM alive.
         CompletableFuture.runAsync(server::start, threads).join();
     }
 

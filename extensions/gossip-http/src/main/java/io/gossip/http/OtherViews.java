@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Asks members how they see the others: only while somebody reads this, a few at a time, and each once in ten seconds; sooner after a change, which
- * they would seem to deny. Any thread.
+ * Queries peers for their views of the cluster, and caches the responses. Queries are sent only while the page is being read, a few at a
+ * time. Each peer is queried every ten seconds, or sooner after a change that outdates its response. Thread-safe.
  */
 final class OtherViews {
     static final int AT_ONCE = 50;
@@ -24,9 +24,9 @@ final class OtherViews {
     private static final Question<String, String> QUESTION = Question.utf8(PeerViewReport.QUESTION);
     private static final Duration LIMIT = Duration.ofSeconds(3);
     private static final long SPACING_NS = Duration.ofSeconds(10).toNanos();
-    /** The same when this node sees a member otherwise than when it asked last. */
+    /** The query interval if this node's view has changed since the last query. */
     private static final long SOON_NS = Duration.ofSeconds(1).toNanos();
-    /** When nobody has read for so long, answers are of another time. */
+    /** Cached responses are stale after this long without a reader. */
     private static final long PAUSE_NS = Duration.ofMinutes(1).toNanos();
 
     private final Gossiper node;
@@ -34,12 +34,12 @@ final class OtherViews {
     private final Map<NodeId, Other> others = new HashMap<>();
     private long readNs;
 
-    /** A member that was asked. */
+    /** The state of the queries to one peer. */
     private static final class Other {
         private long askedNs;
-        /** Hash of how this node saw members then. */
+        /** The hash of this node's view at the last query. */
         private int askedHash;
-        /** How this node saw members then; null while nothing is waited for. */
+        /** This node's view at the last query; null unless that query is pending. */
         private Map<NodeId, String> asked;
 
         private CompletableFuture<String> answer;
@@ -52,8 +52,8 @@ final class OtherViews {
     }
 
     /**
-     * @param own how this node sees all members, in the order of ids
-     * @return what those have answered that this node does not hold for DOWN
+     * @param own this node's view, in the order of ids
+     * @return the responses of the peers that are not DOWN
      */
     synchronized Map<NodeId, HeardView> read(final Map<NodeId, String> own) {
         final long nowNs = clock.nanoTime();
@@ -72,12 +72,12 @@ final class OtherViews {
         return heard;
     }
 
-    /** Here and not when it comes in: that would be on a thread for the application's code. */
+    /** Parses on the request thread, because the future completes on a thread that runs application code. */
     private static void readAnswer(final Other other) {
         if (other.asked == null || !other.answer.isDone()) {
             return;
         }
-        // Members of older releases know no such question.
+        // Members of older releases do not support this query.
         final Optional<String> answer = other.answer
                 .handle((said, failure) -> Optional.ofNullable(said))
                 .join();
@@ -119,7 +119,7 @@ final class OtherViews {
             other.answer = node.messenger().ask(id, QUESTION, PeerViewReport.question(own.keySet()), LIMIT);
             other.asked = own;
         } catch (final LifecycleException | LimitExceededException e) {
-            // This node is closed, or its messages may have next to no length.
+            // The node is closed, or its message length limit is too small for the query.
             other.heard = Optional.empty();
         }
     }

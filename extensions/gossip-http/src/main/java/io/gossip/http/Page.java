@@ -8,9 +8,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 
-/** The page for people: one file, which asks for {@code cluster.json} again and again. */
+/** The status page, a single HTML file that polls {@code cluster.json}. */
 final class Page {
-    /** Loaded when somebody first asks for it. */
+    /** Loaded at the first request. */
     static final Answer ANSWER = load();
 
     private Page() {}
@@ -27,13 +27,13 @@ final class Page {
                 .with("Referrer-Policy", "no-referrer");
     }
 
-    /** Allows the script and the style that are in the file, and nothing else: whatever text of others comes to, it runs nothing. */
+    /** Returns a content security policy that allows only the page's own script and style, so that text from peers cannot run. */
     private static String policy(final String html) {
         return "default-src 'none'; script-src " + hash(html, "script") + "; style-src " + hash(html, "style")
                 + "; connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     }
 
-    /** Of all between the tags, as https://www.w3.org/TR/CSP3/ has it. */
+    /** Hashes the content of an element, as https://www.w3.org/TR/CSP3/ specifies. */
     private static String hash(final String html, final String tag) {
         final int begin = html.indexOf('<' + tag + '>') + tag.length() + 2;
         final byte[] content =

@@ -5,18 +5,18 @@ import io.gossip.spi.name.Words;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where a browser finds the page of another member. */
+/** Builds the link to a peer's status page. */
 final class PageLink {
     private static final Set<String> EVERYWHERE = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 
     private PageLink() {}
 
     /**
-     * @param page where it listens, as that member says
-     * @param member where that member gossips
-     * @param here where this node does
-     * @param isFromHere whether the browser is on this machine
-     * @return what it opens; empty where it would reach another page, or none
+     * @param page the HTTP bind address that the peer reports
+     * @param member the peer's gossip address
+     * @param here this node's gossip address
+     * @param isFromHere whether the browser runs on this machine
+     * @return the URL; empty if the browser would not reach that peer's page
      */
     static Optional<String> of(
             final NodeAddress page,
@@ -27,7 +27,7 @@ final class PageLink {
         final String host = EVERYWHERE.contains(page.host()) ? machine : page.host();
         final boolean isOnThisMachine = Request.isLoopback(machine) || machine.equals(here.host());
         final boolean isReached = !Request.isLoopback(host) || (isFromHere && isOnThisMachine);
-        // A zone such as fe80::1%eth0 has no place in an address of the web.
+        // Browsers do not accept an IPv6 zone, as in fe80::1%eth0, in a URL.
         return isReached && !host.isEmpty() && host.indexOf('%') < 0 && Words.isHost(host)
                 ? Optional.of("http://" + new NodeAddress(host, page.port()) + '/')
                 : Optional.empty();

@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import org.agrona.concurrent.EpochClock;
 
-/** The last things that a node saw happen, in words. Any thread. */
+/** Keeps the most recent cluster events as text for the status page. Thread-safe. */
 final class RecentEvents implements GossipListener {
     private static final int CAPACITY = 100;
 
@@ -17,13 +17,13 @@ final class RecentEvents implements GossipListener {
     private final Deque<Happening> last = new ArrayDeque<>();
 
     /**
-     * Something that happened.
+     * One line of the event list.
      *
-     * @param atMs by the wall clock, epoch milliseconds
-     * @param node whom it is about
-     * @param what in a few words, which are the same each time
-     * @param detail more of it, may be empty
-     * @param implied how the node is shown from then on; INVALID where that does not follow
+     * @param atMs the wall-clock time in epoch milliseconds
+     * @param node the member concerned
+     * @param what a fixed label for the kind of event
+     * @param detail further text, which may be empty
+     * @param implied the status that the event implies, or INVALID if it implies none
      */
     record Happening(long atMs, String node, String what, String detail, NodeStatus implied) {}
 
@@ -47,7 +47,7 @@ final class RecentEvents implements GossipListener {
         }
     }
 
-    /** That a member which failed is shown as DOWN goes without saying. */
+    /** Returns whether a status change follows from an earlier entry, as DOWN does from a failure. */
     private boolean isImplied(final GossipEvent event) {
         if (event instanceof GossipEvent.PeerStatusChanged change) {
             for (final Happening happening : last) {
@@ -59,14 +59,14 @@ final class RecentEvents implements GossipListener {
         return false;
     }
 
-    /** @return the latest first */
+    /** Returns the entries, newest first. */
     List<Happening> latest() {
         synchronized (last) {
             return List.copyOf(last);
         }
     }
 
-    /** @return null for what is on the page in any case */
+    /** Returns null for an event that the page shows elsewhere. */
     private Happening words(final GossipEvent event) {
         if (event instanceof GossipEvent.Snapshot || event instanceof GossipEvent.KeysChanged) {
             return null;

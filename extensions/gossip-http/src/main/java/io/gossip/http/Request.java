@@ -6,13 +6,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * What matters of a request.
+ * The parts of an HTTP request that routing needs.
  *
  * @param method for example {@code GET}
- * @param path without what follows a question mark
- * @param isAllowed false for a page from elsewhere that has led a browser of this machine here, under a name of its own (DNS rebinding):
- *     only this machine may ask, and this one was asked under another machine's name
- * @param isFromHere whether it came from this machine, and not by such a page
+ * @param path the path without the query string
+ * @param isAllowed false if the server is bound to loopback and the Host header names another machine, which indicates DNS rebinding
+ * @param isFromHere whether the client and the Host header are both local
  */
 record Request(String method, String path, boolean isAllowed, boolean isFromHere) {
     private static final Pattern PORT = Pattern.compile(":[0-9]*$");
@@ -20,8 +19,8 @@ record Request(String method, String path, boolean isAllowed, boolean isFromHere
             Pattern.compile("localhost|.+\\.localhost|127(\\.[0-9]{1,3}){3}|\\[::1]|\\[0:0:0:0:0:0:0:1]");
 
     /**
-     * @param ownName under which the server was told to listen
-     * @param isLoopback whether only this machine reaches it
+     * @param ownName the configured host of the server
+     * @param isLoopback whether the server is bound to a loopback address
      */
     static Request of(final HttpExchange exchange, final String ownName, final boolean isLoopback) {
         final boolean isLocalName = isLocal(exchange.getRequestHeaders().get("Host"), ownName);
@@ -33,14 +32,14 @@ record Request(String method, String path, boolean isAllowed, boolean isFromHere
     }
 
     /**
-     * @param hosts the headers of that name, null for none: every browser sends one
-     * @return whether all name this machine, as it calls itself
+     * @param hosts the Host headers, or null if there is none; browsers always send one
+     * @return whether all of them name this machine
      */
     static boolean isLocal(final List<String> hosts, final String ownName) {
         return hosts == null || hosts.stream().allMatch(host -> isLocal(host, ownName));
     }
 
-    /** @return whether only this machine reaches that host, an IPv6 literal without brackets */
+    /** Returns whether the host is a loopback name or address. An IPv6 literal has no brackets. */
     static boolean isLoopback(final String host) {
         return LOOPBACK.matcher(host.indexOf(':') < 0 ? host : '[' + host + ']').matches();
     }

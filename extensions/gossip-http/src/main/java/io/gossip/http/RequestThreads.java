@@ -12,10 +12,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A daemon thread for each request, which is gone while nobody asks. The server of the JDK reads a request, has it answered and writes the
- * answer in one task, over channels that an interrupt closes. So a client that sends or reads too slowly loses its connection here, which the
- * server itself does only by settings for the whole process. No request waits for another: the kubelet would restart a process whose probe does.
- * Any thread.
+ * Runs each request on its own daemon thread, with a timeout. Idle threads end. Thread-safe.
+ *
+ * <p>The JDK's server reads, handles and answers a request in one task, on interruptible channels. An interrupt therefore disconnects a
+ * slow client; the server's own timeouts can only be set for the whole process. Requests are never queued, because Kubernetes restarts a
+ * process whose liveness probe is delayed.
  */
 final class RequestThreads implements Executor, AutoCloseable {
     private static final long IDLE_SECONDS = 10;
@@ -25,13 +26,13 @@ final class RequestThreads implements Executor, AutoCloseable {
     private final int count;
     private final long longestNs;
 
-    /** The oldest first. Guards itself. */
+    /** The running requests, oldest first. Guarded by itself. */
     private final Set<Turn> turns = new LinkedHashSet<>();
 
     /**
-     * @param name of the threads
-     * @param count of requests at a time; the next one ends the oldest
-     * @param longest time for each of them
+     * @param name the name of the threads
+     * @param count the limit on concurrent requests; one more aborts the oldest
+     * @param longest the timeout of a request
      */
     RequestThreads(final String name, final int count, final Duration longest) {
         final ThreadFactory factory = task -> {
@@ -40,19 +41,19 @@ final class RequestThreads implements Executor, AutoCloseable {
             return thread;
         };
         this.count = count;
-        // Twice as many, since what was interrupted takes a moment to end.
+        // Twice as many threads, because an interrupted request takes a moment to end.
         workers =
                 new ThreadPoolExecutor(0, 2 * count, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
         alarms = new ScheduledThreadPoolExecutor(1, factory);
         alarms.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
         alarms.allowCoreThreadTimeOut(true);
         alarms.setRemoveOnCancelPolicy(true);
-        // Of a request that begins while this is closed, which interrupts it in any case.
+        // A request that begins during close() needs no timeout, because close() interrupts it.
         alarms.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
         longestNs = longest.toNanos();
     }
 
-    /** @throws java.util.concurrent.RejectedExecutionException when too many do not end; the server closes the connection then */
+    /** @throws java.util.concurrent.RejectedExecutionException if all threads are busy; the server then closes the connection */
     @Override
     public void execute(final Runnable request) {
         workers.execute(() -> run(request));
@@ -86,7 +87,7 @@ final class RequestThreads implements Executor, AutoCloseable {
         oldest.interrupt();
     }
 
-    /** Interrupts a thread while it is at its request, and never at the next one. */
+    /** Interrupts a thread only while it runs this request, never during a later one. */
     private static final class Turn {
         private final Thread thread;
         private boolean isOver;

@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import org.agrona.DirectBuffer;
 
 /**
- * What members say of themselves, cut down to what a page can show: of so many keys the first by name, of each value its beginning, and
- * less of both where there are very many members. One thread.
+ * A preview of the members' values for the status page: the first keys by name, and the start of each value. Both limits shrink in large
+ * clusters. Not thread-safe.
  */
 final class SaidValues {
     private static final int MAX_KEYS = 32;
@@ -30,7 +30,7 @@ final class SaidValues {
         int shown = 0;
         for (final String name : new TreeSet<>(node.storeKeys())) {
             if (ModuleTables.ownsKey(name)) {
-                // Has a place of its own.
+                // Shown in a separate table.
                 continue;
             }
             if (shown == MAX_KEYS || said.total >= MAX_TOTAL) {
@@ -53,12 +53,12 @@ final class SaidValues {
         buffer.getBytes(offset, bytes);
         final String text = PlainText.of(bytes) + (shown < length ? "…" : "");
         total += key.length() + text.length();
-        // As services call theirs.
+        // Services use the same label.
         final String name = key.equals(ZoneRecord.KEY.name()) ? "zone" : PlainText.of(key);
         byNode.computeIfAbsent(node, id -> new TreeMap<>()).put(name, text);
     }
 
-    /** @return the longest length that is no more than allowed, and not in the middle of a character of UTF-8 */
+    /** Returns the greatest length within the limit that does not split a UTF-8 character. */
     private static int cut(final DirectBuffer buffer, final int offset) {
         int length = MAX_LENGTH;
         while (length > MAX_LENGTH - LONGEST_CHARACTER && (buffer.getByte(offset + length) & 0xC0) == 0x80) {
@@ -67,12 +67,12 @@ final class SaidValues {
         return length;
     }
 
-    /** @return by key, in the order of keys */
+    /** Returns a member's values, sorted by key. */
     Map<String, String> of(final NodeId node) {
         return byNode.getOrDefault(node, Map.of());
     }
 
-    /** @return how many keys there was no room for */
+    /** Returns the number of omitted keys. */
     int keysLeftOut() {
         return keysLeftOut;
     }

@@ -15,8 +15,8 @@ import java.util.TreeSet;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Which member sees which, and where the pages of members are. Of a large cluster it has only the members that disagree with this node, and those
- * about which they do. Any thread.
+ * Renders {@code /views.json}: the status of each member according to each peer, and links to the peers' pages. For a large cluster it
+ * contains only the disagreements with this node. Thread-safe.
  */
 final class ViewsJson {
     private final Gossiper node;
@@ -27,7 +27,7 @@ final class ViewsJson {
         others = new OtherViews(node, clock);
     }
 
-    /** @param isFromHere whether the browser is on this machine, and so reaches pages that only this machine does */
+    /** @param isFromHere whether the browser runs on this machine and can therefore reach loopback addresses */
     String text(final boolean isFromHere) {
         final ClusterView view = node.view();
         final Map<NodeId, String> own = new TreeMap<>(PeerViewReport.of(view));

@@ -26,10 +26,10 @@ import java.util.function.ToLongFunction;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Shows how a node does as meters, which docs/metrics.md lists, each with its cluster and its id as tags. Reading them asks the node
- * once a second at the most. The meters do not keep the node alive. Any thread.
+ * Exposes a node's metrics to Micrometer: {@code new GossipMetrics(gossiper).bindTo(registry)}.
  *
- * <pre>{@code new GossipMetrics(gossiper).bindTo(registry);}</pre>
+ * <p>docs/metrics.md lists the meters. Each is tagged with the cluster id and the node id. The node is sampled at most once a second, and
+ * the meters hold no strong reference to it. Thread-safe.
  */
 public final class GossipMetrics implements MeterBinder, AutoCloseable {
     private final List<Source> sources;
@@ -41,8 +41,10 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     private record Bound(MeterRegistry registry, Meter meter) {}
 
     /**
-     * @param node in any phase of its life
-     * @throws InvalidValueException when it is null
+     * Creates the metrics of one node.
+     *
+     * @param node the node, which need not be running
+     * @throws InvalidValueException if it is null
      */
     public GossipMetrics(final Gossiper node) {
         this(List.of(Arguments.notNull(node, "gossiper")), System::nanoTime);
@@ -55,10 +57,10 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     }
 
     /**
-     * {@return the same of several nodes}
+     * {@return the metrics of several nodes}
      *
-     * @param nodes of one process, which differ in id or cluster
-     * @throws InvalidValueException when one is null
+     * @param nodes nodes of this process that differ in node id or cluster id
+     * @throws InvalidValueException if one is null
      */
     public static GossipMetrics ofAll(final Collection<Gossiper> nodes) {
         return new GossipMetrics(Arguments.copyOf(nodes, "gossipers"), System::nanoTime);
@@ -72,7 +74,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
                 node.nodeId().value());
     }
 
-    /** Registers the meters. Those of a node that had the same name before, in the same process, go. */
+    /** Registers the meters, replacing those of an earlier node with the same ids. */
     @Override
     public synchronized void bindTo(final MeterRegistry registry) {
         sources.forEach(source -> bind(source, registry));
@@ -86,14 +88,14 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
             for (final Series series : metric.series()) {
                 final Tags all =
                         metric.tag().isEmpty() ? source.tags() : source.tags().and(metric.tag(), series.tagValue());
-                // Else the registry keeps the old meter, and goes on asking a node that is closed.
+                // The registry would otherwise keep the old meter, which reads a closed node.
                 registry.find(metric.name()).tags(all).meters().forEach(registry::remove);
                 bound.add(new Bound(registry, register(source, ofModules, metric, series, all, registry)));
             }
         }
     }
 
-    /** The registry refers to the node weakly; what reads the meters must not refer to it at all. */
+    /** The registry holds the node weakly, so the value functions must not capture it. */
     private static Meter register(
             final Source source,
             final ModuleMeters modules,
@@ -138,7 +140,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
         };
     }
 
-    /** Takes the meters out of the registries that they were bound to. Idempotent; the node goes on. */
+    /** Removes the meters from their registries, and leaves the node running. Idempotent. */
     @Override
     public synchronized void close() {
         bound.forEach(one -> removeIfRegistered(one.registry(), one.meter()));

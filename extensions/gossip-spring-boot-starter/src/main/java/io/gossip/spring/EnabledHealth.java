@@ -5,7 +5,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** As Spring Boot's own indicators: their own property decides, and where it is not set the one for all. */
+/** Matches if the health indicator is enabled. As for Spring Boot's own indicators, its property overrides the default for all. */
 final class EnabledHealth implements Condition {
     @Override
     public boolean matches(final ConditionContext context, final AnnotatedTypeMetadata metadata) {

@@ -20,7 +20,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
-/** What Spring Boot finds for {@link GossipProperties}, however it is spelt: {@code GOSSIP_CLUSTERID} as well as {@code gossip.clusterId}. */
+/**
+ * Finds and validates the {@link GossipProperties} that Spring Boot binds, in any spelling, such as {@code GOSSIP_CLUSTERID} or {@code
+ * gossip.clusterId}.
+ */
 final class FoundSettings {
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("gossip");
 
@@ -30,12 +33,12 @@ final class FoundSettings {
     private static final List<ConfigurationPropertyName> SECONDS =
             List.of(PREFIX.append("leave-timeout"), PREFIX.append("tolerated-pause"), PREFIX.append("drain-time"));
 
-    /** The process's own: others put there what they like, and the node itself refuses names that it does not know. */
+    /** The sources that other software shares. The node's builder checks them for unknown names. */
     private static final Set<String> OF_THE_PROCESS = Set.of(
             StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
             StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
 
-    /** With that begins each key. */
+    /** The prefix of every encryption key. */
     private static final String KEY = "gossip1:";
 
     /** The properties for which the node warns of an empty value, each with the node's name for it. */
@@ -48,7 +51,7 @@ final class FoundSettings {
     private final List<ConfigurationProperty> found = new ArrayList<>();
     private final Set<String> spellings = new HashSet<>();
 
-    /** @throws InvalidValueException when a file or an argument of the application has a setting that there is not */
+    /** @throws InvalidValueException if a configuration file or an argument of the application has an unknown setting */
     FoundSettings(final ConfigurableEnvironment environment) {
         for (final ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             for (final String name : GossipProperties.names()) {
@@ -97,9 +100,9 @@ final class FoundSettings {
     }
 
     /**
-     * {@return what the node reads by itself}
+     * {@return the entries that Spring Boot has not bound, for the builder to read}
      *
-     * @param all variables or properties of the process
+     * @param all the environment variables or system properties
      */
     Map<String, String> without(final Map<String, Object> all) {
         final Map<String, String> rest = new TreeMap<>();
@@ -135,9 +138,9 @@ final class FoundSettings {
     }
 
     /**
-     * {@return a line for each value that is hardly meant as it stands, with its place, and what to do}
+     * {@return a warning with source and remedy for each value that is probably a mistake}
      *
-     * @throws InvalidValueException when one is a key, which nobody shall read in a log
+     * @throws InvalidValueException if a value is an encryption key, which must not appear in a log
      */
     List<String> doubts() {
         final List<String> doubts = new ArrayList<>();

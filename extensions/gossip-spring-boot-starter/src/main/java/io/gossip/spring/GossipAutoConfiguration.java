@@ -20,8 +20,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.StringUtils;
 
 /**
- * Makes a {@link Gossiper} of the application's settings, unless it has some of its own, and runs all there are. Health and metrics follow where
- * the application has the means for them.
+ * Creates a {@link Gossiper} from the application's properties unless the application defines one, and starts and stops all such beans.
+ * Adds a health indicator and metrics if Actuator and Micrometer are present.
  */
 @AutoConfiguration
 @ConditionalOnProperty(prefix = "gossip", name = "enabled", matchIfMissing = true)
@@ -42,11 +42,10 @@ public class GossipAutoConfiguration {
         for (final String doubt : found.doubts()) {
             System.getLogger("io.gossip").log(System.Logger.Level.WARNING, doubt);
         }
-        // Spring Boot has read the environment in its own way. What it leaves is the file of settings, and names that
-        // nobody knows.
+        // Spring Boot has bound the known variables. The builder reads the settings file and rejects unknown names.
         final GossiperBuilder builder = Gossiper.builder()
                 .configured(found.without(environment.getSystemEnvironment()), found.propertiesForNode(environment));
-        // The lifecycle says good-bye, in its turn; a hook of the JVM would do so while requests are still served.
+        // GossipLifecycle leaves the cluster. A shutdown hook would do so while requests are still being served.
         builder.leaveAtShutdown(Duration.ZERO);
         properties.applyTo(builder);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
@@ -72,7 +71,7 @@ public class GossipAutoConfiguration {
                 found.without(environment.getSystemEnvironment()));
     }
 
-    /** Health for Spring Boot 3. */
+    /** The health indicator for Spring Boot 3. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
     @Conditional(EnabledHealth.class)
@@ -97,7 +96,7 @@ public class GossipAutoConfiguration {
         }
     }
 
-    /** The same for Spring Boot 4, where the types have moved. */
+    /** The health indicator for Spring Boot 4, which has moved the types. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
     @Conditional(EnabledHealth.class)
@@ -122,7 +121,7 @@ public class GossipAutoConfiguration {
         }
     }
 
-    /** What operators may do, where there is the actuator; it is not reachable unless the application says so. */
+    /** The Actuator endpoint, which is inaccessible unless the application enables it. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.endpoint.annotation.Endpoint")
     static class Operations {
@@ -133,7 +132,7 @@ public class GossipAutoConfiguration {
         }
     }
 
-    /** Meters, where there is Micrometer: Boot binds them to its registries. */
+    /** The Micrometer meters, which Spring Boot binds to its registries. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "io.micrometer.core.instrument.binder.MeterBinder")
     static class Metrics {

@@ -14,23 +14,23 @@ import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * Lets an operator forget members that are gone for good. Off unless the application gives access: whoever may call this can have two
- * halves of a cluster that do not see each other both believe in a majority.
+ * An Actuator endpoint that removes permanently failed members. It is disabled by default, because misuse during a partition can give both
+ * sides a quorum.
  */
 @Endpoint(id = "gossip", defaultAccess = Access.NONE)
 final class GossipEndpoint {
     private final Map<String, Gossiper> nodes;
 
-    /** @param nodes by the names of their beans */
+    /** @param nodes the nodes by bean name */
     GossipEndpoint(final Map<String, Gossiper> nodes) {
         this.nodes = nodes;
     }
 
     /**
-     * {@code DELETE /actuator/gossip/ID}, where the application has one node.
+     * Handles {@code DELETE /actuator/gossip/ID} in an application with one node.
      *
-     * @param member id of one that is DOWN
-     * @return how the quorum stands without it, or with status 400 why that cannot be: Spring keeps the message of an exception to itself
+     * @param member the id of a member that is DOWN
+     * @return the resulting quorum, or status 400 with the reason; Spring would hide the message of an exception
      */
     @DeleteOperation
     WebEndpointResponse<Map<String, Object>> forget(@Selector final String member) {
@@ -41,11 +41,11 @@ final class GossipEndpoint {
     }
 
     /**
-     * {@code DELETE /actuator/gossip/NODE/ID}.
+     * Handles {@code DELETE /actuator/gossip/NODE/ID}.
      *
-     * @param node name of the bean
-     * @param member as above
-     * @return as above
+     * @param node the bean name of the node
+     * @param member the id of a member that is DOWN
+     * @return the resulting quorum, or status 400 with the reason
      */
     @DeleteOperation
     WebEndpointResponse<Map<String, Object>> forgetAt(@Selector final String node, @Selector final String member) {

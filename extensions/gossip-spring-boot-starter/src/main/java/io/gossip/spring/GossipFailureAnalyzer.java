@@ -4,7 +4,7 @@ import io.gossip.GossipException;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
-/** Says in a sentence why an application with a node does not start, in place of a page of frames. */
+/** Reports a failed start with a short description instead of a stack trace. */
 final class GossipFailureAnalyzer extends AbstractFailureAnalyzer<GossipException> {
     @Override
     protected FailureAnalysis analyze(final Throwable rootFailure, final GossipException cause) {

@@ -12,11 +12,11 @@ import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the nodes when all beans are there, before the web server takes requests, and has them say good-bye after the web server has
- * shut down. In between their events are the application's.
+ * Starts the nodes before the web server accepts requests, and stops them gracefully after it has shut down. In between, it publishes
+ * their events as application events.
  */
 final class GossipLifecycle implements SmartLifecycle {
-    /** Web servers are far above: started later, stopped earlier. */
+    /** Web servers have a much higher phase, so they start later and stop earlier. */
     private static final int PHASE = 0;
 
     private final Collection<Gossiper> nodes;
@@ -47,7 +47,7 @@ final class GossipLifecycle implements SmartLifecycle {
         running = started;
     }
 
-    /** Subscribes here and not before: while beans are made, nobody hears events. Their source tells nodes apart. */
+    /** Subscribes only now, because event listeners are not registered while beans are created. The source of each event is its node. */
     private Running start(final Gossiper node) {
         final Subscription begun =
                 node.subscribe(event -> events.publishEvent(new PayloadApplicationEvent<>(node, event)));
@@ -71,7 +71,7 @@ final class GossipLifecycle implements SmartLifecycle {
         try {
             ended.node().stop(timeToLeave);
         } catch (final LifecycleException e) {
-            // The application has stopped it itself.
+            // The application has already stopped the node.
         }
         ended.subscription().close();
     }

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * The properties under {@code gossip}, each null unless set: whether there is a node at all, how long its service drains, and the settings
- * from outside in docs/settings.md. {@code key-file} is the same as {@code keys}. Other names are refused by {@link FoundSettings}: Spring
- * Boot would refuse empty values, too.
+ * The properties under {@code gossip}, each null unless set: {@code enabled}, {@code drain-time}, and the external settings of
+ * docs/settings.md. {@code key-file} is an alias of {@code keys}. {@link FoundSettings} rejects unknown names, because Spring Boot's own
+ * check would also reject empty values.
  */
 @ConfigurationProperties("gossip")
 record GossipProperties(
@@ -45,7 +45,7 @@ record GossipProperties(
 
     private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
-    /** @return for example {@code cluster-id} */
+    /** Returns the property names without their prefix, such as {@code cluster-id}. */
     static List<String> names() {
         return Stream.of(GossipProperties.class.getRecordComponents())
                 .map(component ->
@@ -106,7 +106,7 @@ record GossipProperties(
         }
     }
 
-    /** An empty value is none: {@code ${CLUSTER:}} leaves such behind. */
+    /** An empty value counts as unset, because placeholders with an empty default produce it. */
     private static void setText(final String value, final Consumer<String> setting) {
         if (value != null && !value.isBlank()) {
             setting.accept(value);
@@ -122,7 +122,7 @@ record GossipProperties(
         }
     }
 
-    /** @return how long the end of the application waits for others to be told */
+    /** Returns the timeout of the graceful leave at shutdown. */
     Duration timeToLeave() {
         return leaveTimeout == null ? DEFAULT_LEAVE_TIMEOUT : leaveTimeout;
     }

@@ -2,9 +2,13 @@ package io.gossip.spring;
 
 import io.gossip.GossiperBuilder;
 
-/** A bean of this type makes settings that have no property, or wins over those that have. */
+/** Customizes the auto-configured node. A bean of this type can override properties, and apply settings that have no property. */
 @FunctionalInterface
 public interface GossiperCustomizer {
-    /** @param builder with all properties set; called once, before the node is built */
+    /**
+     * Called once, before the node is built.
+     *
+     * @param builder the builder, with all properties applied
+     */
     void customize(GossiperBuilder builder);
 }

@@ -6,9 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How a node does, in the words of health indicators, which are those of both versions. */
+/** Maps a node's health to the status and details of a health indicator, for Spring Boot 3 and 4. */
 record NodeCondition(NodeHealth health) {
-    /** @return never DOWN for want of a quorum: a restart would not help */
+    /** A lost quorum is never reported as DOWN, because a restart would not help. */
     String status() {
         if (health.ready()) {
             return "UP";

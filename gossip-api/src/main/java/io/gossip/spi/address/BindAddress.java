@@ -14,15 +14,15 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
 
-/** The address of this machine that a host stands for, for who listens there. */
+/** Resolves and validates the address to which a node binds. */
 public final class BindAddress {
-    /** What to do where a node is bound to one family of addresses and others are reached by the other. */
+    /** The remedy if the node is bound to one address family and its peers use the other. */
     public static final String FOR_BOTH_FAMILIES = "set bind to [::] and the same port, which is for IPv4 and IPv6";
 
-    /** The remedy where another socket has the address. */
+    /** The remedy if the address is in use. */
     public static final String FOR_ONE_IN_USE = "end the process that listens there, or choose another port";
 
-    /** The remedy where the address is another machine's, or that of a gateway to this one. */
+    /** The remedy if the address belongs to another machine or to a NAT gateway. */
     public static final String FOR_ONE_ELSEWHERE =
             "bind to an address that this machine has, or to 0.0.0.0, and set advertise to this one if others use it";
 
@@ -31,11 +31,7 @@ public final class BindAddress {
 
     private BindAddress() {}
 
-    /**
-     * Finds where to listen for everybody who can reach this machine.
-     *
-     * @return {@code 0.0.0.0}, or {@code ::} on a machine that has no IPv4 address but for itself
-     */
+    /** Returns the wildcard address: {@code 0.0.0.0}, or {@code ::} if the machine's only IPv4 addresses are loopback addresses. */
     public static String ofAll() {
         try {
             return ofAll(NetworkInterface.networkInterfaces()
@@ -46,7 +42,7 @@ public final class BindAddress {
         }
     }
 
-    /** IPv6 can be switched off, and then not even the loopback interface has such an address. */
+    /** If IPv6 is disabled, not even the loopback interface has an IPv6 address. */
     static String ofAll(final List<InetAddress> own) {
         final boolean isReachedByIpv4 =
                 own.stream().anyMatch(address -> address instanceof Inet4Address && !address.isLoopbackAddress());
@@ -54,11 +50,11 @@ public final class BindAddress {
     }
 
     /**
-     * Says whether a socket can send to an address, as far as that follows from the two: one for IPv4 knows no IPv6, and only one for all
-     * addresses knows both. Names may have addresses of either.
+     * Returns whether the address families allow a socket to send to a destination. Only the IPv6 wildcard reaches both families. A host
+     * name may resolve to either.
      *
-     * @param bind what it is bound to
-     * @param other where to
+     * @param bind the socket's address
+     * @param other the destination
      */
     public static boolean canReach(final NodeAddress bind, final NodeAddress other) {
         final InetAddress host = IpLiteral.parseOrNull(bind.host());
@@ -71,12 +67,12 @@ public final class BindAddress {
     }
 
     /**
-     * Looks up where to bind; blocks where the host is a name.
+     * Resolves a bind host. Blocks if it is a name.
      *
-     * @param host a literal, or a name, which may lead to other machines, too
-     * @param names asked about names
-     * @return of several addresses the first that is one of this machine, or else the first
-     * @throws UnknownHostException when there is none
+     * @param host an IP literal, or a name that may also resolve to other machines
+     * @param names the resolver
+     * @return the first local address or, if none is local, the first address
+     * @throws UnknownHostException if the name has no address
      */
     public static InetAddress lookUp(final String host, final NameService names) throws UnknownHostException {
         final InetAddress literal = IpLiteral.parseOrNull(host);
@@ -93,10 +89,10 @@ public final class BindAddress {
     }
 
     /**
-     * The same for a transport.
+     * Resolves the bind address of a transport.
      *
-     * @param bind where it is to listen
-     * @throws TransportException when there is no such name
+     * @param bind the configured address
+     * @throws TransportException if the name has no address
      */
     public static InetAddress find(final NodeAddress bind) {
         return find(bind, InetAddress::getAllByName);
@@ -112,12 +108,12 @@ public final class BindAddress {
     }
 
     /**
-     * Puts the address in place of a name to bind to; blocks. Others are told the name still.
+     * Replaces the bind host name with its IP address, and keeps advertising the name. Blocks.
      *
-     * @param configuration of a transport
-     * @param names asked about the name
-     * @return the same, where nothing is to be looked up any more
-     * @throws TransportException when there is no such name
+     * @param configuration the transport's configuration
+     * @param names the resolver
+     * @return a configuration that needs no further lookup
+     * @throws TransportException if the name has no address
      */
     public static TransportConfiguration lookUp(final TransportConfiguration configuration, final NameService names) {
         final NodeAddress bind =
@@ -132,11 +128,11 @@ public final class BindAddress {
     }
 
     /**
-     * Checks what others are told of where somebody listens.
+     * Validates the address that is advertised to peers.
      *
-     * @param bind where
-     * @param advertise told in its place, if anything is
-     * @throws InvalidValueException when it stands for all addresses of a machine, where nobody can send
+     * @param bind the bind address
+     * @param advertise the address to advertise instead, if any
+     * @throws InvalidValueException if a wildcard address would be advertised
      */
     public static void checkAdvertised(final NodeAddress bind, final Optional<NodeAddress> advertise) {
         if (Arguments.notNull(advertise, "advertise").isPresent()) {
@@ -154,7 +150,7 @@ public final class BindAddress {
         return literal != null && literal.isAnyLocalAddress();
     }
 
-    /** Says whether an address is one of this machine, or may be, where the system does not tell. */
+    /** Returns whether an address belongs to this machine; true if the system cannot tell. */
     public static boolean isLocal(final InetAddress address) {
         try {
             return Arguments.notNull(address, "address").isAnyLocalAddress()

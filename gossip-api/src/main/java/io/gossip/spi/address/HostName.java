@@ -5,15 +5,15 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
 
-/** How this machine, or container, is called. */
+/** Determines the host name of this machine or container. */
 public final class HostName {
     private HostName() {}
 
     /**
-     * {@return the name}
+     * {@return the host name}
      *
-     * @param environment of the process: containers are told their name by it
-     * @throws InvalidValueException when it is not to be had
+     * @param environment the environment variables, which hold the name in a container
+     * @throws InvalidValueException if it cannot be determined
      */
     public static String of(final Map<String, String> environment) {
         final String told = environment.getOrDefault("HOSTNAME", "");

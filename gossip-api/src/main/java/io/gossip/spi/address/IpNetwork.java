@@ -5,7 +5,7 @@ import io.gossip.spi.Arguments;
 import io.gossip.spi.PlainText;
 import java.net.InetAddress;
 
-/** A range of addresses that begin alike, as in {@code 10.0.0.0/8}. Immutable. */
+/** A CIDR block such as {@code 10.0.0.0/8}. Immutable. */
 public final class IpNetwork {
     private final byte[] address;
     private final int prefixLength;
@@ -16,8 +16,9 @@ public final class IpNetwork {
     }
 
     /**
-     * @param text an IP address, then a slash and the number of bits that count; all do when they are left out
-     * @throws InvalidValueException when it has another form
+     * Parses an IP address with an optional prefix length. Without one, the block has a single address.
+     *
+     * @throws InvalidValueException if the text is malformed
      */
     public static IpNetwork parse(final String text) {
         final int slash = Arguments.notNull(text, "network").indexOf('/');
@@ -41,7 +42,7 @@ public final class IpNetwork {
         return isNumber ? Integer.parseInt(digits) : -1;
     }
 
-    /** @return whether the host is an IP address of it; a name is in no network */
+    /** Returns whether the host is an IP address in this block; false for a host name. */
     public boolean contains(final String host) {
         final InetAddress other = IpLiteral.parseOrNull(host);
         if (other == null) {

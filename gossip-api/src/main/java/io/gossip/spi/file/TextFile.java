@@ -9,11 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Short texts that people write, however their editor saved them: UTF-8 with or without a byte-order mark, and UTF-16, which shows by
- * its mark, or by the zeros in a text that begins in ASCII. All else is UTF-8, and what is not is no text: see {@link #isText}.
+ * Reads small text files in the encodings that editors use. UTF-16 is detected by its byte-order mark, or by the zero byte of a first
+ * ASCII character. Any other file is read as UTF-8, with or without a mark; {@link #isText} detects a wrong encoding.
  */
 public final class TextFile {
-    /** Longest file in bytes. */
+    /** The maximum length of a file, in bytes. */
     public static final int MAX_LENGTH = 1 << 20;
 
     private static final char MARK = '\uFEFF';
@@ -22,9 +22,9 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * @param file any
-     * @return its text, without a mark
-     * @throws IOException when it cannot be read, or is longer than {@value #MAX_LENGTH} bytes
+     * Returns the text of a file without its byte-order mark.
+     *
+     * @throws IOException if it cannot be read, or is longer than {@value #MAX_LENGTH} bytes
      */
     public static String read(final Path file) throws IOException {
         Arguments.notNull(file, "file");
@@ -39,7 +39,7 @@ public final class TextFile {
         return textOf(bytes);
     }
 
-    /** @return the text of a file that holds these bytes, without a mark */
+    /** Decodes the bytes of a file, and removes the byte-order mark. */
     public static String textOf(final byte[] bytes) {
         final String text = new String(Arguments.notNull(bytes, "bytes"), charsetOf(bytes));
         return text.indexOf(MARK) == 0 ? text.substring(1) : text;
@@ -49,14 +49,14 @@ public final class TextFile {
         if (bytes.length < 2) {
             return StandardCharsets.UTF_8;
         }
-        // A mark, or an ASCII character.
+        // A byte-order mark or an ASCII character, in little-endian order.
         if (bytes[1] == 0 || bytes[0] == (byte) 0xFF) {
             return StandardCharsets.UTF_16LE;
         }
         return bytes[0] == 0 || bytes[0] == (byte) 0xFE ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_8;
     }
 
-    /** @return a part of it without the spaces around it, those included that only look like spaces */
+    /** Removes surrounding whitespace, including no-break spaces and byte-order marks. */
     public static String strip(final String part) {
         int end = Arguments.notNull(part, "part").length();
         int begin = 0;
@@ -70,11 +70,11 @@ public final class TextFile {
     }
 
     private static boolean isBlank(final char c) {
-        // A mark also begins a line, where files were joined.
+        // In concatenated files, a byte-order mark can start any line.
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == MARK;
     }
 
-    /** @return whether a part of what was read is text, and not what became of bytes in another encoding */
+    /** Returns false if the text was evidently decoded with the wrong encoding. */
     public static boolean isText(final String part) {
         return Arguments.notNull(part, "part").indexOf(REPLACEMENT) < 0 && part.indexOf('\0') < 0;
     }

@@ -2,17 +2,14 @@ package io.gossip.spi.file;
 
 import io.gossip.spi.Arguments;
 
-/** The value of a setting as somebody wrote it, with what may have become part of it by mistake. */
+/** Detects likely mistakes in the value of a setting. */
 public final class WrittenValue {
     private static final String QUOTES =
             "\"'`\u00B4\u2018\u2019\u201A\u201B\u201C\u201D\u201E\u201F\u2039\u203A\u00AB\u00BB\uFF02\uFF07";
 
     private WrittenValue() {}
 
-    /**
-     * @param value as it is taken
-     * @return what in it was hardly meant to be, and what to do about it, in a few words; null when nothing is
-     */
+    /** Returns a short warning with a remedy if the value is probably a mistake, otherwise null. */
     public static String doubtOrNull(final String value) {
         if (hasComment(Arguments.notNull(value, "value"))) {
             return "the comment is part of the value: put it on a line of its own";
@@ -26,11 +23,7 @@ public final class WrittenValue {
         return null;
     }
 
-    /**
-     * The same for names with commas between them. Names may have blanks: who has written a comma knows what parts them.
-     *
-     * @param value as it is taken
-     */
+    /** As {@link #doubtOrNull}, for a comma-separated list of names. Spaces are suspicious only if the value has no comma. */
     public static String doubtOfNamesOrNull(final String value) {
         final String doubt = doubtOrNull(value);
         final boolean isOne = value.indexOf(',') < 0;
@@ -39,11 +32,7 @@ public final class WrittenValue {
                 : doubt;
     }
 
-    /**
-     * The same for a time that is some seconds at least.
-     *
-     * @param value as it is taken
-     */
+    /** As {@link #doubtOrNull}, for a duration that is normally several seconds long. */
     public static String doubtOfSecondsOrNull(final String value) {
         return Arguments.notNull(value, "value").matches("[1-9][0-9]?")
                 ? "without a unit these are milliseconds: write " + value + "s for seconds"

@@ -21,10 +21,11 @@ public final class Words {
     }
 
     /**
-     * @param value text that goes into a record, and from there into addresses, headers, logs and pages
-     * @param name of the argument, for the message
-     * @return the same
-     * @throws InvalidValueException when it is null, longer than {@value #MAX_LENGTH}, or has blanks or characters that cannot be seen
+     * Validates a name and returns it.
+     *
+     * @param value the text, which will appear in records, addresses, headers and logs
+     * @param name the name of the argument, for the error message
+     * @throws InvalidValueException if it is null, is longer than {@value #MAX_LENGTH}, or contains whitespace or invisible characters
      */
     public static String checked(final String value, final String name) {
         if (!isWord(Arguments.notNull(value, name))) {
@@ -36,7 +37,7 @@ public final class Words {
         return value;
     }
 
-    /** @return whether a record may have that */
+    /** Returns whether the text is a valid name. */
     public static boolean isWord(final String value) {
         return Arguments.notNull(value, "value").length() <= MAX_LENGTH
                 && value.codePoints().noneMatch(c -> Character.isWhitespace(c) || Character.isSpaceChar(c))

@@ -5,29 +5,29 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.spi.Arguments;
 
-/** Where a member says in which zone it is. When it does not, what stands before the first slash of its id does. */
+/** The store entry in which a member publishes its zone. Without one, the zone is the part of the node id before the first slash. */
 public final class ZoneRecord {
-    /** Of its record. */
+    /** The key of the entry. */
     public static final StoreKey<String> KEY = StoreKey.utf8("gossip.zone");
 
     private ZoneRecord() {}
 
     /**
-     * {@return the same}
+     * Validates a zone and returns it.
      *
-     * @param zone its name, empty for none
-     * @throws InvalidValueException when it is null, longer than 100 characters, or has blanks or what cannot be seen
+     * @param zone the name, or empty for no zone
+     * @throws InvalidValueException if it is null, is longer than 100 characters, or contains whitespace or invisible characters
      */
     public static String checked(final String zone) {
         return Words.checked(zone, "zone");
     }
 
     /**
-     * {@return the zone of a node, for its services and places; empty for none}
+     * {@return the effective zone of a node, or an empty string}
      *
-     * @param node its id
-     * @param said what is set, empty for nothing
-     * @throws InvalidValueException when an argument is null
+     * @param node the node id
+     * @param said the configured zone, or empty
+     * @throws InvalidValueException if an argument is null
      */
     public static String of(final NodeId node, final String said) {
         final String id = Arguments.notNull(node, "node").value();

@@ -15,7 +15,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
 
-/** One program with all that can be added to a node: meters, HTTP, services, gRPC, locks, and a node of the Go library's cluster. */
+/** Uses all optional modules in one program: metrics, HTTP, services, gRPC, locks and memberlist. */
 public final class AddOns {
     private AddOns() {}
 
