@@ -161,7 +161,7 @@ class AeronFaultsIT {
             final RemoteNode c = cluster.launch(
                     cluster.settings("c").withBind(new NodeAddress("127.0.0.1", other.getLocalPort())),
                     List.of(),
-                    embedded());
+                    List.of(embedded().get(0), NodeProcess.optionFlag("tcpPort", "bind")));
             join(a, b, c);
             assertEquals(1, c.counter("transport TCP errors"));
 

@@ -65,9 +65,12 @@ class PathIT {
 
     /** Two nodes on two hosts, which have met; then something happens to the network, and each writes. */
     private static void writeAfter(
-            final Consumer<NetworkNamespaces> change, final int length, final String expectedProblem) {
+            final TransportUnderTest transport,
+            final Consumer<NetworkNamespaces> change,
+            final int length,
+            final String... expectedProblems) {
         try (NetworkNamespaces hosts = NetworkNamespaces.create();
-                RemoteCluster cluster = new RemoteCluster(TransportUnderTest.UDP)) {
+                RemoteCluster cluster = new RemoteCluster(transport)) {
             final RemoteNode a = cluster.launch(
                     cluster.settings("a").withBind(Side.LEFT.port(7001)), hosts.commandPrefix(Side.LEFT));
             final RemoteNode b = cluster.launch(
@@ -85,7 +88,9 @@ class PathIT {
                     Map.of("a/long", NodeState.shown(value), "a/short", "behind", "b/long", NodeState.shown(value)),
                     a,
                     b);
-            RemoteCluster.awaitProblem(expectedProblem, a, b);
+            for (final String problem : expectedProblems) {
+                RemoteCluster.awaitProblem(problem, a, b);
+            }
             for (final RemoteNode node : new RemoteNode[] {a, b}) {
                 assertEquals(0, node.eventsSeen(GossipEvent.MemberFailed.class), node::id);
             }
@@ -94,31 +99,46 @@ class PathIT {
 
     @Test
     void shouldCarryLongValuesInDatagramsWhereTcpIsFiltered() {
-        writeAfter(hosts -> hosts.filter("tcp"), 1_300, "streams-lost");
+        writeAfter(TransportUnderTest.UDP, hosts -> hosts.filter("tcp"), 1_300, "streams-lost");
+    }
+
+    @Test
+    void shouldCarryLongValuesOverAeronWhereTcpIsFiltered() {
+        writeAfter(TransportUnderTest.AERON, hosts -> hosts.filter("tcp"), 1_300);
     }
 
     @Test
     void shouldCarryValuesOverTcpWhereUdpIsFiltered() {
-        writeAfter(hosts -> hosts.filter("udp"), 1_300, "datagrams-lost");
+        writeAfter(TransportUnderTest.UDP, hosts -> hosts.filter("udp"), 1_300, "datagrams-lost");
     }
 
     /** Neither a full datagram gets through nor a full segment of TCP, and no ICMP tells of it. */
-    @Test
-    void shouldCarryLongValuesThroughATunnelThatTellsNobody() {
-        writeAfter(hosts -> hosts.narrow(1_280), 5_000, "long-packets-lost");
+    @ParameterizedTest
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
+    void shouldCarryLongValuesThroughATunnelThatTellsNobody(final TransportUnderTest transport) {
+        writeAfter(transport, hosts -> hosts.narrow(1_280), 5_000, "long-packets-lost");
     }
 
     /** Debian and others map the name of a machine to 127.0.1.1. */
-    @Test
-    void shouldWarnWhenBoundByANameThatMeansThisMachineOnly(@TempDir final Path directory) throws IOException {
+    @ParameterizedTest
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
+    void shouldWarnWhenBoundByANameThatMeansThisMachineOnly(
+            final TransportUnderTest transport, @TempDir final Path directory) throws IOException {
         final Path names = Files.writeString(directory.resolve("hosts"), "127.0.1.1 web-1\n");
-        try (RemoteCluster cluster = new RemoteCluster(TransportUnderTest.UDP)) {
+        try (RemoteCluster cluster = new RemoteCluster(transport)) {
             final RemoteNode node = cluster.launch(
                     cluster.settings("a").withBind(new NodeAddress("web-1", 0)),
                     List.of(),
                     List.of("-Djdk.net.hosts.file=" + names));
             node.start();
             RemoteCluster.awaitProblem("bound-to-loopback", node);
+            final RemoteNode other = cluster.launch(
+                    cluster.settings("b").withBind(new NodeAddress("web-1", 0)),
+                    List.of(),
+                    List.of("-Djdk.net.hosts.file=" + names));
+            other.start(node.address());
+            other.set("key", "value");
+            RemoteCluster.awaitAgreement(Map.of("b/key", "value"), node, other);
         }
     }
 }

@@ -57,9 +57,8 @@ final class AeronLanes {
      * @param bind the address to listen on, with the actual port
      * @param self the advertised address
      * @param resolver resolves the names of peers
-     * @param tcp detects the exit of peers
      */
-    record Network(InetSocketAddress bind, NodeAddress self, AddressResolver resolver, ExitDetection tcp) {}
+    record Network(InetSocketAddress bind, NodeAddress self, AddressResolver resolver) {}
 
     AeronLanes(
             final NodeResources node,
@@ -72,7 +71,7 @@ final class AeronLanes {
         this.bind = network.bind();
         this.self = network.self();
         this.resolver = network.resolver();
-        this.tcp = network.tcp();
+        this.tcp = node.tcp();
         this.session = session;
         this.connector = connector;
         this.gate = gate;
@@ -104,7 +103,17 @@ final class AeronLanes {
             return Transport.BACK_PRESSURED;
         }
         pauses.reset();
-        return session.send(lane, destination, address, buffer, offset, length, clock.getAsLong());
+        try {
+            return session.send(lane, destination, address, buffer, offset, length, clock.getAsLong());
+        } catch (final LinkageError e) {
+            throw AeronVersions.incompatible(e);
+        }
+    }
+
+    void flush() {
+        if (session != null) {
+            session.flush();
+        }
     }
 
     void moveTo(final NodeAddress address) {
@@ -139,7 +148,7 @@ final class AeronLanes {
     }
 
     void knock(final NodeAddress destination) {
-        tcp.watcher().probe(destination, clock.getAsLong());
+        tcp.probe(destination, clock.getAsLong());
     }
 
     void pollSigns(final SignHandler handler) {
@@ -161,6 +170,7 @@ final class AeronLanes {
         final Lane second = isReliableFirst ? Lane.BEST_EFFORT : Lane.RELIABLE;
         int polled = session.poll(first, handler, limit, nowNs);
         polled += session.poll(second, handler, limit - polled, nowNs);
+        session.flush();
         if (polled > 0) {
             pauses.reset();
         }
@@ -186,6 +196,8 @@ final class AeronLanes {
                 closeSession();
             }
             return hasMore;
+        } catch (final LinkageError e) {
+            throw AeronVersions.incompatible(e);
         } finally {
             Interrupts.resume(isInterrupted);
         }
@@ -209,6 +221,7 @@ final class AeronLanes {
     }
 
     void await(final long timeoutNs) {
+        flush();
         final long beginNs = clock.getAsLong();
         for (long nowNs = beginNs; nowNs - beginNs < timeoutNs; nowNs = clock.getAsLong()) {
             waiter.clearSignal();
@@ -262,7 +275,7 @@ final class AeronLanes {
         resolver.close();
         connector.close();
         // The selector goes first, because the driver's socket keeps its port for as long as it is registered there.
-        tcp.sockets().close();
+        tcp.close();
         if (session != null) {
             closeSession();
         }

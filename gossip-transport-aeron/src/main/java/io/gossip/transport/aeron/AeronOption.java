@@ -32,7 +32,8 @@ enum AeronOption {
     MESSAGE_STREAM_ID("messageStreamId", ints((builder, value) -> builder.messageStreamId = value)),
     CHANNEL_PARAMETERS("channelParameters", (builder, value) -> builder.channelParameters = value),
     THREADING_MODE("threadingMode", (builder, value) -> builder.threadingMode = value),
-    CHECK_VERSION("checkVersion", (builder, value) -> builder.checkVersion = isOne(value));
+    CHECK_VERSION("checkVersion", (builder, value) -> builder.checkVersion = isOne(value)),
+    TCP_PORT("tcpPort", (builder, value) -> builder.tcpPort = value);
 
     private static final int NANOS_PER_MICRO = 1_000;
 

@@ -20,8 +20,8 @@ import org.agrona.DirectBuffer;
  * process or of another one. IPv4, IPv6, or both. Needs a JVM flag; without it, {@link #open} says which.
  *
  * <p>Threads: as {@link Transport} says, one drives it; {@link #wakeup}, {@link #close} and {@link #counters} are for any.
- * An embedded driver has no thread: it runs inside {@link #send}, {@link #poll} and {@link #await}, so a transport must be polled or
- * waiting at least every {@link #maxPollIntervalNs}. A temporary thread reconnects after the loss of the driver. Names are looked up on
+ * An embedded driver has no thread: it runs inside {@link #send}, {@link #flush}, {@link #poll} and {@link #await}, so a transport must be
+ * polled or waiting at least every {@link #maxPollIntervalNs}. A temporary thread reconnects after the loss of the driver. Names are looked up on
  * daemon threads that end with the last lookup.
  *
  * <p>Failures: a destination that is a name, used for the first time, is {@link #BACK_PRESSURED} until it has been looked up,
@@ -133,6 +133,17 @@ public final class AeronTransport implements Transport {
     }
 
     @Override
+    public void flush() {
+        if (gate.tryEnter()) {
+            try {
+                lanes.flush();
+            } finally {
+                gate.leave();
+            }
+        }
+    }
+
+    @Override
     public List<NodeAddress> addressesOf(final NodeAddress destination) {
         if (!gate.tryEnter()) {
             return List.of(destination);
@@ -230,7 +241,7 @@ public final class AeronTransport implements Transport {
 
     @Override
     public void await(final long timeoutNs) {
-        if (timeoutNs <= 0 || !gate.tryEnter()) {
+        if (!gate.tryEnter()) {
             return;
         }
         try {

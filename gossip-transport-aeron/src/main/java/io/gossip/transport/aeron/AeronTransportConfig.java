@@ -33,6 +33,8 @@ public record AeronTransportConfig(
         Duration resolveNegativeTtl,
         StreamConfig streams,
         DriverConfig driver) {
+    static final int DEFAULT_PACKET_LENGTH = 1_344;
+
     private static final int KIB = 1024;
     private static final int MIN_PACKET_LENGTH = 576;
     /** With the longest header it is under an eighth of the smallest term. */
@@ -70,7 +72,7 @@ public record AeronTransportConfig(
     public static final class Builder {
         private final NodeAddress bind;
         private Optional<NodeAddress> advertise = Optional.empty();
-        private int maxPacketLength = 1_344;
+        private int maxPacketLength = DEFAULT_PACKET_LENGTH;
         private int maxReliableLength = 2 * KIB * KIB;
         private Duration resolveTtl = Duration.ofSeconds(30);
         private Duration resolveNegativeTtl = Duration.ofSeconds(5);
@@ -94,6 +96,7 @@ public record AeronTransportConfig(
         String channelParameters = "";
         String threadingMode = DriverSettings.INVOKER;
         boolean checkVersion = true;
+        String tcpPort = "0";
 
         private Builder(final NodeAddress bind) {
             this.bind = bind;
@@ -225,7 +228,8 @@ public record AeronTransportConfig(
         }
 
         ClientConfig clientConfig() {
-            return new ClientConfig(packetStreamId, messageStreamId, channelParameters, threadingMode, checkVersion);
+            return new ClientConfig(
+                    packetStreamId, messageStreamId, channelParameters, threadingMode, checkVersion, tcpPort);
         }
 
         private StreamConfig streams() {

@@ -6,6 +6,7 @@ import io.gossip.spi.TransportException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
@@ -27,20 +28,23 @@ final class AeronVersions {
      * Checks the libraries that are present.
      *
      * @param needsDriver whether the transport embeds a driver
+     * @param warnings receives a message if Aeron is newer than the supported versions
      * @throws TransportException when they are not supported
      */
-    static void require(final boolean needsDriver) {
+    static void require(final boolean needsDriver, final Consumer<String> warnings) {
         final String client = clientVersion();
-        require(client, needsDriver ? driverVersion() : client, hasAgrona2());
+        require(client, needsDriver ? driverVersion() : client, hasAgrona2(), warnings);
     }
 
-    static void require(final String client, final String driver, final boolean hasAgrona2) {
+    static void require(
+            final String client, final String driver, final boolean hasAgrona2, final Consumer<String> warnings) {
         final Matcher matcher = VERSION.matcher(client);
         if (!matcher.matches()) {
             return;
         }
+        final int major = Integer.parseInt(matcher.group(1));
         final int minor = Integer.parseInt(matcher.group(2));
-        if (!matcher.group(1).equals("1") || minor < OLDEST_MINOR || minor > NEWEST_MINOR) {
+        if (major < 1 || (major == 1 && minor < OLDEST_MINOR)) {
             throw new TransportException(
                     "this version of Aeron is not supported, found=" + client + " supported=" + SUPPORTED
                             + "; use a supported version, or try this one with the transport option checkVersion=0",
@@ -53,12 +57,16 @@ final class AeronVersions {
                     null);
         }
         // This mismatch would otherwise show only when the first packet is sent.
-        if (hasAgrona2 != (minor >= FIRST_MINOR_WITH_AGRONA_2)) {
+        if (hasAgrona2 != (major > 1 || minor >= FIRST_MINOR_WITH_AGRONA_2)) {
             throw new TransportException(
                     "Aeron needs another major version of Agrona, aeron-client=" + client + " agrona="
                             + (hasAgrona2 ? "2.x needed=1.x" : "1.x needed=2.x")
                             + "; declare the version of Agrona that this Aeron depends on",
                     null);
+        }
+        if (major > 1 || minor > NEWEST_MINOR) {
+            warnings.accept("this version of Aeron has not been tested, found=" + client + " supported=" + SUPPORTED
+                    + "; the transport option checkVersion=0 turns this warning off");
         }
     }
 

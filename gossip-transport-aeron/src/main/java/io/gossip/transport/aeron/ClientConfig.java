@@ -16,10 +16,20 @@ import java.util.stream.Collectors;
  * @param channelParameters parameters added to every UDP channel, written as in an Aeron URI
  * @param threadingMode the threading mode of an embedded driver. With {@code INVOKER} the nodes' threads run it; {@code SHARED}, {@code
  *     SHARED_NETWORK} and {@code DEDICATED} give it one, two and three threads
- * @param checkVersion whether a version of Aeron outside the supported range is refused
+ * @param checkVersion whether a version of Aeron that is too old or does not fit its libraries is refused, and a newer one is reported
+ * @param tcpPort the TCP port through which peers detect the exit of this process: a number, 0 for any free port, or {@code bind} for
+ *     the number of the UDP port
  */
 record ClientConfig(
-        int packetStreamId, int messageStreamId, String channelParameters, String threadingMode, boolean checkVersion) {
+        int packetStreamId,
+        int messageStreamId,
+        String channelParameters,
+        String threadingMode,
+        boolean checkVersion,
+        String tcpPort) {
+    static final String BIND_PORT = "bind";
+
+    private static final int MAX_PORT = 65_535;
     private static final List<String> THREADING_MODES =
             List.of(DriverSettings.INVOKER, "SHARED", "SHARED_NETWORK", "DEDICATED");
 
@@ -38,13 +48,22 @@ record ClientConfig(
             throw new InvalidValueException(
                     "unknown threading mode, threadingMode='" + threadingMode + "' known=" + THREADING_MODES);
         }
+        if (!tcpPort.equals(BIND_PORT) && !(tcpPort.matches("\\d{1,5}") && Integer.parseInt(tcpPort) <= MAX_PORT)) {
+            throw new InvalidValueException(
+                    "invalid TCP port, tcpPort='" + tcpPort + "'; use 1 to 65535, 0 for any free port, or bind");
+        }
         parse(channelParameters);
+    }
+
+    int tcpPortFor(final int udpPort) {
+        return tcpPort.equals(BIND_PORT) ? udpPort : Integer.parseInt(tcpPort);
     }
 
     /** Returns the text to append to the URI of a UDP channel, including the leading separator. */
     String channelSuffix() {
         final Map<String, String> parameters = parse(channelParameters);
         parameters.putIfAbsent("alias", Route.ALIAS);
+        parameters.putIfAbsent("sparse", "false");
         return parameters.entrySet().stream()
                 .map(parameter -> "|" + parameter.getKey() + "=" + parameter.getValue())
                 .collect(Collectors.joining());

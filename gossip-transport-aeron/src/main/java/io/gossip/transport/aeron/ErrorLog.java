@@ -3,6 +3,7 @@ package io.gossip.transport.aeron;
 import io.gossip.NodeAddress;
 import io.gossip.spi.PlainText;
 import io.gossip.transport.aeron.driver.DriverEvents;
+import io.gossip.transport.aeron.driver.DriverStorage;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -59,7 +60,13 @@ final class ErrorLog implements DriverEvents {
 
     void onError(final AeronCounter counter, final String fact, final Throwable cause) {
         counters.increment(counter);
-        warn(fact + ", bind=" + bind + " cause=" + cause);
+        warn(fact + ", bind=" + bind + " cause=" + describe(cause));
+    }
+
+    /** Returns the text of an error, with the remedy if the driver has run out of space. A client receives that error only as text. */
+    static String describe(final Throwable error) {
+        final String text = error.toString();
+        return text.contains("insufficient usable storage") ? text + "; " + DriverStorage.REMEDY : text;
     }
 
     void warn(final String text) {

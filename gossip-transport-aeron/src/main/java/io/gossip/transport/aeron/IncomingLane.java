@@ -31,6 +31,7 @@ final class IncomingLane implements ControlledFragmentHandler {
     private final UseGate gate;
     private final MemoryBudget memory;
     private final AddressResolver places;
+    private final SenderListener senders;
     private final long timeoutNs;
     private final NioBuffer piece;
     private final Long2ObjectHashMap<IncomingStream> streams = new Long2ObjectHashMap<>();
@@ -40,8 +41,14 @@ final class IncomingLane implements ControlledFragmentHandler {
     private int incomplete;
     private PacketHandler handler;
     private long nowNs;
+    private long reservedValue;
     private int left;
     private Throwable thrown;
+
+    /** Is told of the first message of each image, and then of about one a second. */
+    interface SenderListener {
+        void onSender(NodeAddress sender, long reservedValue, long nowNs);
+    }
 
     /**
      * @param gate says whether a handler has closed the transport
@@ -52,7 +59,9 @@ final class IncomingLane implements ControlledFragmentHandler {
             final LaneTraits traits,
             final AeronCounters counters,
             final UseGate gate,
-            final AddressResolver places) {
+            final AddressResolver places,
+            final SenderListener senders) {
+        this.senders = senders;
         this.traits = traits;
         this.counters = counters;
         this.gate = gate;
@@ -103,6 +112,7 @@ final class IncomingLane implements ControlledFragmentHandler {
         }
         final Image image = (Image) header.context();
         final IncomingStream stream = streamOf(image);
+        reservedValue = header.reservedValue();
         final MessageReader reader = stream.reader();
         final int end = offset + length;
         switch (reader.read(buffer, offset, length)) {
@@ -197,6 +207,9 @@ final class IncomingLane implements ControlledFragmentHandler {
         @SuppressWarnings("ReferenceEquality") // the very same where there is nothing to look up
         final boolean isName = seen != told;
         final NodeAddress source = isName && places.isElsewhere(told, seen) ? seen : told;
+        if (stream.tryReportSender(nowNs)) {
+            senders.onSender(told, reservedValue, nowNs);
+        }
         left--;
         counters.add(traits.counts().received(), traits.counts().bytesReceived(), length);
         try {

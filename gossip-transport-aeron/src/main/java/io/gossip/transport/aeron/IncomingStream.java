@@ -16,6 +16,7 @@ import org.agrona.DirectBuffer;
  */
 final class IncomingStream {
     private static final int NOTHING = -1;
+    private static final long REPORT_INTERVAL_NS = 1_000_000_000L;
 
     private final MessageReader reader = new MessageReader();
     private final ByteQueue queue;
@@ -25,6 +26,7 @@ final class IncomingStream {
     private NodeAddress source;
     private int expectedLength = NOTHING;
     private long beganNs;
+    private long nextReportNs = Long.MIN_VALUE;
 
     /**
      * @param memory for what has come in parts
@@ -48,6 +50,15 @@ final class IncomingStream {
                     : SourceAddresses.toNodeAddress(new InetSocketAddress(literal, told.port()));
         }
         return lastSeen;
+    }
+
+    /** Returns true at most once a second. */
+    boolean tryReportSender(final long nowNs) {
+        if (nowNs < nextReportNs) {
+            return false;
+        }
+        nextReportNs = nowNs + REPORT_INTERVAL_NS;
+        return true;
     }
 
     MessageReader reader() {

@@ -4,7 +4,10 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.gossip.spi.Arguments;
 import io.gossip.transport.aeron.driver.DriverFiles;
+import io.gossip.transport.aeron.driver.DriverStorage;
 import io.gossip.transport.aeron.driver.Pauses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,7 +38,8 @@ public final class MediaDriverMain {
         {"aeron.image.liveness.timeout", "2s"},
         {"aeron.publication.connection.timeout", "2s"},
         {"aeron.client.liveness.timeout", "5s"},
-        {"aeron.term.buffer.sparse.file", "true"},
+        {"aeron.term.buffer.sparse.file", "false"},
+        {"aeron.low.file.store.warning.threshold", "0"},
         {"aeron.counters.buffer.length", "2097152"},
     };
 
@@ -65,6 +69,7 @@ public final class MediaDriverMain {
         final AtomicBoolean isWithoutFiles = new AtomicBoolean();
         try (ShutdownSignalBarrier barrier = new ShutdownSignalBarrier();
                 MediaDriver driver = launch(barrier)) {
+            DriverStorage.allocateLossReport(driver);
             watch(new DriverFiles(Path.of(driver.aeronDirectoryName())), () -> {
                 isWithoutFiles.set(true);
                 barrier.signal();
@@ -73,6 +78,8 @@ public final class MediaDriverMain {
             barrier.await();
             // Now: it may remove them itself when it closes.
             return isWithoutFiles.get();
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot allocate the loss report; " + DriverStorage.REMEDY, e);
         }
     }
 

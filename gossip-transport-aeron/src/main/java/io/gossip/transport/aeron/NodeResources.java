@@ -8,6 +8,8 @@ import io.gossip.transport.aeron.driver.Waiter;
  * @param config the settings
  * @param packets receives the best-effort lane
  * @param messages receives the reliable lane
+ * @param tcp detects the exit of peers
+ * @param history ranks destinations when publications are scarce
  * @param waiter blocks and wakes the node's thread
  * @param counters the transport's counters
  * @param errors counts and logs errors
@@ -16,6 +18,8 @@ record NodeResources(
         AeronTransportConfig config,
         IncomingLane packets,
         IncomingLane messages,
+        ExitDetection tcp,
+        PeerHistory history,
         Waiter waiter,
         AeronCounters counters,
         ErrorLog errors) {}

@@ -8,7 +8,6 @@ import io.gossip.core.net.address.AddressResolver.ResolverTimes;
 import io.gossip.core.net.address.LinkLocalZones;
 import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.core.net.tcp.OpenSockets;
-import io.gossip.core.net.tcp.PeerWatcher;
 import io.gossip.core.net.tcp.SocketEvent;
 import io.gossip.spi.TransportException;
 import io.gossip.spi.address.BindAddress;
@@ -91,53 +90,65 @@ final class Opening {
         cleanups.push(resolver::close);
         final OpenSockets sockets = openSelector();
         cleanups.push(sockets::close);
-        final NodeResources node = new NodeResources(
-                config,
-                new IncomingLane(config, LaneTraits.bestEffort(config, client), counters, gate, resolver),
-                new IncomingLane(config, LaneTraits.reliable(config, client), counters, gate, resolver),
-                new Waiter(sockets, clock, errors),
-                counters,
-                errors);
+        final NodeResources node = resources(sockets, resolver, host);
         final DriverConnection.Source source = source();
         final DriverConnection connection = source.open();
         cleanups.push(connection::close);
         counters.increment(AeronCounter.DRIVERS_CONNECTED);
-        final ProbeListener listener = new ProbeListener(sockets, counters);
-        final AeronEndpoint endpoint = bind(connection, host, listener, node);
+        final AeronEndpoint endpoint = bind(connection, host, node);
 
         final InetSocketAddress bind = new InetSocketAddress(host, endpoint.port());
         final NodeAddress self = advertised(endpoint.port());
-        final PeerWatcher watcher = new PeerWatcher(sockets, resolver, host, ProbeListener.greeting());
-        final AeronLanes.Network network =
-                new AeronLanes.Network(bind, self, resolver, new ExitDetection(sockets, watcher, listener));
+        final AeronLanes.Network network = new AeronLanes.Network(bind, self, resolver);
         final Session session = new Session(node, self, connection, endpoint);
         lanes = new AeronLanes(node, network, session, new DriverConnector(source, errors), gate, clock);
         cleanups.clear();
         return new AeronTransport(config, self, counters, gate, lanes);
     }
 
-    /** Binds the address for UDP and, if possible, for TCP. With port 0 it looks for a port that is free for both. */
-    private AeronEndpoint bind(
-            final DriverConnection connection,
-            final InetAddress host,
-            final ProbeListener listener,
-            final NodeResources node) {
+    private NodeResources resources(final OpenSockets sockets, final AddressResolver resolver, final InetAddress host) {
+        final ExitDetection tcp = new ExitDetection(sockets, resolver, host, counters);
+        final PeerHistory history = new PeerHistory();
+        final IncomingLane.SenderListener senders = (sender, reservedValue, nowNs) -> {
+            history.onResponse(sender);
+            tcp.onAnnouncement(sender, reservedValue, nowNs);
+        };
+        return new NodeResources(
+                config,
+                new IncomingLane(config, LaneTraits.bestEffort(config, client), counters, gate, resolver, senders),
+                new IncomingLane(config, LaneTraits.reliable(config, client), counters, gate, resolver, senders),
+                tcp,
+                history,
+                new Waiter(sockets, clock, errors),
+                counters,
+                errors);
+    }
+
+    /** Binds the address for UDP and, if possible, for TCP. If both share a number and that is 0, it looks for a port that is free for both. */
+    private AeronEndpoint bind(final DriverConnection connection, final InetAddress host, final NodeResources node) {
+
         final int port = config.bind().port();
         for (int attempt = 1; ; attempt++) {
             final AeronEndpoint endpoint = new AeronEndpoint(connection, new InetSocketAddress(host, port), node);
             cleanups.push(endpoint::close);
             take(connection, endpoint, node.waiter());
             final InetSocketAddress bound = new InetSocketAddress(host, endpoint.port());
+            final int tcpPort = client.tcpPortFor(bound.getPort());
+            if (tcpPort == 0 && advertised(bound.getPort()).port() != bound.getPort()) {
+                // Behind a port mapping, a port that the system chooses cannot be reached.
+                return endpoint;
+            }
             try {
-                listener.listen(bound);
+                node.tcp().listen(bound, tcpPort);
                 return endpoint;
             } catch (final IOException e) {
-                if (port != 0 || attempt == FREE_PORT_ATTEMPTS) {
+                if (port != 0 || tcpPort != bound.getPort() || attempt == FREE_PORT_ATTEMPTS) {
                     counters.increment(AeronCounter.TCP_ERRORS);
                     errors.warn(
                             "cannot listen on TCP, so peers will detect the exit of this process only by timeout, bind="
-                                    + SourceAddresses.toNodeAddress(bound) + " cause=" + e.getMessage()
-                                    + "; free that TCP port or choose another port");
+                                    + SourceAddresses.toNodeAddress(bound) + " tcpPort=" + tcpPort + " cause="
+                                    + e.getMessage()
+                                    + "; free that TCP port or change the option tcpPort");
                     return endpoint;
                 }
                 endpoint.close();
@@ -151,7 +162,7 @@ final class Opening {
 
     private void checkEnvironment() {
         if (client.checkVersion()) {
-            AeronVersions.require(isEmbedded());
+            AeronVersions.require(isEmbedded(), errors::warn);
         }
         JvmFlags.require(isEmbedded());
         final String property = System.getProperty("aeron.threading.mode");

@@ -43,7 +43,7 @@ final class OutgoingLane {
             final int offset,
             final int length,
             final long nowNs) {
-        final OutgoingStream stream = streamOrNull(destination, address);
+        final OutgoingStream stream = streamOrNull(destination, address, nowNs);
         if (stream == null) {
             return backPressured();
         }
@@ -76,7 +76,8 @@ final class OutgoingLane {
         }
     }
 
-    private OutgoingStream streamOrNull(final NodeAddress destination, final InetSocketAddress address) {
+    private OutgoingStream streamOrNull(
+            final NodeAddress destination, final InetSocketAddress address, final long nowNs) {
         final OutgoingStream known = streams.get(destination);
         if (known != null && known.leadsTo(address)) {
             return known;
@@ -85,21 +86,20 @@ final class OutgoingLane {
             // The name has moved.
             end(known, null);
         }
-        return makeRoom() ? openOrNull(destination, address) : null;
+        return makeRoom(destination, nowNs) ? openOrNull(destination, address) : null;
     }
 
     /** @return false when all publications there may be are busy */
-    private boolean makeRoom() {
+    private boolean makeRoom(final NodeAddress destination, final long nowNs) {
         if (streams.size() < parts.config().maxPublications()) {
             return true;
         }
-        for (final OutgoingStream stream : streams.values()) {
-            if (stream.isIdle()) {
-                end(stream, null);
-                return true;
-            }
+        final OutgoingStream victim =
+                EvictionPolicy.victimOrNull(streams.values(), destination, parts.history(), nowNs);
+        if (victim != null) {
+            end(victim, null);
         }
-        return false;
+        return victim != null;
     }
 
     private OutgoingStream openOrNull(final NodeAddress destination, final InetSocketAddress address) {
@@ -121,7 +121,7 @@ final class OutgoingLane {
                 "term-length=" + parts.config().termLength() + "|mtu=" + (pieceLength + FRAME_HEADER_LENGTH);
         final Neighbour neighbour = parts.neighbours().findOrNull(destination);
         return neighbour == null
-                ? Route.overNetwork(address, parts.bind(), parts.traits(), options)
+                ? Route.overNetwork(address, parts.source(), parts.traits(), options)
                 : Route.overMemory(neighbour, parts.neighbours().wakeupOrNull(neighbour), parts.traits(), options);
     }
 
@@ -196,7 +196,7 @@ final class OutgoingLane {
             // The driver refused the publication, or its file cannot be mapped.
             parts.errors()
                     .warn("the media driver refused a publication, destination=" + stream.destination() + " cause="
-                            + e);
+                            + ErrorLog.describe(e));
             return false;
         }
     }
@@ -208,6 +208,7 @@ final class OutgoingLane {
             final OutgoingStream stream = all.next();
             if (stream.deadlineNs() <= nowNs) {
                 all.remove();
+                stream.onTimeout(nowNs);
                 discard(stream, stream.isIdle() && !stream.isStalled() ? null : AeronCounter.PUBLICATIONS_TIMED_OUT);
             } else {
                 earliestNs = Math.min(earliestNs, stream.deadlineNs());

@@ -8,6 +8,7 @@ import io.gossip.spi.Transport;
 import io.gossip.transport.aeron.message.MessageWriter;
 import java.net.InetSocketAddress;
 import java.nio.ByteOrder;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
 /**
@@ -21,12 +22,16 @@ final class OutgoingStream {
 
     /** Over memory nothing is sent to keep it, and to open one costs as much. */
     private static final int MEMORY_PATIENCE = 6;
+    /** Older versions of Aeron cannot revoke a publication. */
+    private static final boolean CAN_REVOKE = Stream.of(ExclusivePublication.class.getMethods())
+            .anyMatch(method -> method.getName().equals("revokeOnClose"));
 
     private final OutgoingParts parts;
     private final NodeAddress destination;
     private final InetSocketAddress address;
     private final int pieceLength;
     private final ByteQueue queue;
+    private final SendBatcher.Batch batch;
     private Route route;
     private long registrationId;
     private ExclusivePublication publication;
@@ -55,6 +60,7 @@ final class OutgoingStream {
         this.address = address;
         this.pieceLength = pieceLength;
         this.queue = new ByteQueue(parts.memory());
+        this.batch = parts.batcher().newBatch();
         open(route);
     }
 
@@ -87,6 +93,15 @@ final class OutgoingStream {
 
     boolean leadsTo(final InetSocketAddress wanted) {
         return address.equals(wanted);
+    }
+
+    boolean isConnected() {
+        return isConnected;
+    }
+
+    /** Returns when queued data last moved, or began to wait. */
+    long progressNs() {
+        return progressNs;
     }
 
     boolean isIdle() {
@@ -153,6 +168,7 @@ final class OutgoingStream {
 
     /** @return a position, with room behind it to be filled and committed, or one of Aeron's negative codes */
     private long claim(final int length) {
+        batch.beforeClaim(OutgoingParts.frameLength(length));
         long position = tryClaim(length);
         if (position == Publication.BACK_PRESSURED && parts.connection().isInvoked()) {
             // Only the driver moves the limit after the receiver has made room.
@@ -160,6 +176,9 @@ final class OutgoingStream {
             position = tryClaim(length);
         }
         if (position > 0) {
+            if (!isConnected) {
+                parts.history().onResponse(destination);
+            }
             isConnected = true;
             isFixed = true;
             isStalled = false;
@@ -182,9 +201,10 @@ final class OutgoingStream {
 
     /** Publishes the claimed frame, and makes sure that it does not wait for a sleeping thread. */
     private void commit() {
-        parts.claim().commit();
+        final int frameLength = OutgoingParts.frameLength(parts.claim().length());
+        parts.claim().reservedValue(parts.reservedValue()).commit();
         if (!route.isIpc()) {
-            parts.connection().invokeDriver();
+            batch.onCommit(frameLength);
         } else if (route.wakeupOrNull() != null) {
             route.wakeupOrNull().run();
         }
@@ -290,6 +310,16 @@ final class OutgoingStream {
      */
     boolean isStalled() {
         return isStalled && publication.availableWindow() <= 0;
+    }
+
+    /** Prepares the end of a stream whose deadline has passed. */
+    void onTimeout(final long nowNs) {
+        if (!isConnected) {
+            parts.history().onConnectFailed(destination, nowNs);
+        } else if (CAN_REVOKE && !route.isIpc() && publication.availableWindow() < emptyWindow) {
+            // The driver would keep the closed publication and retransmit for as long as the receiver asks.
+            publication.revokeOnClose();
+        }
     }
 
     /** Ends it; what waits is lost and counted, what Aeron has taken still leaves. */

@@ -48,18 +48,32 @@ final class ProbeListener implements ReadyListener {
         return ByteBuffer.wrap(GREETING).asReadOnlyBuffer();
     }
 
-    void listen(final InetSocketAddress address) throws IOException {
-        server = ServerSocketChannel.open(
+    /** Binds the address and returns its port. If the system chooses the port, it is not the excluded one. */
+    int listen(final InetSocketAddress address, final int excludedPort) throws IOException {
+        server = bind(address);
+        if (address.getPort() == 0 && server.socket().getLocalPort() == excludedPort) {
+            final ServerSocketChannel excluded = server;
+            try {
+                server = bind(address);
+            } finally {
+                sockets.close(excluded);
+            }
+        }
+        serverKey = sockets.registerOrNull(server, SelectionKey.OP_ACCEPT, this);
+        return server.socket().getLocalPort();
+    }
+
+    private ServerSocketChannel bind(final InetSocketAddress address) throws IOException {
+        final ServerSocketChannel channel = ServerSocketChannel.open(
                 address.getAddress() instanceof Inet4Address
                         ? StandardProtocolFamily.INET
                         : StandardProtocolFamily.INET6);
         try {
-            server.bind(address, BACKLOG);
+            return channel.bind(address, BACKLOG);
         } catch (final IOException e) {
-            sockets.close(server);
+            sockets.close(channel);
             throw e;
         }
-        serverKey = sockets.registerOrNull(server, SelectionKey.OP_ACCEPT, this);
     }
 
     @Override

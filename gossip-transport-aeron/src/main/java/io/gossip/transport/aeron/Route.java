@@ -15,16 +15,14 @@ record Route(String channel, int streamId, boolean isIpc, Runnable wakeupOrNull)
     /** Marks this transport's channels in Aeron's tools. */
     static final String ALIAS = "gossip";
 
-    /** Returns a route on which packets leave from the given local address, which may be the wildcard address. */
+    /** The longest multiple of Aeron's frame alignment that fits a path MTU of 1,280 bytes, with the headers of IPv6 and UDP. */
+    static final int SAFE_DATAGRAM_LENGTH = 1_216;
+
     static Route overNetwork(
-            final InetSocketAddress address,
-            final InetSocketAddress from,
-            final LaneTraits traits,
-            final String options) {
-        final String local = from.getAddress().isAnyLocalAddress() ? "" : "|interface=" + AeronEndpoint.text(from, 0);
+            final InetSocketAddress address, final SendSource from, final LaneTraits traits, final String options) {
         return new Route(
-                "aeron:udp?endpoint=" + AeronEndpoint.text(address, address.getPort()) + local + "|" + options
-                        + traits.channelSuffix(),
+                "aeron:udp?endpoint=" + AeronEndpoint.text(address, address.getPort()) + from.channelParameter() + "|"
+                        + options + traits.channelSuffix(),
                 traits.streamId(),
                 false,
                 null);
@@ -32,6 +30,10 @@ record Route(String channel, int streamId, boolean isIpc, Runnable wakeupOrNull)
 
     static Route overMemory(
             final Neighbour neighbour, final Runnable wakeupOrNull, final LaneTraits traits, final String options) {
-        return new Route("aeron:ipc?" + options + "|alias=" + ALIAS, traits.streamId(neighbour), true, wakeupOrNull);
+        return new Route(
+                "aeron:ipc?" + options + "|sparse=false|alias=" + ALIAS,
+                traits.streamId(neighbour),
+                true,
+                wakeupOrNull);
     }
 }

@@ -18,6 +18,8 @@ final class Session {
     private final DriverConnection connection;
     private final AeronEndpoint endpoint;
     private final DriverNeighbours neighbours;
+    private final SendBatcher batcher;
+    private final SendSource source;
     private NodeAddress self;
     private OutgoingLane packets;
     private OutgoingLane messages;
@@ -33,6 +35,8 @@ final class Session {
         this.node = node;
         this.connection = connection;
         this.endpoint = endpoint;
+        this.batcher = new SendBatcher(connection);
+        this.source = new SendSource(endpoint.bind());
         this.neighbours = node.config().driver().ipc()
                 ? DriverNeighbours.of(connection.aeron(), node.waiter()::signal)
                 : DriverNeighbours.none();
@@ -41,7 +45,7 @@ final class Session {
 
     private void sendAs(final NodeAddress address) {
         self = address;
-        final MessageWriter writer = new MessageWriter(address);
+        final MessageWriter writer = new MessageWriter(source.senderAddress(address));
         final MemoryBudget memory = new MemoryBudget(node.config().streams().memoryLength());
         packets = outgoing(node.packets().traits(), writer, memory);
         messages = outgoing(node.messages().traits(), writer, memory);
@@ -53,16 +57,19 @@ final class Session {
         return new OutgoingLane(
                 new OutgoingParts(
                         connection,
+                        batcher,
                         neighbours,
-                        endpoint.bind(),
+                        node.history(),
+                        source,
                         traits,
                         node.config().streams(),
                         writer,
+                        node.tcp().announcement(),
                         new BufferClaim(),
                         memory,
                         node.counters(),
                         node.errors()),
-                OutgoingParts.pieceLength(node.config(), writer));
+                OutgoingParts.pieceLength(traits.lane(), node.config(), writer));
     }
 
     /** Changes the advertised address. Every message contains it, so queued messages are dropped and new publications are opened. */
@@ -112,9 +119,14 @@ final class Session {
         announce();
         final boolean hasSentPackets = packets.work(nowNs);
         final boolean hasSentMessages = messages.work(nowNs);
+        flush();
         node.packets().work(nowNs);
         node.messages().work(nowNs);
         return hasMore || hasSentPackets || hasSentMessages;
+    }
+
+    void flush() {
+        batcher.flush();
     }
 
     private boolean isWaitingForDriver() {
@@ -155,6 +167,7 @@ final class Session {
     /** Removes everything that the node added to the client. Queued data is dropped and counted; published data is still sent. */
     void close() {
         try {
+            flush();
             packets.close();
             messages.close();
             neighbours.close();

@@ -1,15 +1,23 @@
 package io.gossip.transport.aeron;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NodeAddress;
+import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportException;
+import io.gossip.spi.TransportProvider;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +34,8 @@ class AeronVersionsTest {
 
     @TempDir
     private Path folder;
+
+    private final List<String> warnings = new ArrayList<>();
 
     /** Runs two nodes with the oldest version of some libraries in front of the class path, and returns what they print. */
     private String runWithOldest(final String... libraries) throws IOException {
@@ -72,22 +82,45 @@ class AeronVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.43.0", "1.52.0", "2.44.0"})
-    void shouldNameBothVersionsWhenAeronIsOutsideTheRange(final String version) {
-        final TransportException thrown =
-                assertThrows(TransportException.class, () -> AeronVersions.require(version, version, true));
+    @ValueSource(strings = {"1.43.0", "0.50.0"})
+    void shouldNameBothVersionsWhenAeronIsTooOld(final String version) {
+        final TransportException thrown = assertThrows(
+                TransportException.class, () -> AeronVersions.require(version, version, true, warnings::add));
         assertTrue(thrown.getMessage().contains("found=" + version + " supported=1.44 to 1.51"), thrown::getMessage);
     }
 
     @Test
     void shouldAcceptLibrariesThatDoNotStateTheirVersion() {
-        assertDoesNotThrow(() -> AeronVersions.require(AeronVersions.UNKNOWN, AeronVersions.UNKNOWN, true));
+        assertDoesNotThrow(
+                () -> AeronVersions.require(AeronVersions.UNKNOWN, AeronVersions.UNKNOWN, true, warnings::add));
     }
 
     @Test
     void shouldNameBothVersionsWhenClientAndDriverDiffer() {
-        final TransportException thrown =
-                assertThrows(TransportException.class, () -> AeronVersions.require("1.50.0", "1.51.0", true));
+        final TransportException thrown = assertThrows(
+                TransportException.class, () -> AeronVersions.require("1.50.0", "1.51.0", true, warnings::add));
         assertTrue(thrown.getMessage().contains("aeron-client=1.50.0 aeron-driver=1.51.0"), thrown::getMessage);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.52.0", "2.0.0"})
+    void shouldOnlyWarnOfANewerVersion(final String version) {
+        AeronVersions.require("1.51.3", "1.51.3", true, warnings::add);
+        AeronVersions.require(version, version, true, warnings::add);
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains("found=" + version + " supported=1.44 to 1.51"), warnings::toString);
+    }
+
+    @Test
+    void shouldNameBothVersionsWhenLinkageFails() {
+        final TransportProvider provider = AeronTransportProvider.reconnecting(() -> {
+            throw new NoSuchMethodError("connect");
+        });
+        final String message = assertThrows(
+                        TransportException.class,
+                        () -> provider.open(new TransportConfiguration(
+                                new NodeAddress("127.0.0.1", 0), Optional.empty(), Map.of())))
+                .getMessage();
+        assertTrue(message.contains("aeron-client=1.51.0") && message.contains("supported=1.44 to 1.51"), message);
     }
 }

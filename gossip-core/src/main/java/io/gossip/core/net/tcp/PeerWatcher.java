@@ -32,6 +32,7 @@ public final class PeerWatcher {
 
     private final OpenSockets sockets;
     private final AddressResolver resolver;
+    private final Ports ports;
     private final StandardProtocolFamily family;
     private final InetSocketAddress localOrNull;
     private final ByteBuffer greeting;
@@ -45,6 +46,27 @@ public final class PeerWatcher {
 
     private final ArrayDeque<Sign> signs = new ArrayDeque<>();
     private long earliestNs = Long.MAX_VALUE;
+
+    /** Finds the TCP ports of peers. By default a peer listens on the port of its address. */
+    public interface Ports {
+        /**
+         * {@return the peer's TCP port, or a number below 1 if none is known}
+         *
+         * @param peer the peer's address
+         * @param nowNs the current time
+         */
+        default int portOf(final NodeAddress peer, final long nowNs) {
+            return peer.port();
+        }
+
+        /**
+         * Called when the peer's port has refused a connection.
+         *
+         * @param peer the peer's address
+         * @param nowNs the current time
+         */
+        default void onRefused(final NodeAddress peer, final long nowNs) {}
+    }
 
     private enum Kind {
         ACCEPTED,
@@ -68,6 +90,17 @@ public final class PeerWatcher {
             final AddressResolver resolver,
             final InetAddress host,
             final ByteBuffer greeting) {
+        this(sockets, resolver, host, greeting, new Ports() {});
+    }
+
+    /** Creates a watcher for peers whose TCP port may differ from the port of their address. */
+    public PeerWatcher(
+            final OpenSockets sockets,
+            final AddressResolver resolver,
+            final InetAddress host,
+            final ByteBuffer greeting,
+            final Ports ports) {
+        this.ports = ports;
         this.sockets = sockets;
         this.resolver = resolver;
         this.family = host instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6;
@@ -105,9 +138,30 @@ public final class PeerWatcher {
         }
     }
 
+    /**
+     * Moves the connections to a peer to its new port, because events of the old one say nothing about the peer.
+     *
+     * @param destination the peer
+     * @param nowNs the current time
+     */
+    public void onPortChanged(final NodeAddress destination, final long nowNs) {
+        for (final ProbeConnection connection : List.copyOf(connections)) {
+            if (connection.destination().equals(destination)) {
+                close(connection);
+                if (!connection.isHeld()) {
+                    probe(destination, nowNs);
+                }
+            }
+        }
+        if (retriesNs.remove(destination) != null) {
+            earliestNs = nowNs;
+        }
+    }
+
     private void open(final NodeAddress destination, final boolean isHeld, final long nowNs) {
+        final int port = ports.portOf(destination, nowNs);
         final InetSocketAddress address =
-                destination.port() == 0 ? null : resolver.resolve(destination).address();
+                port < 1 ? null : resolver.resolve(destination).address();
         if (address == null) {
             return;
         }
@@ -119,7 +173,7 @@ public final class PeerWatcher {
                 connections.add(connection);
                 earliestNs = Math.min(earliestNs, endNs(connection));
                 // Probes are not bound: a bound port stays reserved for a minute, and there may be thousands of probes.
-                connection.begin(address, isHeld ? localOrNull : null, nowNs);
+                connection.begin(new InetSocketAddress(address.getAddress(), port), isHeld ? localOrNull : null, nowNs);
             }
         } catch (final IOException e) {
             sockets.report(SocketEvent.FAILED);
@@ -164,6 +218,7 @@ public final class PeerWatcher {
 
     void onFailed(final ProbeConnection connection, final boolean isRefusal, final long nowNs) {
         if (isRefusal) {
+            ports.onRefused(connection.destination(), nowNs);
             signs.add(new Sign(Kind.REFUSED, connection.destination(), 0));
         }
         close(connection);

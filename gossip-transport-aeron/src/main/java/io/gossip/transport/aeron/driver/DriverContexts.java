@@ -5,9 +5,12 @@ import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.protocol.NakFlyweight;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /** The configuration of an embedded media driver. Whatever is not set here follows Aeron's system properties. */
@@ -46,7 +49,7 @@ final class DriverContexts {
                 .statusMessageTimeoutNs(HeartbeatFilter.INTERVAL_NS)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
-                .termBufferSparseFile(true)
+                .termBufferSparseFile(false)
                 .counterValuesBufferLength(COUNTERS_LENGTH)
                 .conductorBufferLength(BUFFER_LENGTH + RING_TRAILER_LENGTH)
                 .toClientsBufferLength(BUFFER_LENGTH + BROADCAST_TRAILER_LENGTH)
@@ -61,6 +64,10 @@ final class DriverContexts {
                 .warnIfDirectoryExists(false);
         if (System.getProperty("aeron.shared.idle.strategy") == null) {
             context.sharedIdleStrategy(new Pauses(settings.maxParkNs()));
+        }
+        if (System.getProperty("aeron.low.file.store.warning.threshold") == null) {
+            // Aeron's default of 160 MiB is meant for terms of 16 MiB.
+            context.lowStorageWarningThreshold(0);
         }
         // The driver is given only IP addresses, so it needs no resolver thread. The setter depends on the version.
         if (!trySet(context, "asyncExecutorEnabled", boolean.class, false)) {
@@ -90,9 +97,10 @@ final class DriverContexts {
         return thread;
     }
 
-    /** A send socket that drops surplus heartbeats. */
+    /** A send socket that drops surplus heartbeats and NAKs. */
     private static final class FilteringEndpoint extends SendChannelEndpoint {
         private final HeartbeatFilter filter = new HeartbeatFilter();
+        private final RetransmitBackoff backoff = new RetransmitBackoff();
         private final NanoClock clock;
 
         FilteringEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
@@ -106,8 +114,23 @@ final class DriverContexts {
         }
 
         @Override
+        public void onNakMessage(
+                final NakFlyweight nak, final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
+            if (backoff.shouldRetransmit(nak.sessionId(), nak.termId(), nak.termOffset(), clock.nanoTime())) {
+                super.onNakMessage(nak, buffer, length, source);
+            }
+        }
+
+        @Override
+        public void registerForSend(final NetworkPublication publication) {
+            super.registerForSend(publication);
+            backoff.add(publication.sessionId());
+        }
+
+        @Override
         public void unregisterForSend(final NetworkPublication publication) {
             super.unregisterForSend(publication);
+            backoff.remove(publication.sessionId());
             filter.remove(publication.sessionId(), publication.streamId());
         }
     }

@@ -1,7 +1,7 @@
 package io.gossip.transport.aeron.driver;
 
+import io.aeron.driver.Configuration;
 import io.aeron.driver.CongestionControlSupplier;
-import io.aeron.driver.DefaultCongestionControlSupplier;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
@@ -54,11 +54,11 @@ final class DriverInvoker {
                         }
                     }
                 });
-        final CongestionControlSupplier standard = new DefaultCongestionControlSupplier();
+        final CongestionControlSupplier configured = Configuration.congestionControlSupplier();
         context.congestControlSupplier(
                 (id, channel, stream, session, termLength, mtu, control, source, clock, driverContext, counters) ->
                         new ImageObserver(
-                                standard.newInstance(
+                                configured.newInstance(
                                         id,
                                         channel,
                                         stream,

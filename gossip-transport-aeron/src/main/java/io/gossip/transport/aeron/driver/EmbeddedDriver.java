@@ -46,6 +46,7 @@ final class EmbeddedDriver {
         try {
             // The driver recreates its directory, so the permissions can only be set now. It holds no packet yet.
             directory.closeToOthers();
+            DriverStorage.allocateLossReport(driver);
         } catch (final IOException e) {
             driver.close();
             throw e;
@@ -76,12 +77,16 @@ final class EmbeddedDriver {
 
     private static EmbeddedDriver launch(final DriverSettings settings) {
         DriverDirectory.sweep(settings.parent());
+        DriverStorage.requireSpace(settings.parent());
         DriverDirectory directory = null;
         EmbeddedDriver launched = null;
         try {
             directory = DriverDirectory.take(settings.parent());
             launched = new EmbeddedDriver(settings, directory);
             return launched;
+        } catch (final InternalError e) {
+            // A mapped page could not be allocated: the space was taken after the check.
+            throw DriverStorage.outOfSpace(settings.parent(), e);
         } catch (final IOException | RuntimeException e) {
             throw new TransportException(
                     "the media driver does not start, embeddedDirectory=" + settings.parent() + " cause=" + e, e);

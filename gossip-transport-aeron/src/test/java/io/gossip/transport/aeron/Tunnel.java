@@ -1,0 +1,67 @@
+package io.gossip.transport.aeron;
+
+import io.gossip.NodeAddress;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+
+/** Relays datagrams between one sender and one receiver on the test's thread, and silently drops long ones. */
+final class Tunnel implements AutoCloseable {
+    /** Frames that control a stream are not longer than this. */
+    private static final int MAX_CONTROL_LENGTH = 64;
+
+    private final DatagramChannel channel = DatagramChannel.open();
+    private final ByteBuffer datagram = ByteBuffer.allocate(8_192);
+    private final InetSocketAddress receiver;
+    private final int maxLength;
+    private SocketAddress sender;
+    private int dataDatagrams;
+    private int dropped;
+
+    Tunnel(final NodeAddress receiver, final int maxLength) throws IOException {
+        this.receiver = new InetSocketAddress(receiver.host(), receiver.port());
+        this.maxLength = maxLength;
+        channel.bind(new InetSocketAddress(receiver.host(), 0)).configureBlocking(false);
+    }
+
+    NodeAddress entrance() {
+        return new NodeAddress(receiver.getHostString(), channel.socket().getLocalPort());
+    }
+
+    void relay() {
+        try {
+            for (SocketAddress from = channel.receive(datagram.clear());
+                    from != null;
+                    from = channel.receive(datagram.clear())) {
+                datagram.flip();
+                if (from.equals(receiver)) {
+                    channel.send(datagram, sender);
+                } else if (datagram.remaining() > maxLength) {
+                    dropped++;
+                } else {
+                    sender = from;
+                    dataDatagrams += datagram.remaining() > MAX_CONTROL_LENGTH ? 1 : 0;
+                    channel.send(datagram, receiver);
+                }
+            }
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    int dataDatagrams() {
+        return dataDatagrams;
+    }
+
+    int dropped() {
+        return dropped;
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+}
