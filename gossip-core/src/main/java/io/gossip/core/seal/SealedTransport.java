@@ -119,7 +119,7 @@ public final class SealedTransport extends TransportLayer {
 
     @Override
     public int envelopeLength() {
-        return Envelope.ADDRESSED_OVERHEAD;
+        return Envelope.ADDRESSED_OVERHEAD + inner().envelopeLength();
     }
 
     @Override

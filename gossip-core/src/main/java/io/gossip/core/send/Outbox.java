@@ -26,6 +26,8 @@ public final class Outbox {
 
     /** With IPv6 and UDP headers this stays below 1,280 bytes, which every path carries (RFC 8899). */
     private static final int SHORT_PACKET_LENGTH = 1_200;
+    /** The UDP payload of such a path, which also has to hold the transport's envelope. */
+    private static final int SHORT_DATAGRAM_LENGTH = 1_232;
 
     /** The headers and fields of a datagram that carries a fragment. */
     private static final int FRAGMENT_OVERHEAD = 48;
@@ -38,6 +40,7 @@ public final class Outbox {
     private final int packetLimit;
     private final int bulkLimit;
     private final int minimumBulk;
+    private final int shortPacketLength;
     private final int fragmentLength;
     private final int envelopeLength;
     private final Transport transport;
@@ -78,8 +81,13 @@ public final class Outbox {
         this.bulkLimit = Math.min(transport.maxReliableLength(), Math.max(MAX_BULK_LENGTH, minimumBulk));
         this.minimumBulk = Math.min(bulkLimit, minimumBulk);
         this.maxPacketLength = packetLimit;
-        this.fragmentLength = Math.min(PartAssembly.PART_LENGTH, packetLimit - FRAGMENT_OVERHEAD);
         this.envelopeLength = transport.envelopeLength();
+        this.shortPacketLength = Math.min(
+                packetLimit,
+                Math.min(
+                        SHORT_PACKET_LENGTH,
+                        Math.max(SHORT_PACKET_LENGTH / 2, SHORT_DATAGRAM_LENGTH - envelopeLength)));
+        this.fragmentLength = Math.min(PartAssembly.PART_LENGTH, shortPacketLength - FRAGMENT_OVERHEAD);
         this.flow = new FlowControl(limits, packetLimit, minimumBulk, mayGrow, counters);
         this.packet = new PacketEncoder(clusterHash, senderHash, packetLimit);
         this.bulk = new PacketEncoder(clusterHash, senderHash, bulkLimit, bulkRoom);
@@ -130,9 +138,9 @@ public final class Outbox {
         return packet.begin(packetLimit);
     }
 
-    /** Limits datagrams to {@value #SHORT_PACKET_LENGTH} bytes, or lifts that limit. */
+    /** Limits datagrams to a length that every path carries, or lifts that limit. */
     public void shorten(final boolean isShort) {
-        maxPacketLength = isShort ? Math.min(packetLimit, SHORT_PACKET_LENGTH) : packetLimit;
+        maxPacketLength = isShort ? shortPacketLength : packetLimit;
     }
 
     /** {@return the length limit of a {@link #packet}} */

@@ -14,6 +14,7 @@ import io.gossip.core.flow.SendLimits;
 import io.gossip.core.wire.PacketRoom;
 import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
+import io.gossip.spi.TransportLayer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -121,5 +122,26 @@ class OutboxTest {
             assertTrue(outbox.currentBulk().tryNack(i));
         }
         outbox.send(Lane.RELIABLE, Cluster.address(1));
+    }
+
+    @Test
+    void shouldLeaveRoomForTheEnvelopeInShortenedPackets() {
+        final Transport enveloped = new TransportLayer(transport) {
+            @Override
+            public int envelopeLength() {
+                return 100;
+            }
+        };
+        final Outbox narrow = new Outbox(
+                Cluster.HASH.clusterHash(),
+                Cluster.hash(0),
+                100_000,
+                PacketRoom.own(),
+                BUDGETS,
+                () -> false,
+                enveloped,
+                counters);
+        narrow.shorten(true);
+        assertEquals(1_132, narrow.maxPacketLength());
     }
 }

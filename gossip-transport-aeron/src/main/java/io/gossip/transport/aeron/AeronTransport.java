@@ -1,5 +1,7 @@
 package io.gossip.transport.aeron;
 
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Arguments;
@@ -9,6 +11,7 @@ import io.gossip.spi.SignHandler;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportException;
 import io.gossip.transport.aeron.driver.OwnedClient;
+import io.gossip.transport.aeron.message.MessageWriter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -100,6 +103,14 @@ public final class AeronTransport implements Transport {
     @Override
     public int maxReliableLength() {
         return maxReliableLength;
+    }
+
+    /** {@return the length of the headers of a frame, and its average padding} */
+    @Override
+    public int envelopeLength() {
+        return DataHeaderFlyweight.HEADER_LENGTH
+                + new MessageWriter(localAddress).wholeHeaderLength()
+                + FrameDescriptor.FRAME_ALIGNMENT / 2;
     }
 
     /** {@return what was sent, received, refused and lost so far; any thread, also after close} */

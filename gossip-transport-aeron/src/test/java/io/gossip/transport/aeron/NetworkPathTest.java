@@ -235,4 +235,15 @@ class NetworkPathTest {
                     id, channel, stream, session, termLength, mtu, control, source, clock, context, counters);
         }
     }
+
+    @Test
+    void shouldDeclareAnEnvelopeThatLetsAShortenedPacketPassATunnel() throws IOException {
+        connectThroughTunnel(Lane.BEST_EFFORT, TUNNEL_LENGTH);
+        a.send(
+                Lane.BEST_EFFORT,
+                tunnel.entrance(),
+                new byte[TUNNEL_LENGTH - a.transport().envelopeLength()]);
+        relayUntil(() -> b.received().size() + tunnel.dropped() == 2);
+        assertEquals(0, tunnel.dropped());
+    }
 }
