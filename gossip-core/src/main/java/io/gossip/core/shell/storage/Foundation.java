@@ -27,6 +27,8 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
     public static Foundation lay(
             final GossiperConfiguration configuration, final String zone, final Surroundings surroundings) {
         final Optional<Path> directory = configuration.durableDirectory();
+        warnOfTilde("durableDirectory", directory);
+        warnOfTilde("countersFile", configuration.countersFile());
         if (directory.isPresent()) {
             return onDisk(directory.get(), configuration, zone, surroundings);
         }
@@ -38,6 +40,17 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
                 surroundings.wallClock());
         sayZone(memory, zone);
         return new Foundation(memory, Optional.empty());
+    }
+
+    /** Only a shell expands a tilde. The path is used as it is, because the directory may already hold data. */
+    private static void warnOfTilde(final String setting, final Optional<Path> path) {
+        if (path.isPresent() && path.get().toString().startsWith("~")) {
+            System.getLogger("io.gossip")
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "a leading ~ is not expanded to the home directory, " + setting + "='" + path.get()
+                                    + "' absolutePath='" + path.get().toAbsolutePath() + "'; use an absolute path");
+        }
     }
 
     /** In the node's own record, which all members have. What an earlier process said there goes. */
