@@ -4,6 +4,7 @@ import io.gossip.CountersFileException;
 import io.gossip.NodeId;
 import io.gossip.spi.file.Uninterrupted;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -30,7 +31,8 @@ import java.util.Queue;
  *   <li>All its bytes are written before it is used, so a disk that is full is an error of {@link #create}.
  *   <li>The file of a running process is never replaced, nor is one that is no counters file; that of a dead one is. Where the process
  *       is not found and that tells nothing, as between containers, it counts as running for as long as it goes on copying.
- *   <li>A copy makes no system call and does not throw: where somebody cuts the file off or the disk fails under it, copying ends.
+ *   <li>A copy does not throw, and makes no system call if the file is {@linkplain FileImage mapped}:
+ *       where somebody cuts the file off or the disk fails under it, copying ends.
  * </ol>
  *
  * The memory it is mapped to goes when the garbage collector finds this object gone: the JDK offers no other way that cannot crash a
@@ -49,6 +51,7 @@ public final class CountersFile implements AutoCloseable {
 
     private final Path path;
     private final Object identity;
+    private final FileImage image;
     private final ByteBuffer file;
     private final Map<String, Integer> records = new HashMap<>();
     private final Queue<Integer> over = new ArrayDeque<>();
@@ -56,10 +59,11 @@ public final class CountersFile implements AutoCloseable {
     private boolean isOver;
     private boolean isClosed;
 
-    private CountersFile(final Path path, final Object identity, final ByteBuffer file) {
+    private CountersFile(final Path path, final Object identity, final FileImage image) {
         this.path = path;
         this.identity = identity;
-        this.file = file;
+        this.image = image;
+        this.file = image.buffer();
     }
 
     /**
@@ -79,7 +83,7 @@ public final class CountersFile implements AutoCloseable {
         try {
             Files.createDirectories(target.getParent());
             try {
-                final ByteBuffer file = Uninterrupted.call(() -> map(draft, header(node, owner, nowMs)));
+                final FileImage file = Uninterrupted.call(() -> write(draft, target, header(node, owner, nowMs)));
                 final Object identity = identityOf(draft);
                 Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
                 return new CountersFile(target, identity, file);
@@ -112,15 +116,14 @@ public final class CountersFile implements AutoCloseable {
     }
 
     /** Writes all of it, zeros too: a file that is only made long has no room on disk yet, and mapped memory cannot say so. */
-    private static ByteBuffer map(final Path draft, final ByteBuffer content) throws IOException {
+    private static FileImage write(final Path draft, final Path target, final ByteBuffer content) throws IOException {
         Files.deleteIfExists(draft);
         try (FileChannel channel = FileChannel.open(
                 draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             while (content.hasRemaining()) {
                 channel.write(content);
             }
-            return channel.map(FileChannel.MapMode.READ_WRITE, 0, content.capacity())
-                    .order(ByteOrder.nativeOrder());
+            return FileImage.of(channel, content, target);
         }
     }
 
@@ -146,8 +149,8 @@ public final class CountersFile implements AutoCloseable {
         }
         try {
             writeAndThrowFaults(write);
-        } catch (final InternalError e) {
-            // What the JVM makes of a page that is gone.
+        } catch (final InternalError | UncheckedIOException e) {
+            // The JVM throws the former for a mapped page that is gone.
             isOver = true;
         }
         return !isOver;
@@ -178,6 +181,8 @@ public final class CountersFile implements AutoCloseable {
         // Last: who sees the state sees all of the record.
         CountersFileDescriptor.setIntRelease(
                 file, record + CountersFileDescriptor.STATE_OFFSET, CountersFileDescriptor.STATE_USED);
+        image.publish(valueOffset(index), Long.BYTES);
+        image.publish(record, CountersFileDescriptor.METADATA_RECORD_LENGTH);
         records.put(label, index);
     }
 
@@ -209,6 +214,8 @@ public final class CountersFile implements AutoCloseable {
         // Last, so that their places are not taken before the next copy: somebody may be reading them.
         records.entrySet().removeIf(known -> !counters.containsKey(known.getKey()) && end(known.getValue()));
         CountersFileDescriptor.setRelease(file, CountersFileDescriptor.HEARTBEAT_OFFSET, heartbeatMs);
+        image.publish(valueOffset(0), count * CountersFileDescriptor.VALUE_RECORD_LENGTH);
+        image.publish(CountersFileDescriptor.HEARTBEAT_OFFSET, Long.BYTES);
     }
 
     private void copy(final String label, final long value) {
@@ -222,6 +229,7 @@ public final class CountersFile implements AutoCloseable {
     private boolean end(final int index) {
         CountersFileDescriptor.setIntRelease(
                 file, metadataOffset(index) + CountersFileDescriptor.STATE_OFFSET, CountersFileDescriptor.STATE_OVER);
+        image.publish(metadataOffset(index) + CountersFileDescriptor.STATE_OFFSET, Integer.BYTES);
         return over.add(index);
     }
 
@@ -232,6 +240,7 @@ public final class CountersFile implements AutoCloseable {
         if (!isClosed) {
             isClosed = true;
             try {
+                image.close();
                 if (Objects.equals(identityOf(path), identity)) {
                     Files.delete(path);
                 }

@@ -4,6 +4,7 @@ import io.gossip.CountersFileException;
 import io.gossip.NodeId;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.file.Uninterrupted;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -27,6 +28,8 @@ public record CountersReading(NodeId node, FileOwner process, long startMs, long
 
     /** A node copies every one to two seconds. */
     private static final long FRESH_MS = 3_000;
+
+    private static final int MAX_READS = 8;
 
     /**
      * One counter.
@@ -53,7 +56,7 @@ public record CountersReading(NodeId node, FileOwner process, long startMs, long
     public static CountersReading read(final Path path) {
         Arguments.notNull(path, "path");
         try {
-            return read(Uninterrupted.call(() -> map(path)), path);
+            return read(Uninterrupted.call(() -> load(path)), path);
         } catch (final IOException e) {
             throw new CountersFileException("counters file cannot be read, path='" + path + "' cause=" + e, e);
         } catch (final InternalError e) {
@@ -61,14 +64,36 @@ public record CountersReading(NodeId node, FileOwner process, long startMs, long
         }
     }
 
-    /** Not read: only so is each value certainly whole. */
-    private static ByteBuffer map(final Path path) throws IOException {
+    /** Only a mapping guarantees whole values, but on Windows it would keep the file from being deleted or replaced. */
+    private static ByteBuffer load(final Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             final long length = channel.size();
             if (length != CountersFileDescriptor.fileLength()) {
                 throw new CountersFileException("not a counters file, path='" + path + "' length=" + length);
             }
-            return channel.map(FileChannel.MapMode.READ_ONLY, 0, length).order(ByteOrder.nativeOrder());
+            return FileImage.isMappable(path)
+                    ? channel.map(FileChannel.MapMode.READ_ONLY, 0, length).order(ByteOrder.nativeOrder())
+                    : readUntilStable(channel);
+        }
+    }
+
+    /** A read may overlap a write. Writes are a second apart, so two reads soon agree. */
+    private static ByteBuffer readUntilStable(final FileChannel channel) throws IOException {
+        ByteBuffer previous = null;
+        for (int reads = 1; ; reads++) {
+            final ByteBuffer current = ByteBuffer.allocate(CountersFileDescriptor.fileLength());
+            while (current.hasRemaining()) {
+                if (channel.read(current, current.position()) < 0) {
+                    throw new EOFException("the file was truncated");
+                }
+            }
+            if (current.flip().equals(previous) || reads == MAX_READS) {
+                // Ordered access needs a direct buffer.
+                return ByteBuffer.allocateDirect(current.capacity())
+                        .order(ByteOrder.nativeOrder())
+                        .put(current);
+            }
+            previous = current;
         }
     }
 
