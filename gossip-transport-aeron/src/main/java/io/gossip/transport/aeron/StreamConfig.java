@@ -10,7 +10,8 @@ import java.time.Duration;
  * @param termLength the length of each of a publication's three term buffers, a power of two. Larger terms raise the throughput of
  *     links with long round trips, and take memory at both ends. <p>64 KiB to 16 MiB. At most half of it is in flight
  * @param maxPublications the limit on publications of each lane. A limit below the number of peers in use adds some milliseconds
- *     whenever a publication is reopened. <p>1 to 65,536. At the limit, the least recently used idle publication is closed
+ *     whenever a publication is reopened. <p>1 to 65,536. At the limit, a publication that does not connect is closed, or else the least
+ *     recently used idle one
  * @param queueLength the limit on bytes queued for one peer. <p>{@code maxReliableLength} to 1 GiB
  * @param memoryLength the limit on bytes in all send queues together. The partly received messages of each lane have a separate limit
  *     of the same size. <p>4 times {@code queueLength} to 16 GiB
