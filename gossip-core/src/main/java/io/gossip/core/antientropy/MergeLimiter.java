@@ -5,60 +5,59 @@ import io.gossip.store.MergeOutcome;
 import io.gossip.store.OwnerStore;
 
 /**
- * Whose records the packet that is being read has changed so far. Each change takes as long as the record is long, and a
- * packet has room for thousands of chunks of one key: without a limit the time would grow with both. Nodes send one chunk of
- * an owner in a packet, so this is for those that do something else.
+ * Limits how often one packet can change a record. Most merges append, but a chunk that is empty or ends below its {@code toVersion}
+ * rebuilds the record, and a packet can hold thousands. A well-behaved node sends one chunk per owner and packet.
  *
- * <p>Of two owners with one place the later one is known, so a record may be changed once more for each other one that has
- * its place. Who sends cannot choose such owners: places are by a secret. Protocol thread only.
+ * <p>The changed owners are kept in a direct-mapped table, so each collision permits one more change. A sender cannot provoke
+ * collisions, because the hash is seeded with a secret. Protocol thread only.
  */
 public final class MergeLimiter {
-    /** As many changes as a datagram has room for are not looked at. */
+    /** Number of changes before the limit applies, about as many as fit into a datagram. */
     public static final int FREE = 16;
 
-    private static final int PLACES = 1 << 12;
+    private static final int SLOTS = 1 << 12;
 
     private final OwnerStore store;
     private int changes;
-    // Null but in a packet with so many.
-    private long[] places;
+    // Allocated only for a packet with that many changes.
+    private long[] slots;
 
-    /** @param store what the packet changes */
+    /** Creates a limiter for merges into the given store. */
     public MergeLimiter(final OwnerStore store) {
         this.store = store;
     }
 
-    /** None has been changed yet. */
+    /** Resets the state for a new packet. */
     public void beginPacket() {
         changes = 0;
-        if (places != null) {
-            places = null;
+        if (slots != null) {
+            slots = null;
         }
     }
 
-    /** Whether the packet has changed the owner's record already, after {@value #FREE} changes of any. */
+    /** Returns whether the packet has already changed the owner's record since the limit began to apply. */
     public boolean contains(final long ownerHash) {
-        return places != null && ownerHash != KeyedHash.NOBODY && places[placeOf(ownerHash)] == ownerHash;
+        return slots != null && ownerHash != KeyedHash.NOBODY && slots[slotOf(ownerHash)] == ownerHash;
     }
 
-    private int placeOf(final long ownerHash) {
-        return (int) store.hash().mix(ownerHash, store.indexSeed(), 0, 0) & PLACES - 1;
+    private int slotOf(final long ownerHash) {
+        return (int) store.hash().mix(ownerHash, store.indexSeed(), 0, 0) & SLOTS - 1;
     }
 
-    /** Notes what came of a chunk, if that may have taken as long as the owner's record is long. */
+    /** Records a merge if its cost may have been proportional to the size of the record. */
     public void add(final long ownerHash, final MergeOutcome outcome) {
-        final boolean isLong =
+        final boolean isExpensive =
                 switch (outcome) {
                     case PUBLISHED, STAGED -> true;
-                    case REFUSED -> store.replica().owner(ownerHash) != null; // else it was not even looked through
+                    case REFUSED -> store.replica().owner(ownerHash) != null; // an unknown owner's chunk is not scanned
                     default -> false;
                 };
-        if (!isLong || ++changes < FREE) {
+        if (!isExpensive || ++changes < FREE) {
             return;
         }
-        if (places == null) {
-            places = new long[PLACES];
+        if (slots == null) {
+            slots = new long[SLOTS];
         }
-        places[placeOf(ownerHash)] = ownerHash;
+        slots[slotOf(ownerHash)] = ownerHash;
     }
 }

@@ -2,9 +2,9 @@ package io.gossip.core.antientropy;
 
 import io.gossip.core.membership.Member;
 
-/** Hears of peers that answer probes, and to or from which records do not get. Protocol thread only. */
+/** Receives symptoms of a faulty path: a peer answers probes, but records do not get through. Protocol thread only. */
 public interface PathDoubts {
-    /** Does not mind. */
+    /** Ignores all symptoms. */
     PathDoubts NONE = new PathDoubts() {
         @Override
         public void onLate(final Member peer, final long nowNs) {}
@@ -16,10 +16,10 @@ public interface PathDoubts {
         public void onFragmented(final Member peer, final long nowNs) {}
     };
 
-    /** Something has been missing here for long, and the peer is one of those who were asked. */
+    /** Called when a transfer from or to the peer is overdue. */
     void onLate(Member peer, long nowNs);
 
-    /** The peer asks again and again for what it was sent. */
+    /** Called when the peer keeps requesting data that it has already been sent. */
     void onAskedInVain(Member peer, long nowNs);
 
     /** A large value was exchanged with the peer in fragments, which also pass a path that would drop a larger record. */

@@ -14,39 +14,37 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Clears up what runs further ahead of its owner than is believed of others (rule J of docs/merge.md): an owner of whom little
- * is known here, since this node is new or was cut off, may have written for days. Its chunks are kept, the owner is pinged, and
- * with the ack, which says how far it has come, they are merged.
+ * Verifies with the owner a version that is implausibly far ahead (rule J of docs/merge.md). Such a jump is legitimate if this node
+ * is new or was partitioned. The chunks are buffered, the owner is pinged, and they are merged if the version in its ack confirms
+ * them.
  *
- * <p>Invariants: nothing is merged that the owner has not borne out, unless it is gone and cannot be asked. Whoever tells lies of
- * an owner brings about one question here, and no other for {@value #QUIET_TICKS} ticks. What is kept is bounded in bytes, and
- * what is asked by the byte budget. Protocol thread only.
+ * <p>Unconfirmed chunks are merged only if the owner is no longer present. A forged version causes one ping, and no other for
+ * {@value #QUIET_TICKS} ticks. The buffer is bounded, and the pings are subject to flow control. Protocol thread only.
  */
 public final class VersionJumpVerifier implements TimedTask {
-    /** After an owner has not borne out what was said of it. It has told how far it is, so what is true needs no question. */
+    /** The pause after an owner has disproved a version. Its true version is then known, so genuine chunks need no ping. */
     private static final int QUIET_TICKS = 50;
-    /** Owners that are asked at a time; others wait for their turn. */
-    private static final int MAX_ASKED = 256;
-    /** Of all chunks that are kept: a newcomer is sent the records of a thousand owners at once. */
+    /** Maximum number of concurrent pings. */
+    private static final int MAX_PINGS = 256;
+    /** The total buffer size. A new node may receive the records of a thousand owners at once. */
     private static final int MAX_KEPT_BYTES = 1 << 20;
-    /** What a chunk, or an entry of it, takes beside keys and values, about. */
+    /** Approximate memory per chunk and per entry, excluding keys and values. */
     private static final int OVERHEAD = 128;
 
     private final AntiEntropyParts parts;
     private final Pinger pinger;
     private final Pulls pulls;
     private final long tickNs;
-    private final CrowdMap<Doubt> open = new CrowdMap<>();
-    private final Deque<Doubt> waiting = new ArrayDeque<>();
-    private int asked;
+    private final CrowdMap<Verification> open = new CrowdMap<>();
+    private final Deque<Verification> waiting = new ArrayDeque<>();
+    private int pingsInFlight;
     private long keptBytes;
     private long nextNs = NEVER;
 
     /**
-     * @param parts the rest of the node this works with
-     * @param pinger asks
-     * @param pulls where owners go of whom not all could be kept
-     * @param tickNs unit of all pauses
+     * Creates a verifier.
+     *
+     * @param pulls fetches the chunks that did not fit into the buffer
      */
     public VersionJumpVerifier(
             final AntiEntropyParts parts, final Pinger pinger, final Pulls pulls, final long tickNs) {
@@ -56,61 +54,57 @@ public final class VersionJumpVerifier implements TimedTask {
         this.tickNs = tickNs;
     }
 
-    /**
-     * A member sent a chunk that was refused.
-     *
-     * @param chunk as it was merged
-     * @param nowNs the present
-     * @return whether its owner decides; if not, it stays refused
-     */
+    /** Handles a member's chunk that the replica has refused. Returns true if it is being verified or was merged after all. */
     public boolean tryClear(final ChunkSource chunk, final long nowNs) {
         final Member owner = parts.replica().isDoubted(chunk) ? parts.table().find(chunk.ownerHash()) : null;
         if (owner == null) {
             return false;
         }
         if (!owner.isPresent()) {
-            return tryBelieve(owner, chunk);
+            return tryTrust(owner, chunk);
         }
-        Doubt doubt = open.get(owner.hash());
-        if (doubt == null) {
-            doubt = new Doubt(owner.hash(), nowNs);
-            open.put(owner.hash(), doubt);
-            waiting.addLast(doubt);
+        Verification verification = open.get(owner.hash());
+        if (verification == null) {
+            verification = new Verification(owner.hash(), nowNs);
+            open.put(owner.hash(), verification);
+            waiting.addLast(verification);
         }
-        if (doubt.isDenied) {
+        if (verification.isDisproved) {
             return false;
         }
-        doubt.keep(chunk);
-        ask(nowNs);
+        verification.keep(chunk);
+        sendPings(nowNs);
         nextNs = Math.min(nextNs, nowNs + tickNs);
         return true;
     }
 
     /**
-     * The word of those who knew it has to do. Not for another life than the one that it was a member in: counters that run
-     * ahead would be lost to the owner, should it come back, while a version that it never reached ends with its next life.
+     * Trusts a chunk of an absent owner, but only for its last known generation. A forged version ends with that generation, whereas
+     * a forged generation counter would affect the owner when it returns.
      */
-    private boolean tryBelieve(final Member owner, final ChunkSource chunk) {
-        final boolean isLastLife = owner.incarnation().generation().counter() == chunk.counter()
+    private boolean tryTrust(final Member owner, final ChunkSource chunk) {
+        final boolean isLastGeneration = owner.incarnation().generation().counter() == chunk.counter()
                 && owner.incarnation().generation().nonce() == chunk.nonce();
-        if (isLastLife) {
+        if (isLastGeneration) {
             parts.replica().heard(owner.id(), chunk.counter(), chunk.nonce(), chunk.targetVersion());
             parts.replica().merge(chunk);
         }
-        return isLastLife;
+        return isLastGeneration;
     }
 
-    private void ask(final long nowNs) {
-        while (asked < MAX_ASKED && !waiting.isEmpty() && parts.outbox().flow().allows(TrafficClass.REPAIR)) {
-            final Doubt next = waiting.removeFirst();
+    private void sendPings(final long nowNs) {
+        while (pingsInFlight < MAX_PINGS
+                && !waiting.isEmpty()
+                && parts.outbox().flow().allows(TrafficClass.REPAIR)) {
+            final Verification next = waiting.removeFirst();
             final Member owner = parts.table().find(next.ownerHash);
             if (owner == null) {
                 next.end();
                 continue;
             }
-            asked++;
-            // Whoever listens there: one who is asked by name, and does not know this node yet, wants to be introduced
-            // first.
+            pingsInFlight++;
+            // Name no target: an owner that does not know this node yet would ask for an introduction before it
+            // answers.
             pinger.ping(KeyedHash.NOBODY, owner.address(), next, nowNs);
         }
     }
@@ -122,22 +116,24 @@ public final class VersionJumpVerifier implements TimedTask {
 
     @Override
     public void run(final long nowNs) {
-        open.values().removeIf(doubt -> doubt.isDenied && nowNs - doubt.sinceNs >= QUIET_TICKS * tickNs);
-        ask(nowNs);
+        open.values()
+                .removeIf(verification ->
+                        verification.isDisproved && nowNs - verification.sinceNs >= QUIET_TICKS * tickNs);
+        sendPings(nowNs);
         nextNs = open.isEmpty() ? NEVER : nowNs + tickNs;
     }
 
-    /** What is said of one owner, and its answer. */
-    private final class Doubt implements Pinger.Listener {
-        /** It may be forgotten before it answers. */
+    /** The buffered chunks of one owner that await its ack. */
+    private final class Verification implements Pinger.Listener {
+        /** A hash rather than a member, because the owner may be removed before it answers. */
         private final long ownerHash;
 
         private final long sinceNs;
         private final Deque<ChunkBuffer> chunks = new ArrayDeque<>();
         private boolean isAllKept = true;
-        private boolean isDenied;
+        private boolean isDisproved;
 
-        Doubt(final long ownerHash, final long sinceNs) {
+        Verification(final long ownerHash, final long sinceNs) {
             this.ownerHash = ownerHash;
             this.sinceNs = sinceNs;
         }
@@ -157,14 +153,14 @@ public final class VersionJumpVerifier implements TimedTask {
             return chunk.byteCount() + (1L + chunk.entryCount()) * OVERHEAD;
         }
 
-        /** Its word has been taken already, as that of every ack. */
+        /** The replica has already recorded the version from the ack. */
         @Override
         public void onAnswer(final long roundTripNs) {
-            asked--;
+            pingsInFlight--;
             boolean isMissing = !isAllKept;
             for (final ChunkBuffer chunk : chunks) {
                 final MergeOutcome outcome = parts.replica().merge(chunk);
-                isDenied |= outcome == MergeOutcome.REFUSED;
+                isDisproved |= outcome == MergeOutcome.REFUSED;
                 isMissing |= outcome == MergeOutcome.PULL;
             }
             if (isMissing && parts.table().find(ownerHash) != null) {
@@ -175,7 +171,7 @@ public final class VersionJumpVerifier implements TimedTask {
 
         @Override
         public void onFailure(final String fact) {
-            asked--;
+            pingsInFlight--;
             end();
         }
 
@@ -189,7 +185,7 @@ public final class VersionJumpVerifier implements TimedTask {
                 keptBytes -= length(chunk);
             }
             chunks.clear();
-            if (isDenied) {
+            if (isDisproved) {
                 parts.outbox().counters().incrementRelease(NodeCounter.CHUNKS_REFUSED);
             } else {
                 open.remove(ownerHash);

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** How reaching each address stands: who is there, and if nobody is, why. Protocol thread only. */
+/** Derives the {@link ContactState} of a seed or other contact address from join replies and the member table. Protocol thread only. */
 final class ContactStates {
     private final Contacts contacts;
     private final LocalIdentity self;
@@ -23,17 +23,17 @@ final class ContactStates {
         this.table = table;
     }
 
-    /** @return whether there is nobody to look for there */
+    /** Returns whether the contact needs no further join attempts. */
     boolean isSatisfied(final Contact contact) {
         return isAnswered(contact) || areAllFound(contact.behind);
     }
 
-    /** Whether a member that is present answered, or is there by its own word. */
+    /** Returns whether a present member has replied from the address or advertises it. */
     private boolean isAnswered(final Contact contact) {
         return table.findPresent(contact.answeredBy) != null || isTaken(contact);
     }
 
-    /** Whether there is a member wherever a name leads, this node itself included. */
+    /** Returns whether every resolved address belongs to a member or to this node. */
     private boolean areAllFound(final List<NodeAddress> behind) {
         for (final NodeAddress address : behind) {
             final ContactState state = of(address);
@@ -44,7 +44,7 @@ final class ContactStates {
         return !behind.isEmpty();
     }
 
-    /** @return whether a present member is there by its own word */
+    /** Returns whether a present member advertises the address. */
     boolean isTaken(final Contact contact) {
         if (!contact.isSought) {
             seekMembers();
@@ -53,7 +53,7 @@ final class ContactStates {
         return there != null && there.address().equals(contact.address);
     }
 
-    /** Goes through all members, once for all contacts that are new: after a partition there are as many as members. Who comes later is told. */
+    /** Matches all new contacts against the members in one pass, because a partition creates a contact per member. */
     private void seekMembers() {
         final Map<NodeAddress, Member> present = new HashMap<>();
         for (final Member peer : table.peers()) {
@@ -68,7 +68,7 @@ final class ContactStates {
         }
     }
 
-    /** @return how reaching an address stands */
+    /** Returns the state of an address. */
     ContactState of(final NodeAddress address) {
         final Contact contact = contacts.findOrNull(address);
         if (address.equals(self.address())) {
@@ -91,7 +91,7 @@ final class ContactStates {
                 : contact.sendCode == Transport.UNREACHABLE ? ContactState.UNREACHABLE : ContactState.WAITING;
     }
 
-    /** Of several addresses one member is enough, and a refusal is the answer only where there is nothing left to wait for. */
+    /** Combines the states of a name's addresses. One member is a success, and a refusal counts only if no address is pending. */
     private ContactState best(final List<NodeAddress> behind) {
         ContactState best = ContactState.SELF;
         for (final NodeAddress address : behind) {
@@ -113,13 +113,13 @@ final class ContactStates {
         };
     }
 
-    /** @return why somebody said no; null when that is no reason to give up */
+    /** Returns the state for a refusal, or null if the verdict is no reason to give up. */
     static ContactState refusalOrNull(final JoinVerdict verdict) {
         return switch (verdict) {
             case OTHER_CLUSTER -> ContactState.OTHER_CLUSTER;
             case OTHER_VERSION -> ContactState.OTHER_VERSION;
             case FULL -> ContactState.FULL;
-            // It goes on trying: once the address is mended it is let in.
+            // Keep trying after NOT_REACHED, so that the join succeeds once the address works.
             case ACCEPTED, OUTBID, NOT_REACHED -> null;
         };
     }

@@ -12,23 +12,25 @@ import java.util.Optional;
 import java.util.PriorityQueue;
 
 /**
- * The addresses that are tried: each for as long as there is a reason to, and at its turn. Where a name leads to several
- * addresses, each of those is a contact of its own for as long as it does. Protocol thread only.
+ * Schedules join attempts to seeds, declared members and learnt addresses. A contact stays while it has at least one {@code Ground}.
+ * Each address of a host name with several addresses is a separate contact. Protocol thread only.
  */
 final class Contacts {
     private final LocalIdentity self;
     private final int max;
     private final long firstBackoffNs;
     private final Map<NodeAddress, Contact> all = new LinkedHashMap<>();
-    // The same by their turn: after a partition there are as many as members, and every other moment it is somebody's.
-    private final PriorityQueue<Contact> turns = new PriorityQueue<>();
+    // Ordered by the next attempt. After a partition there is a contact per member, too many to scan each time.
+    private final PriorityQueue<Contact> queue = new PriorityQueue<>();
 
     private int nextNumber;
 
     /**
-     * @param self passed over
-     * @param max bound on what nobody asked for: no more than what seeds and declared ones leave of it, which never give way
-     * @param firstBackoffNs pause after the first attempt
+     * Creates an empty table.
+     *
+     * @param self identifies this node's address, which is never added
+     * @param max the capacity; seeds and declared members count against it, but are never refused or evicted
+     * @param firstBackoffNs the delay after the first attempt
      */
     Contacts(final LocalIdentity self, final int max, final long firstBackoffNs) {
         this.self = self;
@@ -45,7 +47,7 @@ final class Contacts {
         return all.values();
     }
 
-    /** Returns how many nobody asked for. */
+    /** Returns the number of contacts that were learnt rather than configured. */
     int learntCount() {
         int count = 0;
         for (final Contact contact : all.values()) {
@@ -54,7 +56,7 @@ final class Contacts {
         return count;
     }
 
-    /** Returns how many of those have been missing since then, or later. */
+    /** Returns the number of learnt contacts that were lost at or after the given time. */
     int lostSinceCount(final long sinceNs) {
         int count = 0;
         for (final Contact contact : all.values()) {
@@ -63,27 +65,27 @@ final class Contacts {
         return count;
     }
 
-    /** Takes out whose turn it is, to be given another; null when it is nobody's. */
+    /** Dequeues a contact that is due, or returns null. The caller must queue it again. */
     Contact takeDueOrNull(final long nowNs) {
-        return deadlineNs() <= nowNs ? turns.poll() : null;
+        return deadlineNs() <= nowNs ? queue.poll() : null;
     }
 
-    /** The next turn of one that was taken. */
+    /** Queues a dequeued contact for its next attempt. */
     void giveTurn(final Contact contact) {
-        turns.add(contact);
+        queue.add(contact);
     }
 
     long deadlineNs() {
-        return turns.isEmpty() ? TimedTask.NEVER : turns.peek().nextNs;
+        return queue.isEmpty() ? TimedTask.NEVER : queue.peek().nextNs;
     }
 
     void schedule(final Contact contact, final long nextNs) {
-        turns.remove(contact);
+        queue.remove(contact);
         contact.nextNs = nextNs;
-        turns.add(contact);
+        queue.add(contact);
     }
 
-    /** One more reason to try an address, from then on if there was none before. */
+    /** Adds a reason to contact an address. A new contact is first tried at {@code firstNs}. */
     void add(final NodeAddress address, final Ground ground, final long firstNs) {
         if (address.equals(self.address()) || address.port() == 0) {
             return;
@@ -93,20 +95,20 @@ final class Contacts {
             final boolean wasOnlyLearnt = known.isOnlyLearnt();
             known.add(ground);
             if (wasOnlyLearnt && !known.isOnlyLearnt()) {
-                // What came of it while nobody asked is no answer to who asks now.
+                // An explicit join must not report the result of an earlier background attempt.
                 known.refusal = null;
-                turns.remove(known);
+                queue.remove(known);
                 restart(known, firstNs);
-                turns.add(known);
+                queue.add(known);
             }
         } else if (all.size() < max || tryDropOldest() || ground.isAskedFor()) {
             final Contact contact = new Contact(address, ground, nextNumber++, firstBackoffNs, firstNs);
             all.put(address, contact);
-            turns.add(contact);
+            queue.add(contact);
         }
     }
 
-    /** @return whether there was one that gives way */
+    /** Evicts the oldest learnt contact and returns whether there was one. */
     private boolean tryDropOldest() {
         final Optional<Contact> oldest =
                 all.values().stream().filter(Contact::isOnlyLearnt).findFirst();
@@ -114,7 +116,7 @@ final class Contacts {
         return oldest.isPresent();
     }
 
-    /** One reason less to try an address. */
+    /** Removes a reason to contact an address, and the contact with its last reason. */
     void drop(final NodeAddress address, final Ground ground) {
         final Contact contact = all.get(address);
         if (contact != null && contact.drop(ground)) {
@@ -124,15 +126,15 @@ final class Contacts {
 
     private void remove(final Contact contact) {
         all.remove(contact.address);
-        turns.remove(contact);
+        queue.remove(contact);
         lead(contact, List.of(), contact.nextNs);
     }
 
     /**
-     * Says where a name leads now.
+     * Updates the addresses to which a host name resolves.
      *
-     * @param addresses several, or none when it leads to one place only, which is as good as itself
-     * @param nowNs when those that are new are tried
+     * @param addresses the addresses, or none if there is only one, for which the name itself is used
+     * @param nowNs when new addresses are first tried
      */
     void lead(final Contact name, final List<NodeAddress> addresses, final long nowNs) {
         final List<NodeAddress> before = name.behind;
@@ -149,12 +151,12 @@ final class Contacts {
         }
     }
 
-    /** Begins anew with everybody, whoever answered before. */
+    /** Resets the backoff and the replies of all contacts. */
     void restart(final long nowNs) {
-        turns.clear();
+        queue.clear();
         for (final Contact contact : all.values()) {
             restart(contact, nowNs);
-            turns.add(contact);
+            queue.add(contact);
         }
     }
 

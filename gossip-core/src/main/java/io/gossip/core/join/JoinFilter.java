@@ -11,7 +11,10 @@ import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Admission;
 import java.util.function.LongSupplier;
 
-/** Asks the application who may become a member, after all other bounds. What it throws is a no. Protocol thread only. */
+/**
+ * Applies the application's {@link JoinerCheck} after the built-in admission limits. An exception refuses the node. Protocol thread
+ * only.
+ */
 public final class JoinFilter implements Admission {
     private final Admission bounds;
     private final JoinerCheck check;
@@ -19,13 +22,7 @@ public final class JoinFilter implements Admission {
     private final Findings findings;
     private final LongSupplier nowNs;
 
-    /**
-     * @param bounds asked first
-     * @param check the application's
-     * @param counters where its refusals are counted
-     * @param findings where people are told of them
-     * @param nowNs the present
-     */
+    /** Creates a filter that consults {@code bounds} first, and counts and reports the application's refusals. */
     public JoinFilter(
             final Admission bounds,
             final JoinerCheck check,
@@ -44,20 +41,20 @@ public final class JoinFilter implements Admission {
         if (!bounds.admits(id, address)) {
             return false;
         }
-        String how = "";
+        String cause = "";
         try {
             if (check.mayJoin(id, address)) {
                 return true;
             }
         } catch (final Throwable e) {
-            how = ", by " + e;
+            cause = ", which threw " + e;
         }
         counters.incrementRelease(NodeCounter.JOINERS_VETOED);
         findings.report(
                 new Finding(
                         FindingCode.JOINER_REFUSED,
                         id.toString(),
-                        id + " at " + address + " is not let in by the application" + how),
+                        id + " at " + address + " was refused by the joinerCheck" + cause),
                 nowNs.getAsLong());
         return false;
     }

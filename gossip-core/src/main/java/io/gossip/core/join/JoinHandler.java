@@ -23,16 +23,16 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * What becomes of who wants to come in: asked back at the address it gives, then let in and told so, or told that nobody answers
- * there. Those of whom others speak are asked, too. Protocol thread only.
+ * Handles join requests. It has the joiner's advertised address validated, and then admits the joiner or replies that it is
+ * unreachable. Members that are known only from gossip are validated too. Protocol thread only.
  */
 public final class JoinHandler implements AddressValidator.Listener {
     private static final long NS_PER_SECOND = 1_000_000_000;
-    /** From then on a member has to prove that it stays: 2 s, and twice as long after each further failure. */
+    /** After this many failures, a returning member must stay reachable for 2 s. Each further failure doubles that time. */
     private static final int FLAPPING_FAILURES = 3;
 
-    private static final long FIRST_PATIENCE_NS = 2 * NS_PER_SECOND;
-    private static final long MAX_PATIENCE_NS = 60 * NS_PER_SECOND;
+    private static final long MIN_PROBATION_NS = 2 * NS_PER_SECOND;
+    private static final long MAX_PROBATION_NS = 60 * NS_PER_SECOND;
     private static final int MAX_DOUBLINGS = 5;
 
     private final JoinParts parts;
@@ -44,17 +44,16 @@ public final class JoinHandler implements AddressValidator.Listener {
     private final BooleanSupplier quorum;
     private AddressValidator addressValidator;
     private ConnectionMonitor connections;
-    /** Whether the last verdict on this node said so. */
+    /** Whether the last join reply to this node was NOT_REACHED. */
     private boolean wasNotReached;
 
     /**
-     * @param parts the rest of the node this works with
-     * @param membership lets in
-     * @param gone lives that may not come back
-     * @param memberSync introduces the others
-     * @param replica told how far an owner has come
-     * @param findings told of whom nobody reaches
-     * @param quorum whether it holds
+     * Creates a handler.
+     *
+     * @param gone the generations that must not return
+     * @param memberSync sends the member table to a joiner
+     * @param replica records the version that a joiner reports
+     * @param quorum returns whether the quorum holds
      */
     public JoinHandler(
             final JoinParts parts,
@@ -73,54 +72,53 @@ public final class JoinHandler implements AddressValidator.Listener {
         this.quorum = quorum;
     }
 
-    /** Who hears of whom this node lets in. Set once: each needs the other. */
+    /** Sets the collaborators that cannot be constructor arguments because of a cyclic dependency. Called once. */
     public void bind(final AddressValidator check, final ConnectionMonitor watcher) {
         addressValidator = check;
         connections = watcher;
     }
 
     /**
-     * Somebody asks to be let in.
+     * Handles the join request of another node.
      *
-     * @param join what it says of itself; not this node's own id
-     * @param hash hash of its id
-     * @param source where it comes from
-     * @param nowNs the present
+     * @param hash the hash of the joiner's id
+     * @param source the source address of the packet
      */
     public void onJoin(final JoinRequest join, final long hash, final NodeAddress source, final long nowNs) {
         final MemberClaim claim = join.toClaim(hash);
-        final PendingMember arrival = new PendingMember(claim, Optional.of(join), source);
+        final PendingMember pending = new PendingMember(claim, Optional.of(join), source);
         if (parts.outbox().destinations().isElsewhere(join.address(), source)) {
-            // It came back under its name at another place, which the name service has not told yet.
-            addressValidator.ask(arrival, nowNs);
+            // The joiner has moved, and its host name still resolves to the old address.
+            addressValidator.ask(pending, nowNs);
             return;
         }
         final Optional<JoinReply> reply = doorkeeper.decide(join, claim, false, nowNs);
         if (reply.isPresent()) {
             answer(join, hash, source, reply.get(), nowNs);
         } else {
-            addressValidator.ask(arrival, nowNs);
+            addressValidator.ask(pending, nowNs);
         }
     }
 
-    /** Others speak of somebody who is not present here, or not there. */
+    /** Validates a gossiped member that is not present here, or has a different address. */
     public void onHearsay(final MemberClaim claim, final long nowNs) {
         addressValidator.ask(PendingMember.of(claim), nowNs);
     }
 
     /**
-     * A member that comes and goes, in one life, stays away until it has answered for a while: each return and each failure is news for
-     * everybody. Without a quorum everybody is needed.
+     * Damps a member that flaps within one generation, because each change is gossiped to all members. There is no delay while the
+     * quorum is lost.
      */
     @Override
-    public long patienceNs(final PendingMember arrival, final long nowNs) {
-        final Member held = parts.table().find(arrival.claim().idHash());
-        final int failures = held == null || held.isPresent() || isNewLife(held, arrival) ? 0 : held.failures(nowNs);
+    public long patienceNs(final PendingMember pending, final long nowNs) {
+        final Member held = parts.table().find(pending.claim().idHash());
+        final int failures =
+                held == null || held.isPresent() || isNewGeneration(held, pending) ? 0 : held.failures(nowNs);
         if (failures < FLAPPING_FAILURES || !quorum.getAsBoolean()) {
             return 0;
         }
         final long patienceNs =
-                Math.min(MAX_PATIENCE_NS, FIRST_PATIENCE_NS << Math.min(failures - FLAPPING_FAILURES, MAX_DOUBLINGS));
+                Math.min(MAX_PROBATION_NS, MIN_PROBATION_NS << Math.min(failures - FLAPPING_FAILURES, MAX_DOUBLINGS));
         findings.report(
                 new Finding(
                         FindingCode.FLAPPING,
@@ -131,59 +129,59 @@ public final class JoinHandler implements AddressValidator.Listener {
         return patienceNs;
     }
 
-    private static boolean isNewLife(final Member held, final PendingMember arrival) {
+    private static boolean isNewGeneration(final Member held, final PendingMember pending) {
         return !held.incarnation()
                 .generation()
-                .equals(arrival.claim().incarnation().generation());
+                .equals(pending.claim().incarnation().generation());
     }
 
-    /** A member is heard from where its name does not lead, yet or any more. */
+    /** Validates a member whose packets come from an address to which its host name does not resolve. */
     public void onMoved(final Member member, final NodeAddress source, final long nowNs) {
         addressValidator.ask(PendingMember.moved(member.toClaim(false), source), nowNs);
     }
 
     @Override
-    public void onReached(final PendingMember arrival, final boolean isOwnWord, final long nowNs) {
-        final MemberClaim claim = arrival.claim();
+    public void onReached(final PendingMember pending, final boolean isDirect, final long nowNs) {
+        final MemberClaim claim = pending.claim();
         findings.end(FindingCode.MEMBER_NOT_REACHED, claim.id().toString());
-        if (arrival.join().isPresent()) {
-            final JoinRequest join = arrival.join().get();
+        if (pending.join().isPresent()) {
+            final JoinRequest join = pending.join().get();
             final Optional<JoinReply> reply = doorkeeper.decide(join, claim, true, nowNs);
             if (reply.isPresent()) {
-                answer(join, claim.idHash(), arrival.seenAt(), reply.get(), nowNs);
+                answer(join, claim.idHash(), pending.seenAt(), reply.get(), nowNs);
             }
-        } else if (membership.apply(claim, isOwnWord, nowNs) == ClaimOutcome.REFUSED) {
+        } else if (membership.apply(claim, isDirect, nowNs) == ClaimOutcome.REFUSED) {
             parts.outbox().counters().incrementRelease(NodeCounter.CLAIMS_REFUSED);
         }
     }
 
     @Override
-    public void onNotReached(final PendingMember arrival, final boolean isAgain, final long nowNs) {
-        if (arrival.join().isEmpty()) {
+    public void onNotReached(final PendingMember pending, final boolean isAgain, final long nowNs) {
+        if (pending.join().isEmpty()) {
             return;
         }
-        final MemberClaim claim = arrival.claim();
-        // One that is where it says may only be slow to start.
-        if (isAgain || !claim.address().equals(arrival.seenAt())) {
+        final MemberClaim claim = pending.claim();
+        // If the advertised address is the source address, a first failure may just be a slow start.
+        if (isAgain || !claim.address().equals(pending.seenAt())) {
             findings.report(
                     new Finding(
                             FindingCode.MEMBER_NOT_REACHED,
                             claim.id().toString(),
-                            claim.id() + " wants to join, and nobody answers at " + claim.address()
-                                    + ", where it says it is; it is seen at " + arrival.seenAt()),
+                            claim.id() + " wants to join, but does not answer at its advertised address "
+                                    + claim.address() + "; its packets come from " + pending.seenAt()),
                     nowNs);
         }
         refuse(
-                arrival.seenAt(),
+                pending.seenAt(),
                 new JoinReply(
-                        arrival.join().get().attempt(),
+                        pending.join().get().attempt(),
                         JoinVerdict.NOT_REACHED,
                         Incarnation.NONE,
                         0,
-                        Optional.of(arrival.seenAt())));
+                        Optional.of(pending.seenAt())));
     }
 
-    /** Somebody has decided on this node: one that cannot be reached has to be told why, or its operator never learns. */
+    /** Handles a reply to this node's own join request, and reports a finding if the seed cannot reach this node. */
     public void onVerdict(final JoinReply reply, final NodeAddress source, final long nowNs) {
         if (reply.verdict() == JoinVerdict.NOT_REACHED) {
             final boolean isAgain = wasNotReached;
@@ -218,8 +216,8 @@ public final class JoinHandler implements AddressValidator.Listener {
             return;
         }
         welcome(source, reply);
-        final Generation life = join.incarnation().generation();
-        replica.heard(join.id(), life.counter(), life.nonce(), join.ownVersion());
+        final Generation generation = join.incarnation().generation();
+        replica.heard(join.id(), generation.counter(), generation.nonce(), join.ownVersion());
         final Member joiner = parts.table().find(hash);
         if (joiner != null) {
             memberSync.onJoin(joiner, nowNs);
@@ -227,15 +225,15 @@ public final class JoinHandler implements AddressValidator.Listener {
         }
     }
 
-    /** With it the joiner knows a first member at once, even when it comes too often to be sent the whole table. */
+    /** Includes this node's own entry, so that the joiner knows one member even if the member table is rate-limited. */
     private void welcome(final NodeAddress joiner, final JoinReply reply) {
         parts.outbox().packet().tryJoinReply(reply);
-        // Where ids and addresses are so long that it does not fit, the table has to do.
+        // If long ids and addresses leave no room, the joiner learns the entry from the member table.
         parts.outbox().current().tryMember(parts.self().toClaim());
         parts.outbox().sendToStranger(joiner);
     }
 
-    /** Sends a verdict that lets nobody in. */
+    /** Sends a reply that does not admit the joiner. */
     public void refuse(final NodeAddress destination, final JoinReply reply) {
         if (reply.verdict().isRefusal()) {
             parts.outbox().counters().incrementRelease(NodeCounter.JOINERS_REFUSED);

@@ -12,12 +12,11 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds a node that listens where only its own machine reaches it, although others are meant to: it tells them another address, or looks
- * for some elsewhere. It comes about by the defaults, and by a host name, which many systems map to 127.0.1.1. Nodes that are
- * all on one machine, and say so, are no news. Protocol thread only.
+ * Reports a node that is bound to a loopback address although it advertises another address or has remote seeds. The usual causes
+ * are the default settings, and a host name that resolves to 127.0.1.1. Protocol thread only.
  */
 public final class LoopbackWatch implements TimedTask {
-    /** More often than findings lapse. */
+    /** Shorter than the lifetime of a finding. */
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final Transport transport;
@@ -25,12 +24,7 @@ public final class LoopbackWatch implements TimedTask {
     private final Findings findings;
     private long nextNs;
 
-    /**
-     * @param transport tells what it listens on
-     * @param joiner knows whom this node looks for
-     * @param findings where it is noted
-     * @param nowNs the present
-     */
+    /** Creates the check, which never runs unless the transport is bound to a loopback address. */
     public LoopbackWatch(final Transport transport, final Joiner joiner, final Findings findings, final long nowNs) {
         this.transport = transport;
         this.joiner = joiner;
@@ -50,20 +44,20 @@ public final class LoopbackWatch implements TimedTask {
     @Override
     public void run(final long nowNs) {
         nextNs = nowNs + INTERVAL_NS;
-        final NodeAddress told = transport.localAddress();
-        if (isForOthers(told)) {
-            report("others are told " + told, nowNs);
+        final NodeAddress advertised = transport.localAddress();
+        if (isForOthers(advertised)) {
+            report("it advertises " + advertised, nowNs);
         } else if (joiner.seeksAny(this::isElsewhere)) {
-            report("there are seeds or members on others", nowNs);
+            report("it has seeds or members on other machines", nowNs);
         } else {
             findings.end(FindingCode.BOUND_TO_LOOPBACK);
         }
     }
 
-    /** A name counts even if it leads here, where another machine may take it for something else: RFC 6761 has those that do not. */
-    private static boolean isForOthers(final NodeAddress told) {
-        final String host = told.host().toLowerCase(Locale.ROOT);
-        return !isLoopback(told) && !host.equals("localhost") && !host.endsWith(".localhost");
+    /** Other machines may resolve a name differently, unless it is one of the localhost names of RFC 6761. */
+    private static boolean isForOthers(final NodeAddress advertised) {
+        final String host = advertised.host().toLowerCase(Locale.ROOT);
+        return !isLoopback(advertised) && !host.equals("localhost") && !host.endsWith(".localhost");
     }
 
     private boolean isElsewhere(final NodeAddress contact) {
@@ -82,7 +76,7 @@ public final class LoopbackWatch implements TimedTask {
                 new Finding(
                         FindingCode.BOUND_TO_LOOPBACK,
                         "",
-                        "this node listens on " + bound + ", which no other machine reaches, and " + reason),
+                        "this node listens on " + bound + ", which other machines cannot reach, but " + reason),
                 nowNs);
     }
 }

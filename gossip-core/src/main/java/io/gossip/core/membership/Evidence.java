@@ -1,15 +1,15 @@
 package io.gossip.core.membership;
 
-/** What this node has seen of a suspect itself, the surest last. It is of one incarnation, and void as soon as that answers. */
+/** This node's own evidence that a suspect has failed, weakest first. It applies to one incarnation, and an ack cancels it. */
 public enum Evidence {
-    /** Nothing: others say so, or a probe was in vain. */
+    /** There is only an accusation by other members, or a failed probe. */
     NONE,
-    /** It did not answer for a while in which somebody else did. */
+    /** The suspect stayed silent while another member answered. */
     SILENT,
-    /** It does not answer, and its port, which took connections earlier in this life, refuses them. */
+    /** The suspect is silent, and its port refuses connections although it accepted them earlier in this generation. */
     REFUSING,
-    /** The same, after a connection to it that was open has ended. */
+    /** As {@link #REFUSING}, and an open connection to the suspect has closed. */
     ENDED,
-    /** The same, of one that has only just come: others who could confirm it may not have met it. */
+    /** As {@link #ENDED}, for a member that joined so recently that others may be unable to confirm it. */
     ENDED_EARLY
 }

@@ -3,8 +3,8 @@ package io.gossip.core.membership;
 import io.gossip.core.task.TimedTask;
 
 /**
- * Takes members out of the count of open membership that failed so long ago that nobody expects them back. They are shown and
- * contacted as before, and count again when they return. Protocol thread only.
+ * Stops counting a failed member for the quorum of open membership after a timeout. The member is still listed and contacted, and
+ * counts again if it returns. Protocol thread only.
  */
 public final class FailedMemberExpiry implements TimedTask {
     private final MemberTable table;
@@ -13,8 +13,9 @@ public final class FailedMemberExpiry implements TimedTask {
     private long deadlineAtChange = -1;
 
     /**
-     * @param table whose members
-     * @param afterNs how long a failed one counts; {@link TimedTask#NEVER} for as long as it is held
+     * Creates the task.
+     *
+     * @param afterNs how long a failed member counts, or {@link TimedTask#NEVER} for as long as it is in the table
      */
     public FailedMemberExpiry(final MemberTable table, final long afterNs) {
         this.table = table;

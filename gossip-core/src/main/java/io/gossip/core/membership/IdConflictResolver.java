@@ -7,33 +7,35 @@ import io.gossip.core.wire.MemberState;
 import java.util.function.Supplier;
 
 /**
- * Which of two processes with one id gives way. Each would outbid the other's life for ever, and everybody else would see a member that
- * changes all the time. Who has just started leaves the name to who had it; of two that had it, in clusters that met, the one
- * with the smaller address keeps it. Whoever gives way takes the name when the other is gone. Protocol thread only.
+ * Decides which of two processes with the same node id yields. Otherwise each would keep superseding the other's generation. A newly
+ * started process yields to an established one. Of two established processes, the one with the smaller address wins. The process
+ * that yields takes the id back when its rival is gone. Protocol thread only.
  */
 final class IdConflictResolver {
-    /** Outbids from which on one that has just started gives way. */
-    private static final int NEWCOMERS_FIGHTS = 3;
-    /** The same for one that had the name. */
-    private static final int FIGHTS = 6;
+    /** Number of outbids after which a newly started process yields. */
+    private static final int NEWCOMER_OUTBIDS = 3;
+    /** Number of outbids after which an established process may yield. */
+    private static final int ESTABLISHED_OUTBIDS = 6;
     /** Probe intervals after its start for which a node is new. */
     private static final int NEW_INTERVALS = 20;
-    /** Probe intervals without a word of the other after which it is taken for gone. */
+    /** Probe intervals without an update about the rival, after which it is considered gone. */
     private static final int SILENCE_INTERVALS = 120;
 
     private final Supplier<NodeAddress> own;
     private final long intervalNs;
     private final long newUntilNs;
-    private Generation life = Generation.NONE;
-    private NodeAddress place;
-    private long heardNs;
+    private Generation rivalGeneration = Generation.NONE;
+    private NodeAddress rivalAddress;
+    private long rivalSeenNs;
     private boolean isNewcomer;
     private boolean isGivingWay;
 
     /**
-     * @param own present address of this node
-     * @param intervalNs probe interval
-     * @param startNs when it started
+     * Creates a resolver.
+     *
+     * @param own supplies this node's current address
+     * @param intervalNs the probe interval
+     * @param startNs when this node started
      */
     IdConflictResolver(final Supplier<NodeAddress> own, final long intervalNs, final long startNs) {
         this.own = own;
@@ -41,43 +43,43 @@ final class IdConflictResolver {
         this.newUntilNs = startNs + NEW_INTERVALS * intervalNs;
     }
 
-    /** Somebody says this of a node with this one's id. */
+    /** Handles a membership update that carries this node's id. */
     void onClaim(final MemberClaim claim, final long nowNs) {
         final Generation claimed = claim.incarnation().generation();
         final boolean isAlive = claim.state() == MemberState.ALIVE || claim.state() == MemberState.SUSPECT;
         if (isAlive && !claim.address().equals(own.get())) {
-            if (place == null) {
+            if (rivalAddress == null) {
                 isNewcomer = nowNs < newUntilNs;
             }
-            life = claimed.compareTo(life) > 0 ? claimed : life;
-            place = claim.address();
-            heardNs = nowNs;
-        } else if (!isAlive && claimed.compareTo(life) >= 0) {
-            place = null;
+            rivalGeneration = claimed.compareTo(rivalGeneration) > 0 ? claimed : rivalGeneration;
+            rivalAddress = claim.address();
+            rivalSeenNs = nowNs;
+        } else if (!isAlive && claimed.compareTo(rivalGeneration) >= 0) {
+            rivalAddress = null;
             isGivingWay = false;
         }
     }
 
-    /** This node has outbid others so often in a short time. */
+    /** Decides whether to yield, given the number of this node's recent outbids. */
     void onFight(final int outbids, final long nowNs) {
-        if (isAround(nowNs)) {
+        if (isRivalAlive(nowNs)) {
             isGivingWay = isNewcomer
-                    ? outbids >= NEWCOMERS_FIGHTS
-                    : outbids >= FIGHTS && own.get().compareTo(place) > 0;
+                    ? outbids >= NEWCOMER_OUTBIDS
+                    : outbids >= ESTABLISHED_OUTBIDS && own.get().compareTo(rivalAddress) > 0;
         }
     }
 
-    /** @return whether this node leaves the name to the other as long as that lives */
+    /** Returns whether this node currently yields to a live rival. */
     boolean isGivingWay(final long nowNs) {
-        return isGivingWay && isAround(nowNs);
+        return isGivingWay && isRivalAlive(nowNs);
     }
 
-    /** @return whether a life is the other's, and not to be outbid */
+    /** Returns whether this node yields to the claimed generation instead of outbidding it. */
     boolean givesWayTo(final Generation claimed, final long nowNs) {
-        return isGivingWay(nowNs) && claimed.compareTo(life) <= 0;
+        return isGivingWay(nowNs) && claimed.compareTo(rivalGeneration) <= 0;
     }
 
-    private boolean isAround(final long nowNs) {
-        return place != null && nowNs - heardNs <= SILENCE_INTERVALS * intervalNs;
+    private boolean isRivalAlive(final long nowNs) {
+        return rivalAddress != null && nowNs - rivalSeenNs <= SILENCE_INTERVALS * intervalNs;
     }
 }

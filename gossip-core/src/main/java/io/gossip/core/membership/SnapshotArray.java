@@ -6,27 +6,27 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What is held of all members, for views: each is the last one with what has changed since. To ask each member again would take
- * far longer where thousands start, since each of them makes a view at each other node. Protocol thread only.
+ * Builds the list of member snapshots for a view by copying the previous list and patching it. A full rebuild would be too slow when
+ * thousands of nodes start, because each join creates a view on every node. Protocol thread only.
  */
 final class SnapshotArray {
-    /** With more than these all are asked. */
+    /** More changes cause a full rebuild. */
     private static final int MAX_CHANGED = 16;
 
     private final List<Member> all;
     private final List<Member> changed = new ArrayList<>();
-    /** What the last view has of those. */
+    /** The previous snapshots of the changed members. */
     private final List<MemberSnapshot> before = new ArrayList<>();
 
     private MemberSnapshot[] last = {};
     private boolean isOutdated;
 
-    /** @param all the members in order of arrival, live */
+    /** Creates a builder over the live list of members, which is in order of arrival. */
     SnapshotArray(final List<Member> all) {
         this.all = all;
     }
 
-    /** Something else is held of the member than that. */
+    /** Records that a member no longer matches its previous snapshot. */
     void onChange(final Member member, final MemberSnapshot was) {
         if (isOutdated || changed.contains(member)) {
             return;
@@ -36,12 +36,12 @@ final class SnapshotArray {
         isOutdated = changed.size() > MAX_CHANGED;
     }
 
-    /** Somebody is gone: all behind have another place. */
+    /** Forces a full rebuild, because a removal shifts the indexes. */
     void onRemoval() {
         isOutdated = true;
     }
 
-    /** @return one for each member, in their order; never changed */
+    /** Returns an immutable list with a snapshot of each member. */
     List<MemberSnapshot> toList() {
         final MemberSnapshot[] next = Arrays.copyOf(last, all.size());
         for (int i = isOutdated ? 0 : last.length; i < next.length; i++) {
@@ -57,7 +57,7 @@ final class SnapshotArray {
         return Collections.unmodifiableList(Arrays.asList(next));
     }
 
-    /** Who has come since the last view is not in it, and has its place already. */
+    /** Finds nothing for a member that was added since the last list, whose snapshot is already current. */
     private void replace(final MemberSnapshot[] next, final MemberSnapshot was, final MemberSnapshot is) {
         for (int i = 0; i < last.length; i++) {
             if (next[i] == was) {

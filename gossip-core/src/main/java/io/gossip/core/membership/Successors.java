@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The present members that come next after this node when all stand in a ring, by the hash of their ids, and by zones where there are
- * any. Nodes that agree on who is there agree on the ring, so each has as many others that look after it as it looks after itself.
- * Protocol thread only; allocates nothing.
+ * Finds this node's successors on the ring of present members, which is ordered by zone and id hash. Nodes that agree on the
+ * membership agree on the ring, so each member is monitored by as many nodes as it monitors. Protocol thread only; does not
+ * allocate.
  */
 public final class Successors {
     private static final long UNKNOWN = -1;
@@ -21,9 +21,10 @@ public final class Successors {
     private boolean isZoned;
 
     /**
-     * @param table whose members stand in it
-     * @param selfHash hash of this node's id
-     * @param length how many are wanted, from 1
+     * Creates a finder.
+     *
+     * @param selfHash the hash of this node's id
+     * @param length the maximum number of successors, at least 1
      */
     public Successors(final MemberTable table, final long selfHash, final int length) {
         this.table = table;
@@ -31,7 +32,7 @@ public final class Successors {
         this.length = length;
     }
 
-    /** @return the next ones, the nearest first: all, where there are no more; live and read-only */
+    /** Returns a live, read-only list of the successors, nearest first. */
     public List<Member> next() {
         if (atChange != table.changeCount() || isZoned != table.isZoned()) {
             atChange = table.changeCount();
@@ -46,15 +47,15 @@ public final class Successors {
     }
 
     private void insert(final Member member) {
-        int place = next.size();
-        while (place > 0 && isBefore(member, next.get(place - 1))) {
-            place--;
+        int index = next.size();
+        while (index > 0 && isBefore(member, next.get(index - 1))) {
+            index--;
         }
-        if (place < length) {
+        if (index < length) {
             if (next.size() == length) {
                 next.remove(length - 1);
             }
-            next.add(place, member);
+            next.add(index, member);
         }
     }
 

@@ -3,19 +3,19 @@ package io.gossip.core.membership;
 import io.gossip.NodeId;
 import io.gossip.store.KeyedHash;
 
-/** Numbers of zones, and places in a ring in which those of one zone stand together. */
+/** Computes zone numbers, and ring positions that keep the members of a zone adjacent. */
 public final class Zones {
-    /** Upper bits of a place that are those of the zone: two of a hundred zones have the same in one of a million clusters. */
+    /** Number of upper bits of a position that hold the zone. Zones whose numbers collide are treated as one. */
     public static final int BITS = 12;
 
-    /** Who speaks an older schema knows no zones. */
+    /** The first wire schema version with zones. */
     public static final int SCHEMA_VERSION = 2;
 
     private static final char END = '/';
 
     private Zones() {}
 
-    /** @return number of the zone that an id tells, 0 when it tells none */
+    /** Returns the number of the zone before the slash in an id, or 0 if there is no slash. */
     public static short of(final NodeId id, final KeyedHash hash) {
         for (int i = 0; i < id.length(); i++) {
             if (id.byteAt(i) == END) {
@@ -25,7 +25,7 @@ public final class Zones {
         return 0;
     }
 
-    /** @return number of the zone whose name has that hash */
+    /** Returns the number of the zone whose name has the given hash. */
     public static short number(final long hash) {
         return (short) (hash >>> (Long.SIZE - BITS));
     }
@@ -34,12 +34,12 @@ public final class Zones {
         return (long) zone << (Long.SIZE - BITS) | hash >>> BITS;
     }
 
-    /** @return whether two places are in one zone */
+    /** Returns whether two positions are in the same zone. */
     public static boolean isSame(final long place, final long other) {
         return (place ^ other) >>> (Long.SIZE - BITS) == 0;
     }
 
-    /** @return the last place in the zone of that one */
+    /** Returns the last position in the same zone. */
     public static long lastOf(final long place) {
         return place | -1L >>> BITS;
     }

@@ -133,7 +133,9 @@ final class Corrections {
                         FindingCode.ID_IN_USE,
                         place.toString(),
                         "another process at " + place + " has this node's id, " + parts.self.id()
-                                + (isHeard ? ", and others listen to this one" : ", and others listen to that one")),
+                                + (isHeard
+                                        ? ", and the cluster accepts this process"
+                                        : ", and the cluster accepts the other process")),
                 nowNs);
         if (isGivingWay && nowNs >= nextWordNs) {
             nextWordNs = nowNs + WORD_PAUSE_NS;

@@ -240,8 +240,9 @@ public final class Declarations {
     /** It would count itself, and nobody else would: then two sides of a partition could both have a quorum. */
     private Declaration checked(final Declaration next) {
         if (isOnlooker && next.nodes().containsKey(self)) {
-            throw new InvalidValueException("an onlooker is none of the members: declare the others only, nodeId="
-                    + self + " members=" + next.nodes().keySet());
+            throw new InvalidValueException(
+                    "an onlooker must not be declared as a member: declare only the other nodes, nodeId=" + self
+                            + " members=" + next.nodes().keySet());
         }
         return next;
     }

@@ -13,7 +13,10 @@ import io.gossip.store.ReplicaListener;
 import java.util.Collection;
 import java.util.Set;
 
-/** All that a node does that takes no part in the network: it shows itself, alone, and is told of records from elsewhere. */
+/**
+ * The role of a node that does not use the network, as in an inactive failure domain. It publishes a view of itself and reports
+ * imported records.
+ */
 final class OfflineRole implements Role, ReplicaListener {
     private final NodeMemory memory;
     private final Inbox inbox;
@@ -55,7 +58,7 @@ final class OfflineRole implements Role, ReplicaListener {
         memory.snapshots.publishAlone(selfStatus.status(), memory.owners.self().generation());
     }
 
-    /** Without a way to others this node is no part of any quorum, were it the only member. */
+    /** An offline node never has a quorum, even if it is the only member. */
     @Override
     public boolean seesQuorum() {
         memory.snapshots.dropOpinionOfSelf();
@@ -95,7 +98,7 @@ final class OfflineRole implements Role, ReplicaListener {
 
     @Override
     public void ping(final long nodeHash, final NodeAddress address, final PingListener listener, final long nowNs) {
-        throw new LifecycleException("own failure domain is not active, nodeId=" + memory.config.nodeId()
+        throw new LifecycleException("this node's failure domain is not active, nodeId=" + memory.config.nodeId()
                 + " clusterDomain='" + memory.snapshots.declaration().domains().own() + "'");
     }
 

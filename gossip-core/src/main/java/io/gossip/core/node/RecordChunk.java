@@ -31,7 +31,7 @@ final class RecordChunk {
     static ChunkSource of(final NodeInfo record, final KeyedHash hash, final StoreLimits limits) {
         if (record.generation().equals(Generation.NONE)) {
             if (record.version() != 0) {
-                throw refusal("a version of no life", record, "version=" + record.version());
+                throw refusal("the record has a version but no generation", record, "version=" + record.version());
             }
             return null;
         }
@@ -60,14 +60,15 @@ final class RecordChunk {
         final Map<Long, String> writes = new TreeMap<>();
         if (record.purgeFloor() > 0) {
             if (record.purgeVersion() == 0) {
-                throw refusal("the write that purged is missing", record, "purgeFloor=" + record.purgeFloor());
+                throw refusal("the record lacks the version of its purge", record, "purgeFloor=" + record.purgeFloor());
             }
             writes.put(record.purgeVersion(), "");
         }
         record.entries().forEach((key, entry) -> {
             final String other = writes.put(entry.version(), key);
             if (other != null) {
-                throw refusal("two writes of one number", record, "key='" + key + "' version=" + entry.version());
+                throw refusal(
+                        "two entries have the same version", record, "key='" + key + "' version=" + entry.version());
             }
         });
         return writes;

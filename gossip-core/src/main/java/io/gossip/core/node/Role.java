@@ -11,45 +11,34 @@ import io.gossip.core.view.PeerStatuses;
 import java.util.Collection;
 import java.util.Set;
 
-/**
- * What a node does now: the protocol, or nothing but wait until it may. A new call says here what it does in both worlds.
- * Protocol thread only.
- */
+/** The behaviour of a node that depends on whether it is online ({@link Protocol}) or not ({@link OfflineRole}). Protocol thread only. */
 sealed interface Role extends PeerStatuses.Members permits Protocol, OfflineRole {
-    /**
-     * Budgets, stalls, packets in.
-     *
-     * @return things done
-     */
+    /** Refills budgets, detects pauses and receives packets. Returns the amount of work done. */
     int beginCycle(long nowNs);
 
-    /** @return everything that acts by time, in the order in which it runs when due at once */
+    /** Returns the timed tasks, in the order in which they run if they are due together. */
     TimedTask[] tasks();
 
-    /** @return whether there is something for {@link #pickUpWrites} */
+    /** Returns whether {@link #pickUpWrites} has work. */
     boolean hasNewWrites();
 
-    /**
-     * Has spread what this node wrote since the last time, on any thread.
-     *
-     * @return things done
-     */
+    /** Starts to disseminate the local writes since the last call. Returns the amount of work done. */
     int pickUpWrites(long nowNs);
 
-    /** Shows what there is: members, own status. */
+    /** Publishes the view of the members and of this node's status. */
     void publish();
 
-    /** @return whether the quorum holds, as the view says */
+    /** Returns whether the published view has a quorum. */
     boolean seesQuorum();
 
-    /** @param taskDeadlineNs when the next cycle is wanted */
+    /** Ends the cycle, given the time at which the next one is due. */
     void endCycle(long taskDeadlineNs);
 
     void addSeeds(Collection<NodeAddress> seeds, long nowNs);
 
     void removeSeed(NodeAddress seed);
 
-    /** Others reach this node at the transport's address, which is another one than before. */
+    /** Called when the transport's advertised address has changed. */
     void onMoved();
 
     /** See {@link GossipNode#found}. */
@@ -57,41 +46,34 @@ sealed interface Role extends PeerStatuses.Members permits Protocol, OfflineRole
 
     void onDeclared(Declaration declaration, long nowNs);
 
-    /** Others hold data of this node that may be of a later life or version than its own. */
+    /** Handles a copy of this node's record whose generation or version may be ahead of the local one. */
     void onOwnClaim(Generation generation, long version, long nowNs);
 
-    /** @return how reaching an address stands */
+    /** Returns the state of the join attempts to an address. */
     ContactState contactState(NodeAddress address);
 
     /**
-     * @param nodeHash who must answer
-     * @throws LifecycleException when this node takes no part
+     * Pings the node with the given id hash.
+     *
+     * @throws LifecycleException if this node is offline
      */
     void ping(long nodeHash, NodeAddress address, PingListener listener, long nowNs);
 
-    /**
-     * Somebody who is missing is gone for good, and counts no more. Others are told.
-     *
-     * @return whether it was known
-     */
+    /** Declares a missing member permanently gone, and gossips that. Returns whether the member was known. */
     boolean forget(NodeId node, long nowNs);
 
-    /** Others are told, for a few rounds, that this node is gone. */
+    /** Starts a graceful leave, which is gossiped for a few rounds. */
     void sayGoodbye(long nowNs);
 
-    /** @return whether all who can be told have been */
+    /** Returns whether the graceful leave is complete. */
     boolean hasSaidGoodbye(long nowNs);
 
-    /** @return when {@link #hasSaidGoodbye} is to be asked, besides the tasks */
+    /** Returns when {@link #hasSaidGoodbye} must be checked even if no task is due. */
     long goodbyeDeadlineNs(long nowNs);
 
-    /** @return hash of all owners and members held, 0 where none are */
+    /** Returns the hash of all records and members, or 0 if this node is offline. */
     long rootHash();
 
-    /**
-     * Ends what is under way.
-     *
-     * @param fact why
-     */
+    /** Aborts all operations in progress with the given reason. */
     void end(String fact);
 }

@@ -11,18 +11,18 @@ import io.gossip.store.OwnerStore;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads from their records in which zones members are. A record arrives later than the first word of a member, and nowhere at the same time:
- * until then its id counts. Protocol thread only; allocates nothing.
+ * Updates the zones of members from their records. Until a member's record arrives, the prefix of its id determines the zone.
+ * Protocol thread only; does not allocate.
  */
 final class ZoneWatch implements ValueVisitor {
-    /** Of 100 characters. Others say none. */
+    /** The UTF-8 length of 100 characters. Longer values are ignored. */
     private static final int MAX_LENGTH = 400;
 
     private final OwnerStore store;
     private final LocalIdentity self;
     private final MemberTable table;
-    private boolean isSaid;
-    private short said;
+    private boolean hasZone;
+    private short zone;
 
     ZoneWatch(final OwnerStore store, final LocalIdentity self, final MemberTable table) {
         this.store = store;
@@ -30,20 +30,20 @@ final class ZoneWatch implements ValueVisitor {
         this.table = table;
     }
 
-    /** @return whether it is in another zone than before */
+    /** Updates a member's zone and returns whether it has changed. */
     boolean look(final Member member) {
         return table.move(member, zoneOf(member.id()));
     }
 
-    /** @return whether this node is */
+    /** Updates this node's zone and returns whether it has changed. */
     boolean lookAtSelf() {
         return table.moveSelf(zoneOf(self.id()));
     }
 
     private short zoneOf(final NodeId id) {
-        isSaid = false;
+        hasZone = false;
         store.reader().read(id, ZoneRecord.KEY, this);
-        return isSaid ? said : Zones.of(id, store.hash());
+        return hasZone ? zone : Zones.of(id, store.hash());
     }
 
     @Override
@@ -54,7 +54,7 @@ final class ZoneWatch implements ValueVisitor {
             final DirectBuffer buffer,
             final int offset,
             final int length) {
-        isSaid = length > 0 && length <= MAX_LENGTH;
-        said = isSaid ? Zones.number(store.hash().hash(buffer, offset, length)) : 0;
+        hasZone = length > 0 && length <= MAX_LENGTH;
+        zone = hasZone ? Zones.number(store.hash().hash(buffer, offset, length)) : 0;
     }
 }

@@ -14,39 +14,39 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Finds present members that hold this node for DOWN: its quorum must not rest on them.
+ * Finds present members that consider this node DOWN, so that its quorum does not count them.
  *
- * <p>A member says so beside an answer to a ping. It is asked again, a few times, and each time to let this node in, so that it pings this
- * node. It is denying when it says the same each time and none of its pings has come: then it does not reach this node.
+ * <p>A member reports that in an ack. This node then pings it several more times, each with a join request that should make it ping
+ * back. The member is <i>denying</i> if every ack repeats the report and none of its pings arrives.
  *
  * <ol>
- *   <li>Members that reach each other never deny each other for long: one ping that comes ends it.
- *   <li>Forged and repeated packets make nobody deny: only answers to the last question count, whose number nobody can guess.
- *   <li>What others say of a member counts for nothing.
+ *   <li>A single ping from the member clears the state, so mutually reachable members do not stay denying.
+ *   <li>Only the ack of the latest ping counts. Its sequence number is random, so forged and replayed acks have no effect.
+ *   <li>Reports by third parties are ignored.
  * </ol>
  *
- * <p>Where one holds this node for DOWN, others may, too: each that is found is a reason to ask some more. Protocol thread only.
+ * <p>Each member that is found causes a sample of others to be pinged too. Protocol thread only.
  */
 public final class DownReportTracker implements TimedTask {
-    /** In a row. The last comes one suspicion after the first: by then a refutation would have helped. */
-    private static final int ANSWERS = 4;
-    /** Probe timeouts between two answers at least: a member that keeps this node on probation pings it only every fourth. */
-    private static final int FEWEST_TIMEOUTS = 2;
+    /** Consecutive reports that are needed. They span a suspicion timeout, by which time a refutation would have arrived. */
+    private static final int REQUIRED_REPORTS = 4;
+    /** Minimum probe timeouts between reports. A member that has this node on probation pings it only every fourth timeout. */
+    private static final int MIN_TIMEOUTS = 2;
 
-    private static final int ASKED_BESIDES = 8;
-    /** For each that is denying: a thousand are asked as often as a few are, since one that lets this node in tells the others. */
-    private static final long TURN_NS = 100_000_000;
-    /** Of a question that was answered. Questions have other numbers, but a forged ack may have this one. */
+    private static final int SAMPLE_SIZE = 8;
+    /** The ping interval per denying member, which bounds the total rate. A member that readmits this node gossips that. */
+    private static final long INTERVAL_PER_MEMBER_NS = 100_000_000;
+    /** Marks an answered ping. No real ping has this number, but a forged ack may. */
     private static final int NO_NUMBER = 0;
 
-    private static final class Question {
+    private static final class Check {
         private final Member member;
         private int number = NO_NUMBER;
-        private int denials;
-        private long askedNs;
+        private int reports;
+        private long pingedNs;
         private long nextNs;
 
-        Question(final Member member) {
+        Check(final Member member) {
             this.member = member;
         }
     }
@@ -56,15 +56,14 @@ public final class DownReportTracker implements TimedTask {
     private final long shortestPauseNs;
     private final RandomGenerator random;
     private final BiConsumer<PacketEncoder, Member> introduction;
-    private final Map<Long, Question> questions = new LinkedHashMap<>();
+    private final Map<Long, Check> checks = new LinkedHashMap<>();
     private Set<NodeId> denying = Set.of();
 
     /**
-     * @param parts the rest of the node this works with
-     * @param timeouts how long a refutation takes
-     * @param probeTimeoutNs the longest wait for an answer to a probe
-     * @param random draws the numbers of questions
-     * @param introduction adds to a packet that this node wants to be let in
+     * Creates a tracker.
+     *
+     * @param random generates the sequence numbers
+     * @param introduction adds this node's join request to a packet
      */
     public DownReportTracker(
             final ProbeParts parts,
@@ -74,81 +73,80 @@ public final class DownReportTracker implements TimedTask {
             final BiConsumer<PacketEncoder, Member> introduction) {
         this.parts = parts;
         this.timeouts = timeouts;
-        this.shortestPauseNs = FEWEST_TIMEOUTS * probeTimeoutNs;
+        this.shortestPauseNs = MIN_TIMEOUTS * probeTimeoutNs;
         this.random = random;
         this.introduction = introduction;
     }
 
-    /** @return present members that do not count for this node's quorum; the same object while nothing changes */
+    /** Returns the present members that do not count for this node's quorum. The same object is returned until they change. */
     public Set<NodeId> denying() {
         return denying;
     }
 
     /**
-     * An ack came in.
+     * Handles an ack.
      *
-     * @param sender hash of who answers
-     * @param number of the ping
-     * @param isDenied whether it says that it holds this node for DOWN
-     * @param nowNs the present
+     * @param sender the hash of the sender's id
+     * @param number the sequence number of the ping
+     * @param isDenied whether the sender considers this node DOWN
      */
     public void onAck(final long sender, final int number, final boolean isDenied, final long nowNs) {
-        if (questions.isEmpty() && !isDenied) {
-            return; // as nearly always, and without a number in a box
+        if (checks.isEmpty() && !isDenied) {
+            return; // the common case, which avoids boxing
         }
-        final Question question = questions.get(sender);
-        if (question == null) {
+        final Check check = checks.get(sender);
+        if (check == null) {
             final Member member = isDenied ? parts.table().findPresent(sender) : null;
             if (member != null) {
-                ask(member, nowNs);
+                ping(member, nowNs);
             }
-        } else if (number != NO_NUMBER && number == question.number) {
-            question.number = NO_NUMBER;
+        } else if (number != NO_NUMBER && number == check.number) {
+            check.number = NO_NUMBER;
             if (!isDenied) {
-                questions.remove(sender);
+                checks.remove(sender);
             } else {
-                onDenied(question, nowNs);
+                onDenied(check, nowNs);
             }
-            judge();
+            updateDenying();
         }
     }
 
-    /** The next question comes sooner only after an answer. Each question makes the last one void, so far members need the time. */
-    private void onDenied(final Question question, final long nowNs) {
-        if (++question.denials < ANSWERS) {
-            final long pauseNs = Math.max(shortestPauseNs, suspicionNs() / (ANSWERS - 1));
-            question.nextNs = Math.max(nowNs, question.askedNs + pauseNs);
+    /** Only an ack brings the next ping forward. Each ping invalidates the previous one, and a remote member needs time to answer. */
+    private void onDenied(final Check check, final long nowNs) {
+        if (++check.reports < REQUIRED_REPORTS) {
+            final long pauseNs = Math.max(shortestPauseNs, suspicionNs() / (REQUIRED_REPORTS - 1));
+            check.nextNs = Math.max(nowNs, check.pingedNs + pauseNs);
         }
-        if (question.denials == 1) {
-            askOthers(nowNs);
+        if (check.reports == 1) {
+            pingSample(nowNs);
         }
     }
 
-    private void askOthers(final long nowNs) {
-        for (final Member member : parts.sampler().draw(ASKED_BESIDES)) {
-            if (!questions.containsKey(member.hash())) {
-                ask(member, nowNs);
+    private void pingSample(final long nowNs) {
+        for (final Member member : parts.sampler().draw(SAMPLE_SIZE)) {
+            if (!checks.containsKey(member.hash())) {
+                ping(member, nowNs);
             }
         }
     }
 
-    private void ask(final Member member, final long nowNs) {
-        final Question question = new Question(member);
-        questions.put(member.hash(), question);
-        ask(question, nowNs);
+    private void ping(final Member member, final long nowNs) {
+        final Check check = new Check(member);
+        checks.put(member.hash(), check);
+        ping(check, nowNs);
     }
 
-    private void ask(final Question question, final long nowNs) {
-        question.askedNs = nowNs;
-        question.nextNs = nowNs + Math.max(suspicionNs(), denying.size() * TURN_NS);
+    private void ping(final Check check, final long nowNs) {
+        check.pingedNs = nowNs;
+        check.nextNs = nowNs + Math.max(suspicionNs(), denying.size() * INTERVAL_PER_MEMBER_NS);
         if (parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
-            question.number = PingKind.REQUEST.number(random.nextInt());
+            check.number = PingKind.REQUEST.number(random.nextInt());
             final PacketEncoder packet = parts.outbox().packet();
-            if (question.denials > 0) {
-                introduction.accept(packet, question.member);
+            if (check.reports > 0) {
+                introduction.accept(packet, check.member);
             }
-            parts.ownWord().tryPing(packet, question.number, question.member.hash());
-            parts.outbox().sendCheck(question.member);
+            parts.ownWord().tryPing(packet, check.number, check.member.hash());
+            parts.outbox().sendCheck(check.member);
         }
     }
 
@@ -156,26 +154,26 @@ public final class DownReportTracker implements TimedTask {
         return timeouts.minNs(parts.table().presentCount());
     }
 
-    /** A member has pinged this node: it can reach it, and will know. */
+    /** Clears the reports of a member that has pinged this node, and so can reach it. */
     public void onPing(final long sender) {
-        final Question question = questions.isEmpty() ? null : questions.get(sender);
-        if (question != null) {
-            question.denials = 0;
-            judge();
+        final Check check = checks.isEmpty() ? null : checks.get(sender);
+        if (check != null) {
+            check.reports = 0;
+            updateDenying();
         }
     }
 
-    /** This node listened to nobody for a while: who was about to be found may have sent pings. */
+    /** Resets incomplete counts after a pause of this node, during which pings may have been lost. */
     public void onStalled() {
-        for (final Question question : questions.values()) {
-            question.denials = question.denials < ANSWERS ? 0 : question.denials;
+        for (final Check check : checks.values()) {
+            check.reports = check.reports < REQUIRED_REPORTS ? 0 : check.reports;
         }
     }
 
-    private void judge() {
-        final Set<NodeId> next = questions.values().stream()
-                .filter(question -> question.denials >= ANSWERS)
-                .map(question -> question.member.id())
+    private void updateDenying() {
+        final Set<NodeId> next = checks.values().stream()
+                .filter(check -> check.reports >= REQUIRED_REPORTS)
+                .map(check -> check.member.id())
                 .collect(Collectors.toUnmodifiableSet());
         denying = next.equals(denying) ? denying : next;
     }
@@ -183,23 +181,23 @@ public final class DownReportTracker implements TimedTask {
     @Override
     public long deadlineNs() {
         long earliestNs = NEVER;
-        if (questions.isEmpty()) {
+        if (checks.isEmpty()) {
             return earliestNs;
         }
-        for (final Question question : questions.values()) {
-            earliestNs = Math.min(earliestNs, question.nextNs);
+        for (final Check check : checks.values()) {
+            earliestNs = Math.min(earliestNs, check.nextNs);
         }
         return earliestNs;
     }
 
     @Override
     public void run(final long nowNs) {
-        questions.values().removeIf(question -> parts.table().findPresent(question.member.hash()) != question.member);
-        for (final Question question : questions.values()) {
-            if (question.nextNs <= nowNs) {
-                ask(question, nowNs);
+        checks.values().removeIf(check -> parts.table().findPresent(check.member.hash()) != check.member);
+        for (final Check check : checks.values()) {
+            if (check.nextNs <= nowNs) {
+                ping(check, nowNs);
             }
         }
-        judge();
+        updateDenying();
     }
 }

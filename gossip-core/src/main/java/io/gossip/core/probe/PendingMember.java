@@ -6,30 +6,30 @@ import io.gossip.core.wire.MemberClaim;
 import java.util.Optional;
 
 /**
- * Somebody who would become present, or move, if what is said of it were believed.
+ * A joining, returning or moving member whose address has not been validated yet.
  *
- * @param claim who, in which life, and where it is to be reached
- * @param join its own word, where that is how it came; empty when others speak of it
- * @param seenAt where it was heard from; where the claim leads when others speak of it
+ * @param claim its id, incarnation and advertised address
+ * @param join its join request, or empty if it has sent none
+ * @param seenAt the source address of its packet, or the advertised address if it is known only from gossip
  */
 public record PendingMember(MemberClaim claim, Optional<JoinRequest> join, NodeAddress seenAt) {
-    /** @return somebody of whom others speak */
+    /** Creates an entry for a member that is known only from gossip. */
     public static PendingMember of(final MemberClaim claim) {
         return new PendingMember(claim, Optional.empty(), claim.address());
     }
 
-    /** @return a member that is heard from where its name does not lead */
+    /** Creates an entry for a member whose packets come from an address to which its host name does not resolve. */
     public static PendingMember moved(final MemberClaim claim, final NodeAddress seenAt) {
         return new PendingMember(claim, Optional.empty(), seenAt);
     }
 
-    /** @return whether both are about the same life at the same place */
+    /** Returns whether both have the same generation and advertised address. */
     boolean isSameAs(final PendingMember other) {
         return claim.incarnation().generation().equals(other.claim.incarnation().generation())
                 && claim.address().equals(other.claim.address());
     }
 
-    /** @return this one, or what is known of both when the other came by a join and this did not */
+    /** Returns the newer entry, with this entry's join request and source if only this one has a request. */
     PendingMember with(final PendingMember other) {
         return other.join.isPresent() || join.isEmpty() ? other : new PendingMember(other.claim, join, seenAt);
     }

@@ -1,7 +1,7 @@
 package io.gossip.core.probe;
 
 /**
- * Whose ping it is. All that comes back with an ack is the ping's number, so its upper bits tell.
+ * Identifies the component that sent a ping. An ack echoes only the sequence number, so the kind is encoded in its upper bits.
  *
  * <pre>
  *   31 30 29 28 ... 0
@@ -14,17 +14,17 @@ package io.gossip.core.probe;
  * </pre>
  */
 public enum PingKind {
-    /** Of the {@link Prober}. */
+    /** Sent by the {@link Prober}. */
     PROBE(0b00, 2),
-    /** Of the {@link Pinger}. */
+    /** Sent by the {@link Pinger} and the {@link DownReportTracker}. */
     REQUEST(0b010, 3),
-    /** Of the {@link AddressValidator}. Whoever is asked answers these in another way, so their bits are the same in all releases. */
+    /** Sent by the {@link AddressValidator}. Receivers treat this kind specially, so its bits must not change between releases. */
     ARRIVAL(0b011, 3),
-    /** Of the {@link Responder}, in the stead of somebody else. */
+    /** Sent by the {@link Responder} on behalf of another member. */
     RELAY(0b100, 3),
     /** Ends a bulk message, or probes for its loss. */
     TRANSFER(0b101, 3),
-    /** Of the {@link CheckPinger}. */
+    /** Sent by the {@link CheckPinger}. */
     CHECK(0b11, 2);
 
     private static final int MOST_BITS = 3;
@@ -39,17 +39,17 @@ public enum PingKind {
         this.prefixLength = prefixLength;
     }
 
-    /** @return the kind of the ping that has that number */
+    /** Returns the kind that a sequence number encodes. */
     public static PingKind of(final int number) {
         return BY_BITS[number >>> (Integer.SIZE - MOST_BITS)];
     }
 
-    /** @return the number of this kind with the lower bits of that one */
+    /** Returns a sequence number of this kind with the given lower bits. */
     public int number(final int lowerBits) {
         return prefix | (lowerBits & (-1 >>> prefixLength));
     }
 
-    /** @return whether one number of this kind is not before another: they begin anew some time, so the way round the circle counts */
+    /** Returns whether {@code number} is at or after {@code first}, allowing for wrap-around. */
     boolean isSince(final int number, final int first) {
         return (number - first) << prefixLength >= 0;
     }

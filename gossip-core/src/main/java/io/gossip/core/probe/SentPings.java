@@ -1,33 +1,30 @@
 package io.gossip.core.probe;
 
-/** When the last pings left, so that an answer that comes too late still tells how long the way is. Protocol thread only. */
+/** Remembers the send times of recent pings, so that even a late ack yields a round-trip time. Protocol thread only. */
 final class SentPings {
     static final long UNKNOWN = -1;
 
-    private static final int REMEMBERED = 512;
+    private static final int CAPACITY = 512;
 
-    private final int[] numbers = new int[REMEMBERED];
-    private final long[] targets = new long[REMEMBERED];
-    private final long[] sentNs = new long[REMEMBERED];
+    private final int[] numbers = new int[CAPACITY];
+    private final long[] targets = new long[CAPACITY];
+    private final long[] sentNs = new long[CAPACITY];
 
-    /**
-     * @param number of a ping in a datagram
-     * @param target hash of whom it is for
-     */
+    /** Records a datagram ping by its sequence number and the hash of its target. */
     void add(final int number, final long target, final long nowNs) {
-        final int place = number & REMEMBERED - 1;
-        numbers[place] = number;
-        targets[place] = target;
-        sentNs[place] = nowNs;
+        final int slot = number & CAPACITY - 1;
+        numbers[slot] = number;
+        targets[slot] = target;
+        sentNs[slot] = nowNs;
     }
 
-    /** @return how long ago that ping left for that member, {@link #UNKNOWN} when it is not remembered, or was asked for before */
+    /** Removes a ping and returns its round-trip time, or {@link #UNKNOWN} if it is not in the table. */
     long takeRoundTripNs(final int number, final long target, final long nowNs) {
-        final int place = number & REMEMBERED - 1;
-        if (target == Probe.NOBODY || numbers[place] != number || targets[place] != target) {
+        final int slot = number & CAPACITY - 1;
+        if (target == Probe.NOBODY || numbers[slot] != number || targets[slot] != target) {
             return UNKNOWN;
         }
-        targets[place] = Probe.NOBODY;
-        return nowNs - sentNs[place];
+        targets[slot] = Probe.NOBODY;
+        return nowNs - sentNs[slot];
     }
 }

@@ -5,7 +5,7 @@ import io.gossip.spi.Transport;
 import java.util.List;
 import java.util.Set;
 
-/** Asks the transport where an address leads, and whether a process listens there. Sends no packet. Protocol thread only. */
+/** Gives the protocol access to the transport's name resolution and TCP probes. Protocol thread only. */
 public final class Destinations {
     private final Transport transport;
 
@@ -13,37 +13,37 @@ public final class Destinations {
         this.transport = transport;
     }
 
-    /** @return everywhere a destination leads, see {@link Transport#addressesOf} */
+    /** Returns the resolved addresses of a destination, see {@link Transport#addressesOf}. */
     public List<NodeAddress> addressesOf(final NodeAddress destination) {
         return transport.addressesOf(destination);
     }
 
-    /** @return whether the address, which may be a name, leads to the source of a datagram: to its host and its port */
+    /** Returns whether the address resolves to the host and port of a datagram's source. */
     public boolean leadsTo(final NodeAddress address, final NodeAddress source) {
         return address.equals(source) || transport.addressesOf(address).contains(source);
     }
 
-    /** @return the same for any port of that host: on the reliable lane the source is not where its sender listens */
+    /** Compares only the hosts, because the source port on the reliable lane is not the sender's listening port. */
     public boolean isOnHostOf(final NodeAddress address, final NodeAddress source) {
-        for (final NodeAddress place : transport.addressesOf(address)) {
-            if (place.host().equals(source.host())) {
+        for (final NodeAddress resolved : transport.addressesOf(address)) {
+            if (resolved.host().equals(source.host())) {
                 return true;
             }
         }
         return address.host().equals(source.host());
     }
 
-    /** @return whether a name is late to lead to where its owner was heard from, see {@link Transport#isElsewhere} */
+    /** Returns whether a host name does not yet resolve to its member's source address, see {@link Transport#isElsewhere}. */
     public boolean isElsewhere(final NodeAddress destination, final NodeAddress source) {
         return transport.isElsewhere(destination, source);
     }
 
-    /** The owner of a name answers at that place, see {@link Transport#redirect}. */
+    /** Overrides the resolution of a host name with a validated address, see {@link Transport#redirect}. */
     public void redirect(final NodeAddress destination, final NodeAddress source) {
         transport.redirect(destination, source);
     }
 
-    /** Nobody answers there, see {@link Transport#onSilence}. */
+    /** Reports that a destination has stopped answering, see {@link Transport#onSilence}. */
     public void onSilence(final NodeAddress destination) {
         transport.onSilence(destination);
     }
@@ -53,7 +53,7 @@ public final class Destinations {
         transport.watch(destinations);
     }
 
-    /** Finds out whether somebody listens there, see {@link Transport#knock}. */
+    /** Starts a TCP connect probe, see {@link Transport#knock}. */
     public void knock(final NodeAddress destination) {
         transport.knock(destination);
     }

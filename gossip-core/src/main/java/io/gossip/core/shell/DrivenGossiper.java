@@ -41,13 +41,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
- * A gossiper over a node that somebody else drives, in a time of their own: no thread, and no socket. Calls that wait let that time pass.
- * Listeners, and what hangs on futures, run between two duty cycles. One thread.
+ * A gossiper for a node that a host such as the simulator drives in virtual time. It has no thread or socket, and blocking calls
+ * advance the host's time. Listeners and the callbacks of futures run between duty cycles. Not thread-safe.
  */
 public final class DrivenGossiper extends MemoryGossiper implements GossipListener {
     private static final Duration JOIN_TIME = Duration.ofSeconds(3);
     private static final Duration PING_TIME = Duration.ofMinutes(1);
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
     private static final int LISTENER_CAPACITY = 4_096;
 
     private final Host host;
@@ -57,35 +57,32 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
     private final AllCounters counters;
     private final ReportedHealth health;
 
-    /** Whoever drives the node. */
+    /** Drives the node and controls its time. */
     public interface Host {
         /** {@return the node, or nothing when its process has ended} */
         Optional<GossipNode> node();
 
-        /** {@return where others reach it} */
+        /** {@return the advertised address} */
         NodeAddress address();
 
         /**
-         * Lets time pass until a condition holds, or the time is over.
+         * Advances time until the condition holds or the limit is reached.
          *
-         * @throws LifecycleException in a duty cycle, which would wait for itself
+         * @throws LifecycleException if called from within a duty cycle
          */
         void runUntil(BooleanSupplier condition, Duration limit);
 
-        /** Lets the node say good-bye. */
+        /** Starts a graceful leave. */
         void leave();
 
-        /** Ends its process without a word. */
+        /** Ends the process without a graceful leave. */
         void end();
     }
 
     /**
-     * Creates one for a node that runs.
+     * Creates a gossiper for a running node.
      *
-     * @param config of the node
-     * @param memory of the node
-     * @param host drives it
-     * @param module runs what is to be done between two duty cycles
+     * @param module runs tasks between duty cycles
      */
     public DrivenGossiper(final NodeConfig config, final NodeMemory memory, final Host host, final ModuleNode module) {
         super(configuration(config, host.address()), memory);
@@ -125,13 +122,13 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
         memory.listeners().runOn(executor, failures);
     }
 
-    /** The node has reported something. */
+    /** Dispatches an event of the node to the subscriptions. */
     @Override
     public void onEvent(final GossipEvent event) {
         events.onEvent(event);
     }
 
-    /** The process has ended; nobody is left in it to hear of that. */
+    /** Marks the node as stopped. Listeners are not notified, because their process has ended. */
     public void onEnd() {
         final NodeStatus unused = memory.onStopped();
     }
@@ -165,11 +162,11 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
         }
         host.leave();
         host.runUntil(this::hasEnded, leaveTimeout);
-        final boolean isTold = hasEnded();
-        if (!isTold) {
+        final boolean hasLeft = hasEnded();
+        if (!hasLeft) {
             host.end();
         }
-        return isTold;
+        return hasLeft;
     }
 
     @Override
@@ -206,14 +203,14 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
         }
         running().join(asked, module.nanoTime());
         final long deadlineNs = module.nanoTime() + JOIN_TIME.toNanos();
-        look(new JoinWatch(asked, Optional.empty(), deadlineNs, result));
+        poll(new JoinWatch(asked, Optional.empty(), deadlineNs, result));
         return result;
     }
 
-    private void look(final JoinWatch watch) {
-        module.runAfter(LOOK_INTERVAL, () -> {
+    private void poll(final JoinWatch watch) {
+        module.runAfter(POLL_INTERVAL, () -> {
             if (!watch.tryComplete(running(), module.nanoTime())) {
-                look(watch);
+                poll(watch);
             }
         });
     }
@@ -231,7 +228,7 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
         Names.reachable(address, "address");
         final CompletableFuture<Duration> result = new CompletableFuture<>();
         running().ping(node, address, new PingAnswer(node, address, () -> 0, result), module.nanoTime());
-        module.runAfter(Duration.ZERO, () -> {}); // it leaves with the next cycle
+        module.runAfter(Duration.ZERO, () -> {}); // wakes the node to send the ping
         return result;
     }
 
@@ -260,7 +257,7 @@ public final class DrivenGossiper extends MemoryGossiper implements GossipListen
         return health.get();
     }
 
-    /** What code on this node has found wrong is part of its health. */
+    /** Replaces the problems that a source contributes to the node's health. */
     public void showProblems(final String source, final List<NodeHealth.Problem> problems) {
         health.replace(source, problems);
     }

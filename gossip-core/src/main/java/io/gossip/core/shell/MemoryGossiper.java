@@ -27,9 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/**
- * What a gossiper answers out of its node's memory: the same in every phase of its life, whoever drives the node. Any thread.
- */
+/** Implements the gossiper methods that need only the node's in-memory state, and so work in every lifecycle phase. Thread-safe. */
 abstract class MemoryGossiper extends DirectStore implements Gossiper {
     final GossiperConfiguration configuration;
     final NodeMemory memory;
@@ -40,7 +38,7 @@ abstract class MemoryGossiper extends DirectStore implements Gossiper {
         this.memory = memory;
     }
 
-    /** {@return what hands events to subscriptions} */
+    /** {@return the dispatcher of subscriptions} */
     abstract EventDispatch events();
 
     @Override
@@ -125,13 +123,13 @@ abstract class MemoryGossiper extends DirectStore implements Gossiper {
         return configuration;
     }
 
-    /** {@return how {@link #durable} ends where nothing is written to disk} */
+    /** {@return the result of {@link #durable} for a node without a durable directory} */
     final CompletableFuture<Void> withoutDirectory() {
         return CompletableFuture.failedFuture(
                 new JournalException("no durableDirectory is set, so nothing is written to disk, nodeId=" + nodeId()));
     }
 
-    /** Whether there is nobody to say good-bye to. */
+    /** Returns whether no other member is up. */
     final boolean isAlone() {
         return view().members().values().stream()
                 .allMatch(member -> member.id().equals(nodeId()) || member.status() != NodeStatus.UP);

@@ -7,7 +7,7 @@ import io.gossip.NodeStatus;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** How many members a node shows, how many of them are up, and how many there should be, as far as anybody has said so. */
+/** Counts a node's members to determine whether any declared or expected member is missing. */
 public final class Census implements BiConsumer<NodeId, NodeStatus> {
     private final boolean isManaged;
     private final int expected;
@@ -19,7 +19,7 @@ public final class Census implements BiConsumer<NodeId, NodeStatus> {
         this.expected = config.expectedMembers();
     }
 
-    /** Counts the present members, as told by something like {@link Snapshots#forEachStatus}. */
+    /** Counts the members that a method such as {@link Snapshots#forEachStatus} visits. */
     public static Census take(final NodeConfig config, final Consumer<BiConsumer<NodeId, NodeStatus>> statuses) {
         final Census census = new Census(config);
         statuses.accept(census);
@@ -32,12 +32,12 @@ public final class Census implements BiConsumer<NodeId, NodeStatus> {
         up += status.countsAsUp() ? 1 : 0;
     }
 
-    /** Returns whether members are missing. A node that does not know how many there should be misses somebody while it is alone. */
+    /** Returns whether members are missing. Without an expected size, that is the case while the node is alone. */
     public boolean isAnybodyMissing() {
         return isManaged ? up < all : up < (expected == 0 ? 2 : expected);
     }
 
-    /** Returns whether all are known to be there: false also where nobody has said how many there should be. */
+    /** Returns whether all members are up, or false if the expected size is unknown. */
     public boolean isComplete() {
         return !isAnybodyMissing() && (isManaged || expected > 0);
     }

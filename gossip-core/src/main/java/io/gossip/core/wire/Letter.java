@@ -2,7 +2,7 @@ package io.gossip.core.wire;
 
 import io.gossip.core.wire.sbe.LetterDecoder;
 
-/** What an application tells or asks one member, or its answer. Immutable: nobody changes the bytes. */
+/** A direct message, query or response between two members. Immutable, provided that callers do not modify its arrays. */
 public final class Letter {
     private static final byte[] NOTHING = new byte[0];
 
@@ -15,13 +15,15 @@ public final class Letter {
     private final byte[] value;
 
     /**
-     * @param number of the question, or of what is told; 0 of what the first releases tell
-     * @param source hash of the member that writes
-     * @param target hash of the member that it is for
-     * @param life short hash of the target's life that is meant, 0 when it does not matter
+     * The addressing of a letter.
+     *
+     * @param number the sequence number of the query or message; 0 in direct messages of the first releases
+     * @param source the hash of the sender's id
+     * @param target the hash of the recipient's id
+     * @param life the short hash of the recipient's generation, or 0 for any
      */
     public record Way(long number, long source, long target, int life) {
-        /** @return back to the source */
+        /** Returns the addressing of a reply. */
         Way back() {
             return new Way(number, /* source= */ target, /* target= */ source, 0);
         }
@@ -44,19 +46,16 @@ public final class Letter {
         this.value = value;
     }
 
-    /** @return something that has no answer */
+    /** Creates a direct message, which has no response. */
     public static Letter telling(final Way way, final byte[] topic, final byte[] value) {
         return new Letter(LetterKind.TOLD, way, 0, 0, 0, topic, value);
     }
 
     /**
-     * @param kind of question
-     * @param way number, from whom, to whom
-     * @param leftMs milliseconds that the asker still waits
-     * @param spreadUs microseconds over which answers are to be spread
-     * @param topic what it is about
-     * @param value what is asked
-     * @return a question
+     * Creates a query.
+     *
+     * @param leftMs the remaining timeout in milliseconds
+     * @param spreadUs the period in microseconds over which recipients spread their responses
      */
     public static Letter asking(
             final LetterKind kind,
@@ -68,22 +67,22 @@ public final class Letter {
         return new Letter(kind, way, 0, leftMs, spreadUs, topic, value);
     }
 
-    /** @return that nobody waits for the answer to that question any more */
+    /** Creates the cancellation of a query. */
     public static Letter cancelling(final Way way) {
         return new Letter(LetterKind.CANCELLED, way, 0, 0, 0, NOTHING, NOTHING);
     }
 
     /**
-     * @param replyKind what of
-     * @param replyReason why there is no answer, else 0
-     * @param answer the answer, or words about the reason
-     * @return what goes back for this question
+     * Creates a reply to this query.
+     *
+     * @param replyReason the {@link Refusal} code, or 0
+     * @param answer the response, or the text of the refusal
      */
     public Letter reply(final LetterKind replyKind, final int replyReason, final byte[] answer) {
         return new Letter(replyKind, way.back(), replyReason, 0, 0, NOTHING, answer);
     }
 
-    /** @return a copy of one that was found to be sound */
+    /** Copies a validated letter out of its decoder. */
     public static Letter read(final LetterDecoder letter) {
         final LetterKind kind = LetterKind.fromCodeOrNull(letter.kind());
         final Way way = new Way(letter.number(), letter.source(), letter.target(), (int) letter.life());
@@ -98,27 +97,27 @@ public final class Letter {
         return kind;
     }
 
-    /** @return number, from whom, to whom */
+    /** Returns the addressing. */
     public Way way() {
         return way;
     }
 
-    /** @return why there is no answer, 0 in others */
+    /** Returns the {@link Refusal} code, or 0. */
     public int reason() {
         return reason;
     }
 
-    /** @return milliseconds that the asker still waits */
+    /** Returns the remaining timeout of a query in milliseconds. */
     public long leftMs() {
         return leftMs;
     }
 
-    /** @return microseconds over which answers are to be spread */
+    /** Returns the period in microseconds over which responses are spread. */
     public long spreadUs() {
         return spreadUs;
     }
 
-    /** @return in UTF-8; empty in replies */
+    /** Returns the topic in UTF-8, which is empty in replies. */
     public byte[] topic() {
         return topic;
     }

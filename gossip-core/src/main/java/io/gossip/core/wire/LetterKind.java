@@ -1,20 +1,20 @@
 package io.gossip.core.wire;
 
-/** What a letter is, with its number on the wire. */
+/** The types of {@link Letter}, with their wire codes. */
 public enum LetterKind {
-    /** Something for whoever listens. */
+    /** A direct message for the recipient's subscribers. */
     TOLD(1),
-    /** A question for whoever answers it. */
+    /** A query for the recipient's answerer. */
     ASKED(2),
-    /** A question for the node itself: does it hold a version of the sender's record? */
+    /** A replication query, which asks whether the recipient has a version of the sender's record. */
     HELD(3),
-    /** The answer. */
+    /** The response to a query. */
     ANSWER(4),
-    /** There will be none, for a reason. */
+    /** A refusal of a query, with its reason. */
     NONE(5),
-    /** The question has arrived, and is being worked at. */
+    /** Acknowledges a query that is still being processed. */
     AT_WORK(6),
-    /** Nobody waits for the answer any more. */
+    /** Cancels a query. */
     CANCELLED(7);
 
     private static final LetterKind[] BY_CODE = values();
@@ -25,7 +25,7 @@ public enum LetterKind {
         this.code = code;
     }
 
-    /** @return the kind of that number, or null when there is none here: a newer sender, or rubbish */
+    /** Returns the kind with this code, or null if the code is unknown. */
     static LetterKind fromCodeOrNull(final int code) {
         return code >= 1 && code <= BY_CODE.length ? BY_CODE[code - 1] : null;
     }

@@ -6,24 +6,23 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Puts packets together that came in parts, since they are too long for a datagram. Of each sender there is one at a time, of which
- * nothing is left when the next one begins; a part that is lost costs the whole. Bounded: {@value #MAX_PARTS} parts as long as a
- * datagram has room for, of {@value #MAX_SENDERS} senders; who began first gives way. Memory is taken for what has come, never for what is
- * announced. Protocol thread only.
+ * Reassembles packets from datagram fragments. Each sender has one packet in progress, which its next packet replaces. At most
+ * {@value #MAX_PARTS} fragments are kept for each of {@value #MAX_SENDERS} senders, and the oldest sender is evicted. Payload memory
+ * is allocated only for received bytes. Protocol thread only.
  */
 public final class PartAssembly {
-    /** Most parts of one packet. */
+    /** Maximum number of fragments of a packet. */
     public static final int MAX_PARTS = 128;
 
-    /** Most bytes of one part, so short that it gets through a path of 1,280 bytes, the least that IPv6 allows. */
+    /** Maximum length of a fragment, which fits the minimum IPv6 MTU of 1,280 bytes. */
     public static final int PART_LENGTH = 1_100;
 
-    /** Most bytes of a packet that is sent in parts. */
+    /** Maximum length of a fragmented packet. */
     public static final int MAX_LENGTH = MAX_PARTS * PART_LENGTH;
 
     private static final int MAX_SENDERS = 8;
-    /** Nobody sends for longer at one packet. */
-    private static final long PATIENCE_NS = 10_000_000_000L;
+    /** Longer than the transmission of any packet. */
+    private static final long TIMEOUT_NS = 10_000_000_000L;
 
     private static final class Assembly {
         private final long number;
@@ -64,14 +63,13 @@ public final class PartAssembly {
     private final Map<Long, Assembly> open = new LinkedHashMap<>();
     private long latestNs;
 
-    /** Nothing has come yet. */
+    /** Creates an empty reassembly buffer. */
     public PartAssembly() {}
 
     /**
-     * @param sender keyed hash of its id, whose parts are welcome
-     * @param part of one of its packets
-     * @param nowNs the present
-     * @return the packet when that was the last missing part of it, else null
+     * Adds a fragment, and returns the packet if it is now complete, or else null.
+     *
+     * @param sender the id hash of a sender that the caller has accepted
      */
     public NioBuffer addOrNull(final long sender, final PartDecoder part, final long nowNs) {
         if (part.count() > MAX_PARTS || part.bytesLength() > PART_LENGTH) {
@@ -95,9 +93,9 @@ public final class PartAssembly {
         return NioBuffer.wrapping(assembly.toBytes());
     }
 
-    /** Drops what has been waiting for parts that do not come. */
+    /** Drops all incomplete packets if no fragment has arrived within the timeout. */
     public void dropStale(final long nowNs) {
-        if (!open.isEmpty() && nowNs - latestNs > PATIENCE_NS) {
+        if (!open.isEmpty() && nowNs - latestNs > TIMEOUT_NS) {
             open.clear();
         }
     }

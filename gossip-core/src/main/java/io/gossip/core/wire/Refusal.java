@@ -2,7 +2,7 @@ package io.gossip.core.wire;
 
 import io.gossip.NoAnswer;
 
-/** Reasons why there is no answer that one member tells another, with their numbers on the wire. */
+/** The reasons for which a member refuses a query, with their wire codes. */
 public enum Refusal {
     REFUSED(1, NoAnswer.REFUSED),
     ANSWER_LOST(2, NoAnswer.ANSWER_LOST),
@@ -18,12 +18,12 @@ public enum Refusal {
         this.reason = reason;
     }
 
-    /** @return number on the wire, from 1 */
+    /** Returns the positive wire code. */
     public int code() {
         return code;
     }
 
-    /** @return what that number means; of one that is not known here only that there is no answer */
+    /** Returns the reason for a code, or {@link NoAnswer#REFUSED} if the code is unknown. */
     public static NoAnswer reasonOf(final int code) {
         for (final Refusal refusal : values()) {
             if (refusal.code == code) {

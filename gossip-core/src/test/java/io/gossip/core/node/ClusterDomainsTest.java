@@ -381,7 +381,7 @@ class ClusterDomainsTest {
         peer.node.ping(Cluster.id(99), Cluster.address(99), new PingEnds(ends), net.nowNs);
         net.run(Duration.ofSeconds(1));
         assertFalse(peer.node.takesPart());
-        assertEquals(List.of("abandoned: own failure domain is not active any more, nodeId=node-0"), ends);
+        assertEquals(List.of("abandoned: this node's failure domain is not active any more, nodeId=node-0"), ends);
     }
 
     @Test
@@ -392,7 +392,7 @@ class ClusterDomainsTest {
         net.run(Duration.ofSeconds(1));
         peers.get(0).node.stop();
         peers.get(0).node.stop();
-        assertEquals(List.of("abandoned: stopped meanwhile, nodeId=node-0"), ends);
+        assertEquals(List.of("abandoned: the node has stopped, nodeId=node-0"), ends);
     }
 
     /** How pings ended. */

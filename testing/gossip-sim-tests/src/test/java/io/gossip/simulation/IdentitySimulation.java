@@ -112,7 +112,10 @@ class IdentitySimulation {
                         .fact();
                 // It names the other one.
                 final boolean isHeard = !fact.contains(heard.toString());
-                assertTrue(fact.endsWith(isHeard ? "others listen to this one" : "others listen to that one"), fact);
+                assertTrue(
+                        fact.endsWith(
+                                isHeard ? "the cluster accepts this process" : "the cluster accepts the other process"),
+                        fact);
             }
         }
     }

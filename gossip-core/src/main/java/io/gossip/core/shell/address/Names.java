@@ -11,14 +11,18 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** From names to all addresses that they stand for. */
+/** Resolves host names to all of their addresses. */
 public final class Names {
-    /** The system's own. */
+    /** The system's resolver. */
     public static final NameService SYSTEM = InetAddress::getAllByName;
 
     private Names() {}
 
-    /** @throws InvalidValueException when nobody can be reached there */
+    /**
+     * Returns the address if it is a valid destination.
+     *
+     * @throws InvalidValueException if it is null or its port is 0
+     */
     public static NodeAddress reachable(final NodeAddress value, final String name) {
         if (Arguments.notNull(value, name).port() == 0) {
             throw new InvalidValueException("port 0 cannot be reached, " + name + "=" + value);
@@ -27,18 +31,17 @@ public final class Names {
     }
 
     /**
-     * Looks all up anew; blocks.
+     * Resolves names with the system's resolver, and blocks. Names that fail are skipped if any other succeeds.
      *
-     * @param names names or literals, with ports
-     * @return their addresses as canonical literals, each once
-     * @throws UnknownHostException when there are names and none has an address, or nobody can say: one that is gone does not hide the
-     *     others
+     * @param names host names or IP literals, with ports
+     * @return the distinct addresses as canonical literals
+     * @throws UnknownHostException if all names fail
      */
     public static Set<NodeAddress> lookUp(final Collection<NodeAddress> names) throws UnknownHostException {
         return lookUp(names, SYSTEM);
     }
 
-    /** The same by another name service than the system's. */
+    /** Resolves names with the given resolver. */
     public static Set<NodeAddress> lookUp(final Collection<NodeAddress> names, final NameService service)
             throws UnknownHostException {
         final Set<NodeAddress> found = new LinkedHashSet<>();

@@ -16,40 +16,31 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Where this node is, seen from others: which addresses lead back to it, and which one to tell when it listens on all. Only
- * {@link #find} blocks.
- */
+/** Recognises this node's own addresses, and chooses the one to advertise when it is bound to a wildcard. Only {@link #find} blocks. */
 public final class OwnAddress {
     public final NodeAddress bind;
     private final Optional<NodeAddress> advertise;
-    /** Null when it is a name. */
+    /** The bind address, or null if it is a host name. */
     private final InetAddress host;
 
-    /**
-     * @param bind where it listens
-     * @param advertise what it tells others instead, if anything
-     */
+    /** Creates an instance for the configured bind and advertise addresses. */
     public OwnAddress(final NodeAddress bind, final Optional<NodeAddress> advertise) {
         this.bind = bind;
         this.advertise = advertise;
         this.host = IpLiteral.parseOrNull(bind.host());
     }
 
-    /** @return whether only this machine reaches it */
+    /** Returns whether the node is bound to a loopback address. */
     public boolean isOnLoopback() {
         return host != null && host.isLoopbackAddress();
     }
 
-    /** @return whether there is something to tell others without looking for it */
-    public boolean isSaid() {
+    /** Returns whether the configuration determines the advertised address. */
+    public boolean isConfigured() {
         return advertise.isPresent() || host == null || !host.isAnyLocalAddress();
     }
 
-    /**
-     * @param seed a literal or a name
-     * @return whether it leads to this node's sockets; false also when that cannot be told from here
-     */
+    /** Returns whether a seed is known to be this node. Host names are not resolved. */
     public boolean isOwn(final NodeAddress seed) {
         if (advertise.isPresent() && seed.equals(advertise.get())) {
             return true;
@@ -61,17 +52,17 @@ public final class OwnAddress {
         return host.isAnyLocalAddress() ? BindAddress.isLocal(address) : address.equals(host);
     }
 
-    /** @return whether a socket bound here can send there */
+    /** Returns whether a socket with the bind address can send to the seed. */
     public boolean canReach(final NodeAddress seed) {
         return BindAddress.canReach(bind, seed);
     }
 
     /**
-     * Finds what to tell others: the address that this machine has on the way to the first of the seeds that is another's. Where all
-     * lead here, that is the one. Where there is none yet, it must be the only one that this machine has.
+     * Chooses the address to advertise. It prefers the local address on the route to another seed, then a seed that is this node,
+     * and then the machine's only address.
      *
-     * @param seeds names or literals
-     * @return an address for port 0, which stands for the bound one; empty when it cannot be told yet
+     * @param seeds host names or IP literals
+     * @return the address with port 0, which stands for the bound port, or empty if it cannot be determined yet
      */
     public Optional<NodeAddress> find(final Collection<NodeAddress> seeds) {
         final List<InetAddress> own = new ArrayList<>();
@@ -80,7 +71,7 @@ public final class OwnAddress {
             if (address != null && canReach(seed)) {
                 if (!isOwn(seed)) {
                     final Optional<NodeAddress> found =
-                            towards(address, seed.port()).map(OwnAddress::told);
+                            towards(address, seed.port()).map(OwnAddress::toNodeAddress);
                     if (found.isPresent()) {
                         return found;
                     }
@@ -89,7 +80,7 @@ public final class OwnAddress {
                 }
             }
         }
-        return own.isEmpty() ? only() : Optional.of(told(own.get(0)));
+        return own.isEmpty() ? only() : Optional.of(toNodeAddress(own.get(0)));
     }
 
     private static Collection<NodeAddress> lookedUp(final Collection<NodeAddress> seeds) {
@@ -101,10 +92,8 @@ public final class OwnAddress {
     }
 
     /**
-     * Finds the way to another machine; does not block.
-     *
-     * @param other where somebody is
-     * @return this machine's address on the way there, with port 0; empty when there is none, or it leads to this machine, or the host is a name
+     * Returns the local address on the route to another machine, with port 0. The result is empty if there is no route, or if the
+     * destination is local or a host name. Does not block.
      */
     public Optional<NodeAddress> towards(final NodeAddress other) {
         final InetAddress address = IpLiteral.parseOrNull(other.host());
@@ -112,7 +101,7 @@ public final class OwnAddress {
                 ? Optional.empty()
                 : towards(address, other.port())
                         .filter(local -> !local.equals(address))
-                        .map(OwnAddress::told);
+                        .map(OwnAddress::toNodeAddress);
     }
 
     /** Asks the routing table: connecting a datagram socket sends nothing. */
@@ -122,12 +111,12 @@ public final class OwnAddress {
             final InetAddress local = socket.getLocalAddress();
             return local == null || local.isAnyLocalAddress() ? Optional.empty() : Optional.of(local);
         } catch (final SocketException e) {
-            // No way there, or not now.
+            // There is currently no route.
             return Optional.empty();
         }
     }
 
-    /** Containers have just one of a family; of two nobody knows which the others see. */
+    /** Returns the machine's address if it has exactly one, as a container usually does. */
     private Optional<NodeAddress> only() {
         final List<InetAddress> ipv4 = new ArrayList<>();
         final List<InetAddress> ipv6 = new ArrayList<>();
@@ -137,7 +126,7 @@ public final class OwnAddress {
                     if (network.isUp()
                             && !address.isLoopbackAddress()
                             && !address.isLinkLocalAddress()
-                            && canReach(told(address))) {
+                            && canReach(toNodeAddress(address))) {
                         (address instanceof Inet4Address ? ipv4 : ipv6).add(address);
                     }
                 }
@@ -145,12 +134,12 @@ public final class OwnAddress {
         } catch (final SocketException e) {
             return Optional.empty();
         }
-        // Who listens for both is reached by either.
+        // A dual-stack socket is reachable by either family, so prefer IPv4.
         final List<InetAddress> all = ipv4.isEmpty() ? ipv6 : ipv4;
-        return all.size() == 1 ? Optional.of(told(all.get(0))) : Optional.empty();
+        return all.size() == 1 ? Optional.of(toNodeAddress(all.get(0))) : Optional.empty();
     }
 
-    private static NodeAddress told(final InetAddress address) {
+    private static NodeAddress toNodeAddress(final InetAddress address) {
         return new NodeAddress(IpLiteral.format(address), 0);
     }
 }

@@ -35,14 +35,16 @@ public final class Driver {
         try {
             final Thread made = threads.newThread(agent);
             if (made == null) {
-                throw new GossipException("the thread factory made no thread, nodeId=" + node);
+                throw new GossipException("the thread factory returned null, nodeId=" + node);
             }
             thread = made;
             made.start();
         } catch (final RuntimeException | Error e) {
             thread = null;
             agent.end();
-            throw e instanceof GossipException typed ? typed : new GossipException("no thread, nodeId=" + node, e);
+            throw e instanceof GossipException typed
+                    ? typed
+                    : new GossipException("the protocol thread cannot be started, nodeId=" + node, e);
         }
     }
 
@@ -81,7 +83,8 @@ public final class Driver {
     public void checkMayWait() {
         if (isProtocolThread()) {
             throw new LifecycleException(
-                    "would wait for itself: called on the thread that drives the node, nodeId=" + node);
+                    "this blocking call would deadlock on the thread that drives the node: use another thread, nodeId="
+                            + node);
         }
     }
 

@@ -10,19 +10,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * Answers how a node does, in every phase: from what was published last, without waiting for anybody. Any thread.
- *
- * @param configuration says who drives it
- * @param lifecycle its phases
- * @param memory what it shows
- */
+/** Computes a node's health in every lifecycle phase from its last published state. Thread-safe and non-blocking. */
 public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecycle, NodeMemory memory)
         implements Supplier<NodeHealth> {
-    /** Above all that garbage collection and a busy machine bring about, below what probes wait for. */
-    static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Longer than usual pauses from garbage collection or load, and shorter than liveness probes usually tolerate. */
+    static final long STALL_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
-    /** A node that is not meant to run is live: a new process would not run either. */
+    /** A node that was stopped or not started counts as live, because restarting the process would not help. */
     @Override
     public NodeHealth get() {
         final Run run = lifecycle.runningOrNull();
@@ -30,13 +24,13 @@ public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecyc
             return notReady(true, fact(lifecycle.phase()));
         }
         if (run.driver().isThreadGone()) {
-            return notReady(false, "the thread of this node has ended, and the process lives on; restart the process");
+            return notReady(false, "the thread of this node has ended unexpectedly; restart the process");
         }
         final long overdueNs = run.driver().overdueNs();
-        return overdueNs > PATIENCE_NS ? notReady(false, stuck(overdueNs)) : of(configuration, memory);
+        return overdueNs > STALL_TIMEOUT_NS ? notReady(false, stuck(overdueNs)) : of(configuration, memory);
     }
 
-    /** {@return how a node that runs does} */
+    /** {@return the health of a running node} */
     public static NodeHealth of(final GossiperConfiguration configuration, final NodeMemory memory) {
         try {
             return new HealthEvaluator(
@@ -48,7 +42,7 @@ public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecyc
                     .toHealth();
         } catch (final RuntimeException e) {
             return notReady(
-                    true, PlainText.of("the quorum provider failed, cause=" + e) + "; correct it, the log says where");
+                    true, PlainText.of("the quorum provider failed, cause=" + e) + "; see the log for the stack trace");
         }
     }
 

@@ -43,7 +43,7 @@ public final class JoinWatch {
         }
         if (node.isStopped()) {
             fail(new LifecycleException(
-                    "stopped meanwhile, nodeId=" + node.config().nodeId()));
+                    "the node has stopped, nodeId=" + node.config().nodeId()));
             return true;
         }
         final JoinResult now = look(node, asked);

@@ -73,7 +73,7 @@ public final class Lifecycle {
                         switch (phase) {
                             case STARTING, RUNNING -> "started already";
                             case STOPPING -> "still stopping, start it when stop has returned";
-                            default -> "closed for good, build another one";
+                            default -> "the node is closed, build another one";
                         });
             }
             if (run != null && !run.hasEnded()) {
@@ -88,7 +88,7 @@ public final class Lifecycle {
     private void publish(final Run opened) {
         synchronized (move) {
             if (phase != Phase.STARTING) {
-                throw refusal("closed while it was started");
+                throw refusal("the node was closed while it was starting");
             }
             run = opened;
             phase = Phase.RUNNING;
@@ -164,7 +164,7 @@ public final class Lifecycle {
         synchronized (move) {
             final boolean isMoving = phase == Phase.STARTING || phase == Phase.RUNNING || phase == Phase.STOPPING;
             if (isMoving || run != null && !run.hasEnded()) {
-                throw refusal("starting or stopping meanwhile");
+                throw refusal("the node is starting or stopping");
             }
             return action.get();
         }

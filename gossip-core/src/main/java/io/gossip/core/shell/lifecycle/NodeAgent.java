@@ -351,6 +351,6 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
 
     private LifecycleException stopped() {
         return new LifecycleException(
-                "stopped meanwhile, nodeId=" + node.config().nodeId());
+                "the node has stopped, nodeId=" + node.config().nodeId());
     }
 }

@@ -10,13 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Brings the end of a ping to who asked for it. The node has forgotten the ping by then: what goes wrong here, for want of memory, is
- * its end, too. Protocol thread only.
+ * Completes the future of a ping. The node no longer tracks the ping at that point, so even an {@link OutOfMemoryError} must
+ * complete the future. Protocol thread only.
  *
- * @param id who was pinged
- * @param address where
- * @param inCycleNs tells how long the cycle has taken so far. That is all that the node knows of time: an answer may be as fast
- * @param result completed here
+ * @param id the target's id
+ * @param address the target's address
+ * @param inCycleNs the time elapsed in the current cycle, which is added because the node reads its clock only once per cycle
+ * @param result the future to complete
  */
 public record PingAnswer(NodeId id, NodeAddress address, LongSupplier inCycleNs, CompletableFuture<Duration> result)
         implements PingListener {

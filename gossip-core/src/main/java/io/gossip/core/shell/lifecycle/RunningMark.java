@@ -5,8 +5,8 @@ import java.lang.System.Logger.Level;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Marks in this process that a node runs. An application that is deployed anew without having closed its node finds the mark of that, though its
- * classes are others now: a system property, which keeps none of them. Any thread.
+ * Detects two running nodes with the same id in one JVM, as after a redeployment without {@code close()}. The mark is a system
+ * property, which is visible across class loaders and retains none of them. Thread-safe.
  */
 final class RunningMark {
     private final String property;
@@ -16,7 +16,7 @@ final class RunningMark {
         this.property = "io.gossip.running." + node.clusterId() + '.' + node.nodeId();
     }
 
-    /** @return false when there is such a mark already, which the log says then */
+    /** Sets the mark. Logs a warning and returns false if it was already set. */
     boolean trySet() {
         final boolean isFirst = System.setProperty(property, "true") == null;
         isOurs.set(isFirst);
@@ -31,7 +31,7 @@ final class RunningMark {
         return isFirst;
     }
 
-    /** Leaves the mark of another node. */
+    /** Removes the mark, unless another node set it. */
     void clear() {
         if (isOurs.getAndSet(false)) {
             System.clearProperty(property);

@@ -15,12 +15,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Opens the transports of a node: at a start for the caller, who may wait, later for the protocol thread, which may not: what
- * takes long, the look-up of a name to bind to, is done on another thread then. One thread at a time.
+ * Opens a node's transports. At a start, the caller may block. When the protocol thread reopens a transport, name resolution runs on
+ * a background thread. Not thread-safe.
  */
 public final class TransportOpener implements Supplier<Transport> {
-    /** Enough where there is nothing to look up. */
-    private static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** Long enough for a preparation that needs no name lookup. */
+    private static final long PREPARE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Supplier<TransportProvider> choice;
     private final TransportConfiguration configuration;
@@ -32,12 +32,12 @@ public final class TransportOpener implements Supplier<Transport> {
     private CompletableFuture<TransportConfiguration> preparation;
 
     /**
+     * Creates an opener.
+     *
      * @param choice finds the provider
-     * @param configuration to open them with
-     * @param completion adds to it what the user left out; may wait
-     * @param opened told of each transport
-     * @param counters where failures are counted
-     * @param threads may be made to wait
+     * @param completion fills in missing settings, and may block
+     * @param opened is notified of each opened transport
+     * @param threads runs blocking preparations
      */
     public TransportOpener(
             final Supplier<TransportProvider> choice,
@@ -55,28 +55,29 @@ public final class TransportOpener implements Supplier<Transport> {
     }
 
     /**
-     * Opens one; may wait.
+     * Opens a transport, and may block.
      *
-     * @throws GossipException when there is no such transport, or it cannot be opened
+     * @throws GossipException if the transport is unknown or cannot be opened
      */
     Transport open() {
         return open(false);
     }
 
     /**
-     * Opens one on the protocol thread.
+     * Opens a transport on the protocol thread.
      *
-     * @throws GossipException likewise, or when it takes longer: to be tried again
+     * @throws GossipException if that fails or the preparation is not finished; the caller should retry
      */
     @Override
     public Transport get() {
         return open(true);
     }
 
-    private Transport open(final boolean isHurried) {
+    private Transport open(final boolean isProtocolThread) {
         try {
             final TransportProvider provider = choice.get();
-            final Transport transport = provider.open(isHurried ? prepared(provider) : completion.apply(configuration));
+            final Transport transport =
+                    provider.open(isProtocolThread ? prepared(provider) : completion.apply(configuration));
             if (transport == null) {
                 throw new GossipException("the provider opened no transport, transport='" + provider.name() + "'");
             }
@@ -94,9 +95,9 @@ public final class TransportOpener implements Supplier<Transport> {
                     CompletableFuture.supplyAsync(() -> provider.prepare(completion.apply(configuration)), threads);
         }
         try {
-            Futures.await(preparation, PATIENCE_NS);
+            Futures.await(preparation, PREPARE_TIMEOUT_NS);
         } catch (final InterruptedException e) {
-            // Means nothing on this thread; there is another time.
+            // The protocol thread ignores interrupts, and retries later.
         }
         if (!preparation.isDone()) {
             throw new GossipException("the bind address is still being looked up, bind=" + configuration.bind());

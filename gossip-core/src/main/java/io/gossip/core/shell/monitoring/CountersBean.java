@@ -53,7 +53,7 @@ final class CountersBean implements DynamicMBean, Monitor.Registration {
         } catch (final InstanceNotFoundException e) {
             return; // closed before, or somebody else took it out
         } catch (final JMException e) {
-            throw new GossipException("cannot be taken out of jmx, name=" + name, e);
+            throw new GossipException("cannot be unregistered from jmx, name=" + name, e);
         }
     }
 

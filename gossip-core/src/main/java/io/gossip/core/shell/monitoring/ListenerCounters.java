@@ -16,7 +16,7 @@ public final class ListenerCounters implements Consumer<Throwable> {
                 counters,
                 NodeCounter.LISTENER_FAILURES,
                 Level.WARNING,
-                "a listener threw; further ones are only counted");
+                "a listener threw an exception; further failures are counted but not logged");
     }
 
     /** One threw. */

@@ -138,7 +138,9 @@ public final class Monitor implements AutoCloseable {
             isGivenUp = true;
             file.close();
             System.getLogger("io.gossip")
-                    .log(Level.WARNING, "the counters file was cut off, or its disk failed; it is written no more");
+                    .log(
+                            Level.WARNING,
+                            "the counters file was truncated or its disk failed, so it is no longer updated");
         }
     }
 

@@ -13,7 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** {@code file:/path}: one {@code host:port} a line, read anew each time; {@code #} begins a comment. */
+/**
+ * Provides the seed source {@code file:/path}. The file has one {@code host:port} per line and {@code #} comments, and is read for
+ * each lookup.
+ */
 public final class FileSeeds implements SeedSourceProvider {
     /** For ServiceLoader. */
     public FileSeeds() {}
@@ -23,11 +26,11 @@ public final class FileSeeds implements SeedSourceProvider {
         return "file";
     }
 
-    /** The file may be written later. */
+    /** The file need not exist yet. */
     @Override
     public SeedSource open(final String specification) {
         if (specification.isBlank()) {
-            throw new InvalidValueException("names no file, as file:/path does, seed='file:'");
+            throw new InvalidValueException("the path is missing: write file:/path, seed='file:'");
         }
         try {
             return new Source(Path.of(specification));
@@ -37,9 +40,9 @@ public final class FileSeeds implements SeedSourceProvider {
     }
 
     /**
-     * @param text of the file
-     * @return what it lists, not looked up
-     * @throws IOException when a line is not understood: that is a mistake, and what was read before serves until it is mended
+     * Returns the unresolved addresses in the text of a file.
+     *
+     * @throws IOException if a line is invalid, in which case the previous seeds stay in use
      */
     static List<NodeAddress> parse(final String text, final Path file) throws IOException {
         final List<NodeAddress> names = new ArrayList<>();

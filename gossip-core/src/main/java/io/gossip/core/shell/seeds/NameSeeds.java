@@ -11,12 +11,12 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
 
-/** {@code host:port}: all addresses that the name has at the time. The JDK remembers answers for 30 s unless told otherwise. */
+/** Provides the seed source {@code host:port}, which yields all current addresses of the name. The JDK caches them for 30 s by default. */
 public final class NameSeeds implements SeedSourceProvider {
     /** For ServiceLoader. */
     public NameSeeds() {}
 
-    /** @return whether a source failed since no name service knows an address, and not since none answers as it should */
+    /** Returns whether a source failed because a host name did not resolve. */
     public static boolean isUnknownName(final Throwable failure) {
         return failure instanceof UnknownHostException;
     }
@@ -31,7 +31,11 @@ public final class NameSeeds implements SeedSourceProvider {
         return new Source(parse(specification));
     }
 
-    /** @throws InvalidValueException when it is not {@code host:port} with a port from 1 */
+    /**
+     * Parses a seed.
+     *
+     * @throws InvalidValueException if it is not {@code host:port} with a positive port
+     */
     static NodeAddress parse(final String text) {
         final NodeAddress name = NodeAddress.parse(text);
         Arguments.inRange(name.port(), 1, NodeAddress.MAX_PORT, "seedPort");

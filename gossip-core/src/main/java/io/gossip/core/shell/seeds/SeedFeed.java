@@ -8,7 +8,7 @@ import io.gossip.core.monitoring.health.HealthMonitor;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.address.OwnAddress;
-import io.gossip.core.shell.seeds.AskedSource.Answer;
+import io.gossip.core.shell.seeds.SeedLookup.Answer;
 import io.gossip.core.shell.system.Futures;
 import io.gossip.core.shell.system.Upkeep;
 import io.gossip.core.task.TimedTask;
@@ -24,15 +24,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Has the sources of seeds asked again and again, soon while members are missing and seldom else, and tells the node all that they
- * know as one set. Where a source fails, or knows nobody, there is a finding. One thread at a time, but for {@link #others} and
- * {@link #hasAnswered}.
+ * Polls the seed sources and passes the union of their addresses to the node. It polls more often while members are missing, and
+ * reports a finding for a source that fails or lists no peer. Not thread-safe unless a method says so.
  */
 public final class SeedFeed implements Upkeep {
-    private static final long SOON_NS = TimeUnit.SECONDS.toNanos(5);
-    private static final long SELDOM_NS = TimeUnit.SECONDS.toNanos(30);
-    /** More than a name service takes whose first server is gone. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(15);
+    private static final long SHORT_INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LONG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(30);
+    /** Longer than a lookup takes if the first name server is down. */
+    private static final long LOOKUP_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
 
     private final OwnAddress own;
     private final NodeMemory memory;
@@ -42,26 +41,25 @@ public final class SeedFeed implements Upkeep {
     private volatile CompletableFuture<Void> answered = new CompletableFuture<>();
     private volatile Optional<Runnable> listener = Optional.empty();
 
-    /** One source, and what was made of it. */
+    /** The polling state of one source. */
     private static final class Feed {
-        private final AskedSource source;
+        private final SeedLookup source;
         private volatile long numberBeforeStart;
         private long seenNumber;
-        private long lookNs = Long.MIN_VALUE;
-        private long askNs = Long.MIN_VALUE;
-        private long askedNs;
+        private long nextCheckNs = Long.MIN_VALUE;
+        private long nextLookupNs = Long.MIN_VALUE;
+        private long lastLookupNs;
 
-        Feed(final AskedSource source) {
+        Feed(final SeedLookup source) {
             this.source = source;
         }
     }
 
     /**
-     * @param sources where members may be found
-     * @param own tells this node's addresses from others'
-     * @param memory of the node
-     * @param threads may be made to wait
-     * @param random draws the pauses
+     * Creates a feed.
+     *
+     * @param threads runs the lookups, which may block
+     * @param random adds jitter to the intervals
      */
     public SeedFeed(
             final List<SeedSource> sources,
@@ -75,7 +73,7 @@ public final class SeedFeed implements Upkeep {
         this.random = random;
         this.feeds = new Feed[sources.size()];
         for (int i = 0; i < feeds.length; i++) {
-            feeds[i] = new Feed(new AskedSource(sources.get(i), own, this::onAnswer));
+            feeds[i] = new Feed(new SeedLookup(sources.get(i), own, this::onAnswer));
         }
     }
 
@@ -90,12 +88,12 @@ public final class SeedFeed implements Upkeep {
         return feeds.length > 0;
     }
 
-    /** A node is about to start: asks all. */
+    /** Queries all sources before the node starts. */
     public void begin() {
         answered = new CompletableFuture<>();
         for (final Feed feed : feeds) {
             feed.numberBeforeStart = feed.source.answer().number();
-            // What was known before goes for the next node, too.
+            // Pass the results of the previous run to the restarted node.
             feed.seenNumber = 0;
         }
         for (final Feed feed : feeds) {
@@ -103,12 +101,12 @@ public final class SeedFeed implements Upkeep {
         }
     }
 
-    /** @param value called after each answer from now on, on any thread */
+    /** Sets a callback that runs after each lookup, on any thread. */
     public void listener(final Runnable value) {
         listener = Optional.of(value);
     }
 
-    /** Waits until {@link #hasAnswered}, and not longer than so. */
+    /** Waits until {@link #hasAnswered} or the timeout. */
     public void awaitAnswers(final long timeoutNs) {
         if (hasAnswered()) {
             return;
@@ -120,7 +118,7 @@ public final class SeedFeed implements Upkeep {
         }
     }
 
-    /** @return whether each source has answered since {@link #begin}, were it by an exception; any thread */
+    /** Returns whether every source has returned or failed since {@link #begin}. Thread-safe. */
     public boolean hasAnswered() {
         for (final Feed feed : feeds) {
             if (feed.source.answer().number() == feed.numberBeforeStart) {
@@ -130,7 +128,7 @@ public final class SeedFeed implements Upkeep {
         return true;
     }
 
-    /** @return where others may be, by all sources together; any thread */
+    /** Returns the reachable addresses of other nodes from all sources. Thread-safe. */
     public Set<NodeAddress> others() {
         final Set<NodeAddress> others = new LinkedHashSet<>();
         for (final Feed feed : feeds) {
@@ -139,7 +137,7 @@ public final class SeedFeed implements Upkeep {
         return others;
     }
 
-    /** @return the same with this node's own addresses, and those that it cannot reach; any thread */
+    /** Returns all addresses, including this node's own and unreachable ones. Thread-safe. */
     public Set<NodeAddress> all() {
         final Set<NodeAddress> all = new LinkedHashSet<>();
         for (final Feed feed : feeds) {
@@ -148,7 +146,7 @@ public final class SeedFeed implements Upkeep {
         return all;
     }
 
-    /** Takes over what was answered, and has asked again whose turn it is. */
+    /** Applies new results and starts the lookups that are due. */
     @Override
     public int run(final GossipNode node, final long nowNs) {
         int answers = 0;
@@ -164,39 +162,39 @@ public final class SeedFeed implements Upkeep {
             node.found(others(), nowNs);
         }
         for (final Feed feed : feeds) {
-            if (feed.lookNs <= nowNs) {
-                look(feed, node, nowNs);
+            if (feed.nextCheckNs <= nowNs) {
+                poll(feed, node, nowNs);
             }
         }
         return answers;
     }
 
-    private void look(final Feed feed, final GossipNode node, final long nowNs) {
-        // The first time it has just been asked.
-        final boolean isFirst = feed.lookNs == Long.MIN_VALUE;
-        feed.lookNs = nowNs + jittered(SOON_NS);
-        if (!isFirst && feed.askNs > nowNs && !isAnybodyMissing(node) && !isInDoubt(feed)) {
+    private void poll(final Feed feed, final GossipNode node, final long nowNs) {
+        // The first lookup was started by begin().
+        final boolean isFirst = feed.nextCheckNs == Long.MIN_VALUE;
+        feed.nextCheckNs = nowNs + jittered(SHORT_INTERVAL_NS);
+        if (!isFirst && feed.nextLookupNs > nowNs && !isAnybodyMissing(node) && !hasStaleFinding(feed)) {
             return;
         }
-        feed.askNs = nowNs + jittered(SELDOM_NS);
+        feed.nextLookupNs = nowNs + jittered(LONG_INTERVAL_NS);
         if (isFirst) {
-            warnOfStrangers(node, nowNs);
+            checkClusterId(node, nowNs);
         }
         if (isFirst || feed.source.tryAsk(threads)) {
-            feed.askedNs = nowNs;
-        } else if (nowNs - feed.askedNs >= PATIENCE_NS) {
+            feed.lastLookupNs = nowNs;
+        } else if (nowNs - feed.lastLookupNs >= LOOKUP_TIMEOUT_NS) {
             reportSilence(feed, node, nowNs);
         }
     }
 
-    /** Its answer was wrong while members were missing, and may be right now that they are there. */
-    private boolean isInDoubt(final Feed feed) {
+    /** Returns whether the source has a finding that another lookup may clear. */
+    private boolean hasStaleFinding(final Feed feed) {
         return feed.source.answer().failure() == null
                 && memory.openFindings().has(FindingCode.SEEDS_NOT_FOUND, feed.source.toString());
     }
 
-    /** Name services list addresses of pods that are gone, and others get those: their cluster is only another one by its id. */
-    private void warnOfStrangers(final GossipNode node, final long nowNs) {
+    /** DNS can list stale addresses that now belong to pods of another cluster. Only the cluster id keeps the two apart. */
+    private void checkClusterId(final GossipNode node, final long nowNs) {
         final Finding defaultClusterFinding =
                 HealthMonitor.defaultClusterFindingOrNull(node.config(), own.isOnLoopback());
         if (defaultClusterFinding != null) {
@@ -207,14 +205,14 @@ public final class SeedFeed implements Upkeep {
     private void reportSilence(final Feed feed, final GossipNode node, final long nowNs) {
         final Answer last = feed.source.answer();
         if (last.failure() == null) {
-            find(feed, "has not answered yet", "check that it and its name service work", nowNs);
+            reportFinding(feed, "has not answered yet", "check that it and its name service work", nowNs);
         } else {
-            // It says the same with each call, only late.
+            // The source fails slowly, so keep reporting its last failure.
             report(feed, last, node, nowNs);
         }
     }
 
-    /** A fifth more or less, so that the nodes of a cluster do not ask all at once. */
+    /** Adds up to 20 % of jitter either way, so that the nodes of a cluster do not query together. */
     private long jittered(final long ns) {
         return ns - ns / 5 + random.nextLong(2 * ns / 5);
     }
@@ -225,22 +223,21 @@ public final class SeedFeed implements Upkeep {
 
     private void report(final Feed feed, final Answer answer, final GossipNode node, final long nowNs) {
         if (NameSeeds.isUnknownName(answer.failure())) {
-            // Without its words, which differ from one time to the next: also a service that lists nobody yet is
-            // unknown.
-            find(
+            // Omit the exception's message, which varies between lookups. A service without endpoints is an unknown
+            // name too.
+            reportFinding(
                     feed,
-                    "has no address, as far as the name service says",
-                    "if it is a service of Kubernetes, set publishNotReadyAddresses: true; else check that it is"
-                            + " spelled right",
+                    "has no address in the name service",
+                    "if it is a Kubernetes service, set publishNotReadyAddresses: true; otherwise check its spelling",
                     nowNs);
         } else if (answer.failure() != null) {
-            find(
+            reportFinding(
                     feed,
-                    "cannot be asked: " + answer.failure().getClass().getSimpleName() + ": "
+                    "cannot be queried: " + answer.failure().getClass().getSimpleName() + ": "
                             + answer.failure().getMessage(),
-                    "check its spelling, and that its name service, or file, is there",
+                    "check its spelling, and that its name service or file is available",
                     nowNs);
-        } else if (isOfNoUse(answer) && isAnybodyMissing(node)) {
+        } else if (listsNoPeer(answer) && isAnybodyMissing(node)) {
             reportUseless(feed, answer, nowNs);
         } else {
             memory.openFindings().end(FindingCode.SEEDS_NOT_FOUND, feed.source.toString());
@@ -250,9 +247,9 @@ public final class SeedFeed implements Upkeep {
     private void reportUseless(final Feed feed, final Answer answer, final long nowNs) {
         if (answer.all().stream().allMatch(own::canReach)) {
             final String fact = answer.all().isEmpty() ? "has no address" : "has no address but this node's";
-            find(feed, fact, FindingCode.SEEDS_NOT_FOUND.remedy(), nowNs);
+            reportFinding(feed, fact, FindingCode.SEEDS_NOT_FOUND.remedy(), nowNs);
         } else {
-            find(
+            reportFinding(
                     feed,
                     "has no address that this node can reach, since it is bound to " + own.bind,
                     BindAddress.FOR_BOTH_FAMILIES,
@@ -260,12 +257,12 @@ public final class SeedFeed implements Upkeep {
         }
     }
 
-    /** One list for all nodes has each of them in it, too: what leads to this one is wrong only when nothing leads to others. */
-    private boolean isOfNoUse(final Answer answer) {
+    /** A source that lists only this node is a problem only if no other source lists a peer. */
+    private boolean listsNoPeer(final Answer answer) {
         return answer.all().isEmpty() || (hasAnswered() && others().isEmpty());
     }
 
-    private void find(final Feed feed, final String fact, final String remedy, final long nowNs) {
+    private void reportFinding(final Feed feed, final String fact, final String remedy, final long nowNs) {
         final String source = feed.source.toString();
         memory.openFindings()
                 .report(new Finding(FindingCode.SEEDS_NOT_FOUND, source, "\"" + source + "\" " + fact, remedy), nowNs);
@@ -275,7 +272,7 @@ public final class SeedFeed implements Upkeep {
     public long deadlineNs() {
         long earliest = TimedTask.NEVER;
         for (final Feed feed : feeds) {
-            earliest = Math.min(earliest, feed.lookNs);
+            earliest = Math.min(earliest, feed.nextCheckNs);
         }
         return earliest;
     }

@@ -19,12 +19,12 @@ import javax.naming.directory.DirContext;
 import javax.naming.directory.InitialDirContext;
 
 /**
- * SRV records (RFC 2782) by the JDK's DNS provider, which remembers nothing: each answer is the servers' present one. Priorities and
- * weights mean nothing here, since all are contacted.
+ * Looks up SRV records (RFC 2782) with the JDK's DNS provider, which has no cache. Priorities and weights are ignored, because all
+ * targets are contacted.
  *
- * @param name fully qualified: the provider knows no search domains
- * @param server URL of the name server, for example {@code dns://10.0.0.10}
- * @param hosts knows the addresses of the targets
+ * @param name a fully qualified name, since the provider has no search domains
+ * @param server the URL of the name server, for example {@code dns://10.0.0.10}
+ * @param hosts resolves the targets
  */
 record ServiceRecords(String name, String server, NameService hosts) implements SeedSource {
     /** The servers that the system is configured for. */
@@ -34,7 +34,7 @@ record ServiceRecords(String name, String server, NameService hosts) implements 
     private static final int TARGET_FIELD = 3;
     private static final int FIELDS = 4;
 
-    /** What DNS answers is text, here and in the provider: no object is made of it. */
+    /** The DNS provider returns only text, so JNDI deserialises no object. */
     @SuppressWarnings("BanJNDI")
     @Override
     public Set<NodeAddress> seeds() throws IOException {
@@ -66,7 +66,10 @@ record ServiceRecords(String name, String server, NameService hosts) implements 
         return new InitialDirContext(environment);
     }
 
-    /** Of the form {@code priority weight port target.}; the target {@code .} says that the service is not there. The last dot stays: without it a search domain may lead to another host. */
+    /**
+     * Parses {@code priority weight port target.}, where the target {@code .} means no service. The final dot is kept so that no
+     * search domain is applied.
+     */
     static Optional<NodeAddress> target(final String entry) throws IOException {
         final String[] fields = entry.split(" ", -1);
         final String target = fields.length == FIELDS ? fields[TARGET_FIELD] : "";

@@ -5,7 +5,7 @@ import io.gossip.SeedSource;
 import io.gossip.core.shell.address.Names;
 import io.gossip.spi.SeedSourceProvider;
 
-/** {@code dnssrv+_service._udp.name}: the SRV records of a fully qualified name, and the addresses of their targets. */
+/** Provides the seed source {@code dnssrv+_service._udp.name}, which yields the addresses of the name's SRV targets. */
 public final class ServiceSeeds implements SeedSourceProvider {
     private static final int MAX_NAME_LENGTH = 253;
     private static final String DNS_MODULE = "jdk.naming.dns";
@@ -23,10 +23,10 @@ public final class ServiceSeeds implements SeedSourceProvider {
         if (specification.length() > MAX_NAME_LENGTH
                 || !specification.matches("_[\\w-]+\\._[\\w-]+(\\.[\\w-]+)+\\.?")) {
             throw new InvalidValueException(
-                    "must be like dnssrv+_gossip._udp.service.example, with the whole name, seed='dnssrv+"
+                    "must be a fully qualified name like dnssrv+_gossip._udp.service.example, seed='dnssrv+"
                             + specification + "'");
         }
-        // Not there where the runtime image or the module graph has been cut down to what is required.
+        // A custom runtime image or module graph may lack the module.
         if (ModuleLayer.boot().findModule(DNS_MODULE).isEmpty()) {
             throw new InvalidValueException("SRV records need the module " + DNS_MODULE + ", add it by --add-modules "
                     + DNS_MODULE + " or to the runtime image, seed='dnssrv+" + specification + "'");

@@ -6,16 +6,15 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
-/** What other modules bring. */
+/** Loads service providers from other modules. */
 public final class Providers {
     private Providers() {}
 
     /**
-     * Finds all of a type. The loader of this library sees what the application sees in all but layered set-ups; there the context loader
-     * does.
+     * Returns the providers that this library's class loader and the context class loader find.
      *
-     * @param what names one in errors
-     * @throws GossipException when one cannot be loaded
+     * @param what describes a provider in error messages
+     * @throws GossipException if a provider cannot be loaded
      */
     public static <T> List<T> find(final Class<T> type, final String what) {
         final ClassLoader own = Providers.class.getClassLoader();

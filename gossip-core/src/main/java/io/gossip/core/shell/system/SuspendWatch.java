@@ -9,19 +9,18 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Notices that the machine was suspended by clocks that go on meanwhile: {@code System.nanoTime} stands still then on Linux and
- * macOS. The wall clock is there at the cost of a glance, but jumps when somebody sets it, too. So where it has run ahead, Linux
- * is asked how long it has been up, which counts the time in suspend (proc_uptime(5)) and which nobody can set. Elsewhere, a wall
- * clock that is set forward looks like a suspend.
+ * Detects a suspension of the machine, during which {@code System.nanoTime} stops on Linux and macOS. The wall clock is cheap to
+ * read, but can also be set. When it jumps ahead, the jump is therefore checked against Linux's uptime, which includes suspensions
+ * (proc_uptime(5)). On other systems, setting the clock forward looks like a suspension.
  */
 public final class SuspendWatch implements Suspensions {
-    /** Seconds since the start of the machine, then a space and something else. */
+    /** The file whose first field is the uptime in seconds. */
     public static final Path UPTIME = Path.of("/proc/uptime");
 
-    /** Less than that is a clock that is being corrected, and matters to no other member. */
+    /** Smaller jumps are clock corrections, and too short to matter to peers. */
     private static final long SHORTEST_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The file has hundredths of a second: less than two of them is rounding. */
+    /** Twice the resolution of the uptime file. */
     private static final long FINEST_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private static final long UNKNOWN = Long.MIN_VALUE;
@@ -29,11 +28,11 @@ public final class SuspendWatch implements Suspensions {
 
     private final EpochClock wallClock;
     private final Path uptime;
-    private final Lead ofCycles = new Lead(SHORTEST_NS);
-    private final Lead ofCalls = new Lead(FINEST_NS);
+    private final ClockOffset ofCycles = new ClockOffset(SHORTEST_NS);
+    private final ClockOffset ofCalls = new ClockOffset(FINEST_NS);
     private long totalNs;
 
-    /** @param uptime where the system tells since when it is up; may be missing */
+    /** Creates a detector. The uptime file need not exist. */
     public SuspendWatch(final EpochClock wallClock, final Path uptime) {
         this.wallClock = wallClock;
         this.uptime = uptime;
@@ -55,18 +54,18 @@ public final class SuspendWatch implements Suspensions {
         return totalNs;
     }
 
-    /** By how much other clocks are ahead of the monotonic one, from call to call. */
-    private final class Lead {
+    /** Tracks the offsets of the wall clock and the uptime from the monotonic clock. */
+    private final class ClockOffset {
         private final long shortestNs;
         private boolean hasBegun;
-        /** Whether the wall clock alone has grown with the last call. */
+        /** Whether the last call found a jump of the wall clock without a suspension. */
         private boolean hasLeapt;
 
         private long wallAheadNs;
-        /** Of the time since the start of the machine, or {@link #UNKNOWN}. */
+        /** The offset of the uptime, or {@link #UNKNOWN}. */
         private long upAheadNs = UNKNOWN;
 
-        Lead(final long shortestNs) {
+        ClockOffset(final long shortestNs) {
             this.shortestNs = shortestNs;
         }
 
@@ -79,8 +78,8 @@ public final class SuspendWatch implements Suspensions {
             }
             final long upBeforeNs = upAheadNs;
             upAheadNs = upAheadNs(nowNs);
-            final boolean isTold = upBeforeNs != UNKNOWN && upAheadNs != UNKNOWN;
-            final long spanNs = isTold ? upAheadNs - upBeforeNs : wallAheadNs - wallBeforeNs;
+            final boolean hasUptime = upBeforeNs != UNKNOWN && upAheadNs != UNKNOWN;
+            final long spanNs = hasUptime ? upAheadNs - upBeforeNs : wallAheadNs - wallBeforeNs;
             final boolean isSpan = hasBegun && spanNs >= shortestNs;
             hasLeapt = hasBegun && !isSpan;
             hasBegun = true;
@@ -94,7 +93,7 @@ public final class SuspendWatch implements Suspensions {
             final double seconds = Double.parseDouble(text.substring(0, text.indexOf(' ')));
             return (long) (seconds * TimeUnit.SECONDS.toNanos(1)) - nowNs;
         } catch (final IOException | RuntimeException e) {
-            // No Linux, or none that tells.
+            // The uptime is not available on this system.
             return UNKNOWN;
         }
     }

@@ -1,32 +1,20 @@
 package io.gossip.core.shell.system;
 
-/** Tells when the machine was suspended, of which the monotonic clock may show nothing. */
+/** Measures suspensions of the machine, which the monotonic clock may not include. */
 @FunctionalInterface
 public interface Suspensions {
-    /**
-     * Asked in each cycle. Protocol thread only.
-     *
-     * @param nowNs what the monotonic clock shows
-     * @return for how long it has stood still since the last call, 0 when it has not
-     */
+    /** Returns the time spent suspended since the last call, or 0. The protocol thread calls this in every cycle. */
     long spanNs(long nowNs);
 
     /**
-     * Asked after that.
-     *
-     * @return whether the wall clock alone has gone ahead meanwhile. Somebody has set it; or the machine itself has stood still, or begun again
-     *     from an earlier state, and nothing in it knows
+     * Returns whether the last {@link #spanNs} found a jump of the wall clock alone. Either the clock was set, or a hypervisor
+     * paused or restored the machine.
      */
     default boolean hasLeapt() {
         return false;
     }
 
-    /**
-     * The same for everybody else, any thread.
-     *
-     * @param nowNs what the monotonic clock shows
-     * @return for how long it has stood still since the first call
-     */
+    /** Returns the total time spent suspended since the first call. Thread-safe. */
     default long totalNs(final long nowNs) {
         return 0;
     }

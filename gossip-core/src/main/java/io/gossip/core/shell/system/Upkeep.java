@@ -2,15 +2,11 @@ package io.gossip.core.shell.system;
 
 import io.gossip.core.node.GossipNode;
 
-/** What the process does for a running node besides its cycles. Protocol thread only; never blocks. */
+/** A periodic task of the shell that runs beside a node's duty cycles. It runs on the protocol thread and must not block. */
 public interface Upkeep {
-    /**
-     * Does what is due.
-     *
-     * @return things done
-     */
+    /** Performs the work that is due and returns its amount. */
     int run(GossipNode node, long nowNs);
 
-    /** @return when {@link #run} is wanted next */
+    /** Returns when {@link #run} should next be called. */
     long deadlineNs();
 }

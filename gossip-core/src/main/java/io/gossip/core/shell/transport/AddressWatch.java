@@ -15,15 +15,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sees to it that others are told an address at which they reach this node, where that is left to it. A network card may lose its link,
- * a lease may end, and a process may start before its network does. So the routing table is asked every few seconds for the way to one
- * other member, and for those to more where it leads over another address than before. The address stays as long as any way leads over
- * it.
+ * Updates an automatically chosen advertised address when the routes change, for example after a new DHCP lease. Every few seconds
+ * it checks the route to one peer, and to more if that route has changed. The address is kept while any checked route uses it.
  */
 final class AddressWatch implements Upkeep {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
-    /** Ways that are asked for in one look. */
-    private static final int MAX_WAYS = 16;
+    /** Maximum number of routes per check. */
+    private static final int MAX_ROUTES = 16;
 
     private final OwnAddress own;
     private final TransportGate gate;
@@ -31,17 +29,10 @@ final class AddressWatch implements Upkeep {
     private final SeedFeed seeds;
     private final AsyncNodeLog log;
     private long nextNs;
-    /** Where the way led over the address that others are told, the last time. */
+    /** The last peer whose route used the advertised address. */
     private Optional<NodeAddress> witness = Optional.empty();
 
-    /**
-     * @param own finds ways
-     * @param gate whose address others are told
-     * @param memory knows the members
-     * @param seeds may know others while there are none
-     * @param log told of a new address
-     * @param nowNs the present
-     */
+    /** Creates the task, which never runs if the advertised address is configured. */
     AddressWatch(
             final OwnAddress own,
             final TransportGate gate,
@@ -54,7 +45,7 @@ final class AddressWatch implements Upkeep {
         this.memory = memory;
         this.seeds = seeds;
         this.log = log;
-        this.nextNs = own.isSaid() ? TimedTask.NEVER : nowNs + INTERVAL_NS;
+        this.nextNs = own.isConfigured() ? TimedTask.NEVER : nowNs + INTERVAL_NS;
     }
 
     @Override
@@ -63,36 +54,36 @@ final class AddressWatch implements Upkeep {
             return 0;
         }
         nextNs = nowNs + INTERVAL_NS;
-        final NodeAddress told = gate.localAddress();
-        final Optional<NodeAddress> present = Optional.of(new NodeAddress(told.host(), 0));
-        if (!gate.isOpen() || isWitnessed(present)) {
+        final NodeAddress advertised = gate.localAddress();
+        final Optional<NodeAddress> current = Optional.of(new NodeAddress(advertised.host(), 0));
+        if (!gate.isOpen() || isWitnessed(current)) {
             return 0;
         }
-        final Optional<NodeAddress> another = findAnother(present);
+        final Optional<NodeAddress> another = findAnother(current);
         if (another.isEmpty()) {
             return 0;
         }
-        gate.moveTo(new NodeAddress(another.get().host(), told.port()));
+        gate.moveTo(new NodeAddress(another.get().host(), advertised.port()));
         node.onMoved();
         log.onMoved();
         return 1;
     }
 
-    private boolean isWitnessed(final Optional<NodeAddress> present) {
-        return witness.isPresent() && own.towards(witness.get()).equals(present);
+    private boolean isWitnessed(final Optional<NodeAddress> current) {
+        return witness.isPresent() && own.towards(witness.get()).equals(current);
     }
 
-    /** Returns nothing when there is no way to anybody: then no address is better than another. */
-    private Optional<NodeAddress> findAnother(final Optional<NodeAddress> present) {
+    /** Returns a new address, or empty if the current one is still in use or there is no route to any peer. */
+    private Optional<NodeAddress> findAnother(final Optional<NodeAddress> current) {
         Optional<NodeAddress> first = Optional.empty();
-        int ways = 0;
+        int routes = 0;
         for (final NodeAddress other : others()) {
-            final Optional<NodeAddress> way = ways++ < MAX_WAYS ? own.towards(other) : Optional.empty();
-            if (way.isPresent() && way.equals(present)) {
+            final Optional<NodeAddress> route = routes++ < MAX_ROUTES ? own.towards(other) : Optional.empty();
+            if (route.isPresent() && route.equals(current)) {
                 witness = Optional.of(other);
                 return Optional.empty();
             }
-            first = first.isPresent() ? first : way;
+            first = first.isPresent() ? first : route;
         }
         return first;
     }

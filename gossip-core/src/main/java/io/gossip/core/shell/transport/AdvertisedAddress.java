@@ -16,16 +16,16 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * What the transport is opened with. Where the user binds to all addresses and does not say which to tell others, it is found by the
- * way to the seeds, anew for each opening. Any thread that may wait.
+ * Adds the advertised address to a transport configuration that binds to a wildcard and has none. The address is derived from the
+ * route to the seeds each time a transport is opened. Thread-safe, and may block.
  */
 public final class AdvertisedAddress implements UnaryOperator<TransportConfiguration> {
     private final OwnAddress own;
     private final SeedFeed seeds;
-    private final long patienceNs;
+    private final long timeoutNs;
     private volatile Collection<NodeAddress> asked = List.of();
 
-    /** None of the ways to others is known yet. */
+    /** Signals that no route to a peer is known yet. */
     public static final class NotYetException extends GossipException {
         private static final long serialVersionUID = 1L;
 
@@ -34,37 +34,41 @@ public final class AdvertisedAddress implements UnaryOperator<TransportConfigura
         }
     }
 
-    /** @param patienceNs longest wait for the seeds' first answers */
-    public AdvertisedAddress(final OwnAddress own, final SeedFeed seeds, final long patienceNs) {
+    /** Creates an instance that waits up to {@code timeoutNs} for the first results of the seed sources. */
+    public AdvertisedAddress(final OwnAddress own, final SeedFeed seeds, final long timeoutNs) {
         this.own = own;
         this.seeds = seeds;
-        this.patienceNs = patienceNs;
+        this.timeoutNs = timeoutNs;
     }
 
-    /** Whom the present start contacts besides those that the sources know. */
+    /** Sets the seeds that were passed to the current start, in addition to those of the sources. */
     public void asked(final Collection<NodeAddress> addresses) {
         asked = addresses;
     }
 
-    /** @return what looks after it from now on, while a run goes on */
+    /** Returns the task that keeps the address current while the node runs. */
     public Upkeep watch(final TransportGate gate, final NodeMemory memory, final AsyncNodeLog log, final long nowNs) {
         return new AddressWatch(own, gate, memory, seeds, log, nowNs);
     }
 
-    /** @throws NotYetException when it cannot be told yet */
+    /**
+     * Completes the configuration.
+     *
+     * @throws NotYetException if the address cannot be determined yet
+     */
     @Override
     public TransportConfiguration apply(final TransportConfiguration configuration) {
-        final boolean isAnybodyKnown = seeds.hasSources() || !asked.isEmpty();
-        if (own.isSaid() || !isAnybodyKnown) {
-            // With nobody to go by it is the transport that says what is missing.
+        final boolean hasSeeds = seeds.hasSources() || !asked.isEmpty();
+        if (own.isConfigured() || !hasSeeds) {
+            // Without seeds, the transport reports a missing address itself.
             return configuration;
         }
-        seeds.awaitAnswers(patienceNs);
+        seeds.awaitAnswers(timeoutNs);
         final Set<NodeAddress> known = new LinkedHashSet<>(asked);
         known.addAll(seeds.all());
         final Optional<NodeAddress> found = own.find(known);
         if (found.isEmpty()) {
-            throw new NotYetException("no seed shows which address of this machine others reach: set advertise, bind="
+            throw new NotYetException("the address to advertise cannot be derived from the seeds: set advertise, bind="
                     + configuration.bind() + " seeds=" + known);
         }
         return new TransportConfiguration(configuration.bind(), found, configuration.options());

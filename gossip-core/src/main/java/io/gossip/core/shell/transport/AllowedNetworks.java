@@ -9,14 +9,14 @@ import java.util.List;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * From where a node takes packets.
+ * Restricts a node's transports to packets from the given networks.
  *
- * @param networks as in {@code 10.0.0.0/8}, checked
- * @param clock monotonic
- * @param memory the node's
+ * @param networks validated CIDR blocks, such as {@code 10.0.0.0/8}
+ * @param clock a monotonic clock
+ * @param memory supplies the node's counters and findings
  */
 public record AllowedNetworks(List<String> networks, NanoClock clock, NodeMemory memory) {
-    /** @return the same, whose transports hand over nothing from elsewhere */
+    /** Wraps a provider so that its transports drop packets from other networks. */
     public TransportProvider filtering(final TransportProvider provider) {
         return new LayeredProvider(provider, this::filter);
     }

@@ -5,12 +5,7 @@ import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;
 import java.util.function.UnaryOperator;
 
-/**
- * The same provider with a layer around each of its transports.
- *
- * @param provider opens them
- * @param layer puts something around one
- */
+/** A provider that wraps each transport of another provider in a layer. */
 public record LayeredProvider(TransportProvider provider, UnaryOperator<Transport> layer) implements TransportProvider {
     @Override
     public String name() {

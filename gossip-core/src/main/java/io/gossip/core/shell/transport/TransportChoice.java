@@ -48,8 +48,8 @@ public final class TransportChoice {
             return chosen;
         }
         if (present.size() > 1) {
-            throw new GossipException("several transports and no choice, name one by transport(\"…\") or -D" + PROPERTY
-                    + ", present=" + present.keySet());
+            throw new GossipException("several transports are available, choose one with transport(\"…\") or -D"
+                    + PROPERTY + ", present=" + present.keySet());
         }
         return present.values().iterator().next();
     }

@@ -67,7 +67,7 @@ public final class TransportGate extends TransportLayer implements Gate {
             }
         }
         opened.close();
-        throw new LifecycleException("closed while it was opened, address=" + shut.address);
+        throw new LifecycleException("the transport was closed while it was opening, address=" + shut.address);
     }
 
     /** It cannot be opened for the start: the node is to try later. */

@@ -86,10 +86,11 @@ class OwnAddressTest {
 
     @Test
     void shouldLookForAnAddressOnlyWhereNoneIsSaid() {
-        assertTrue(bound("10.0.0.1:1").isSaid());
-        assertTrue(bound("host:1").isSaid());
-        assertFalse(bound("0.0.0.0:1").isSaid());
-        assertFalse(bound("[::]:1").isSaid());
-        assertTrue(new OwnAddress(NodeAddress.parse("0.0.0.0:1"), Optional.of(NodeAddress.parse("a:1"))).isSaid());
+        assertTrue(bound("10.0.0.1:1").isConfigured());
+        assertTrue(bound("host:1").isConfigured());
+        assertFalse(bound("0.0.0.0:1").isConfigured());
+        assertFalse(bound("[::]:1").isConfigured());
+        assertTrue(
+                new OwnAddress(NodeAddress.parse("0.0.0.0:1"), Optional.of(NodeAddress.parse("a:1"))).isConfigured());
     }
 }

@@ -128,7 +128,7 @@ class HealthCheckTest {
     void shouldNotBeLiveOnceItsThreadHasNotTurnedForFiveSeconds() {
         final HealthCheck check = create(AgentMode.OWN_THREAD, QuorumProvider.majority());
         start();
-        nowNs += HealthCheck.PATIENCE_NS;
+        nowNs += HealthCheck.STALL_TIMEOUT_NS;
         assertSays(READY, true, check);
         nowNs += 1_000 * Cluster.MS;
         assertSays(
@@ -146,10 +146,7 @@ class HealthCheckTest {
         final Thread busyElsewhere = new Thread(() -> {});
         start(busyElsewhere);
         busyElsewhere.join();
-        assertSays(
-                "Not ready: the thread of this node has ended, and the process lives on; restart the process.",
-                false,
-                check);
+        assertSays("Not ready: the thread of this node has ended unexpectedly; restart the process.", false, check);
         lifecycle.endStop(lifecycle.beginStop());
         assertSays("Not ready: this node has stopped; call start to run it again.", true, check);
     }
@@ -163,7 +160,7 @@ class HealthCheckTest {
             nowNs += Cluster.MS;
             agent.cycle();
         }
-        nowNs += agent.idleNs() + HealthCheck.PATIENCE_NS;
+        nowNs += agent.idleNs() + HealthCheck.STALL_TIMEOUT_NS;
         assertSays(READY, true, check);
         nowNs += 1_000 * Cluster.MS;
         assertSays("Not ready: doWork is overdue for 6 s; call it again after idleTimeNs at the latest.", false, check);
@@ -193,8 +190,8 @@ class HealthCheckTest {
         provider.isBroken = true;
         node.updateCluster(Map.of());
         assertSays(
-                "Not ready: the quorum provider failed, cause=java.lang.IllegalStateException: made up; correct it,"
-                        + " the log says where.",
+                "Not ready: the quorum provider failed, cause=java.lang.IllegalStateException: made up; see the log"
+                        + " for the stack trace.",
                 true,
                 check);
     }

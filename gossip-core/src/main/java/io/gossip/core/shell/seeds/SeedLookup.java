@@ -12,47 +12,44 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * A source of seeds, asked on a thread that may wait: one call at a time, however long it takes. What it said last stays in use
- * when it fails. Any thread.
+ * Queries one seed source on a background thread, one call at a time. After a failure, the previous addresses stay in use.
+ * Thread-safe.
  */
-final class AskedSource implements Runnable {
+final class SeedLookup implements Runnable {
     private final SeedSource source;
     private final OwnAddress own;
     private final Runnable onAnswer;
-    private final AtomicBoolean isUnderWay = new AtomicBoolean();
+    private final AtomicBoolean isRunning = new AtomicBoolean();
     private volatile Answer answer = new Answer(0, Set.of(), Set.of(), null);
 
     /**
-     * What came of a call.
+     * The result of a lookup.
      *
-     * @param number of the call, 0 when there was none
-     * @param all the last addresses that it could say
-     * @param others those of them that this node can reach and that are not its own
-     * @param failure why it could not say more this time, or null
+     * @param number the number of lookups so far
+     * @param all the addresses from the last successful lookup
+     * @param others those addresses that are reachable and not this node's
+     * @param failure the failure of this lookup, or null
      */
     record Answer(long number, Set<NodeAddress> all, Set<NodeAddress> others, Throwable failure) {}
 
-    /**
-     * @param own this node's
-     * @param onAnswer called after each, on the thread of the source
-     */
-    AskedSource(final SeedSource source, final OwnAddress own, final Runnable onAnswer) {
+    /** Creates an instance that calls {@code onAnswer} on the background thread after each lookup. */
+    SeedLookup(final SeedSource source, final OwnAddress own, final Runnable onAnswer) {
         this.source = source;
         this.own = own;
         this.onAnswer = onAnswer;
     }
 
-    /** @return whether it is asked now; not while it still thinks about the last time, or there is no thread */
+    /** Starts a lookup. Returns false if one is still running or no thread is available. */
     boolean tryAsk(final Executor threads) {
-        if (!isUnderWay.compareAndSet(false, true)) {
+        if (!isRunning.compareAndSet(false, true)) {
             return false;
         }
         try {
             threads.execute(this);
             return true;
         } catch (final RuntimeException | Error e) {
-            // No thread to be had, or a thread factory that fails.
-            isUnderWay.set(false);
+            // No thread could be started.
+            isRunning.set(false);
             return false;
         }
     }
@@ -68,19 +65,19 @@ final class AskedSource implements Runnable {
         try {
             answer = ask(number);
         } catch (final Throwable e) {
-            // Other people's code, which may throw anything.
+            // The source may be application code, which can throw anything.
             answer = new Answer(number, last.all(), last.others(), e);
         } finally {
-            isUnderWay.set(false);
+            isRunning.set(false);
         }
         onAnswer.run();
-        // Not the first time: a node that starts has better things to do than to wait for a logger.
+        // Skip the first lookup, because initialising the logger would slow down the start.
         if (number > 1) {
             System.getLogger("io.gossip").log(System.Logger.Level.DEBUG, this::line);
         }
     }
 
-    /** Returns what came of the last call, for the log. */
+    /** Returns the log line for the last lookup. */
     String line() {
         final Answer last = answer;
         return PlainText.of(
@@ -100,13 +97,13 @@ final class AskedSource implements Runnable {
         return new Answer(number, all, others, null);
     }
 
-    /** As the user wrote it, where the source has a word for itself. */
+    /** Returns the source's description, or a placeholder for a lambda. */
     @Override
     public String toString() {
         try {
             return source.getClass().isHidden() ? "seeds(…)" : source.toString();
         } catch (final Throwable e) {
-            // The protocol thread asks for this, too.
+            // The protocol thread calls this too, so it must not throw.
             return source.getClass().getName();
         }
     }

@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class AskedSourceTest {
+class SeedLookupTest {
     private static final NodeAddress OWN = NodeAddress.parse("10.0.0.1:7946");
 
     private static String lineOf(final SeedSource source) {
-        final AskedSource asked = new AskedSource(source, new OwnAddress(OWN, Optional.empty()), () -> {});
+        final SeedLookup asked = new SeedLookup(source, new OwnAddress(OWN, Optional.empty()), () -> {});
         asked.run();
         asked.run();
         return asked.line();
@@ -35,7 +35,7 @@ class AskedSourceTest {
     /** An {@code Error}, too: a class that a thread factory of the application lacks, for instance. */
     @Test
     void shouldAskAgainWhenThereWasNoThreadForIt() {
-        final AskedSource asked = new AskedSource(() -> Set.of(OWN), new OwnAddress(OWN, Optional.empty()), () -> {});
+        final SeedLookup asked = new SeedLookup(() -> Set.of(OWN), new OwnAddress(OWN, Optional.empty()), () -> {});
         assertFalse(asked.tryAsk(task -> {
             throw new NoClassDefFoundError("made up");
         }));
