@@ -2,7 +2,7 @@ package io.gossip.cli.agent;
 
 import io.gossip.GossipEvent;
 import io.gossip.GossipListener;
-import io.gossip.cli.report.Printable;
+import io.gossip.spi.PlainText;
 import java.io.PrintStream;
 import java.time.Clock;
 import java.time.Instant;
@@ -40,7 +40,7 @@ public final class NoticePrinter implements GossipListener {
                 isJson
                         ? notice.json().put("time", now.toString())
                         : TIME.format(LocalTime.ofInstant(now, ZoneId.systemDefault())) + "  "
-                                + Printable.text(notice.text()));
+                                + PlainText.of(notice.text()));
         out.flush();
     }
 }

@@ -3,8 +3,8 @@ package io.gossip.cli.command;
 import io.gossip.NodeId;
 import io.gossip.cli.control.ControlException;
 import io.gossip.cli.query.AnswerRow;
-import io.gossip.cli.report.Printable;
 import io.gossip.core.monitoring.export.Json;
+import io.gossip.spi.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,7 +99,7 @@ final class AskCommand implements Callable<Integer> {
     }
 
     private static String text(final AnswerRow row) {
-        return Printable.text(row.node().value()) + "  "
-                + Printable.value(row.value().orElseThrow()) + "\n";
+        return PlainText.of(row.node().value()) + "  "
+                + PlainText.of(row.value().orElseThrow()) + "\n";
     }
 }

@@ -6,8 +6,8 @@ import io.gossip.cli.control.ControlException;
 import io.gossip.cli.query.AgentProxy;
 import io.gossip.cli.query.ForgetRow;
 import io.gossip.cli.query.MemberRow;
-import io.gossip.cli.report.Printable;
 import io.gossip.core.monitoring.export.Json;
+import io.gossip.spi.PlainText;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -60,6 +60,6 @@ final class ForgetCommand implements Callable<Integer> {
         final String warning =
                 "warning: nodes of the first release treat it as having left, even if they can still reach it: "
                         + String.join(", ", old);
-        return Printable.text(done) + "\n" + (old.isEmpty() ? "" : Printable.text(warning) + "\n");
+        return PlainText.of(done) + "\n" + (old.isEmpty() ? "" : PlainText.of(warning) + "\n");
     }
 }

@@ -6,9 +6,9 @@ import io.gossip.cli.control.ControlException;
 import io.gossip.cli.query.AgentProxy;
 import io.gossip.cli.query.EntryRow;
 import io.gossip.cli.query.ValueRow;
-import io.gossip.cli.report.Printable;
 import io.gossip.cli.report.Table;
 import io.gossip.core.monitoring.export.Json;
+import io.gossip.spi.PlainText;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -80,7 +80,7 @@ final class GetCommand implements Callable<Integer> {
                                         .map(value -> json(value.node(), value.status())
                                                 .putValue(value.value()))
                                         .toList()),
-                () -> node.isPresent() ? Printable.value(values.get(0).value()) + "\n" : table(values));
+                () -> node.isPresent() ? PlainText.of(values.get(0).value()) + "\n" : table(values));
     }
 
     private static Json json(final NodeId owner, final NodeStatus status) {
@@ -89,7 +89,7 @@ final class GetCommand implements Callable<Integer> {
 
     private static String table(final List<ValueRow> values) {
         final Table table = new Table("NODE", "STATUS", "VALUE");
-        values.forEach(value -> table.row(value.node(), value.status(), Printable.value(value.value())));
+        values.forEach(value -> table.row(value.node(), value.status(), PlainText.of(value.value())));
         return table.toString();
     }
 
@@ -112,7 +112,7 @@ final class GetCommand implements Callable<Integer> {
                             entry.value().node(),
                             entry.value().status(),
                             entry.key(),
-                            Printable.value(entry.value().value())));
+                            PlainText.of(entry.value().value())));
                     return table.toString();
                 });
     }

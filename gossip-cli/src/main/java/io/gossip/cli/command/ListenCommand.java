@@ -1,8 +1,8 @@
 package io.gossip.cli.command;
 
 import io.gossip.cli.query.EventRow;
-import io.gossip.cli.report.Printable;
 import io.gossip.core.monitoring.export.Json;
+import io.gossip.spi.PlainText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +70,7 @@ final class ListenCommand implements Callable<Integer> {
     }
 
     private static String text(final EventRow event) {
-        return Printable.text(event.from() + "  " + event.topic()) + "  "
-                + Printable.value(event.value().orElseThrow()) + "\n";
+        return PlainText.of(event.from() + "  " + event.topic()) + "  "
+                + PlainText.of(event.value().orElseThrow()) + "\n";
     }
 }

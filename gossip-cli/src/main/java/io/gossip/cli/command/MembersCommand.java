@@ -8,10 +8,10 @@ import io.gossip.cli.query.AgentProxy;
 import io.gossip.cli.query.EntryRow;
 import io.gossip.cli.query.MemberRow;
 import io.gossip.cli.report.DurationText;
-import io.gossip.cli.report.Printable;
 import io.gossip.cli.report.Table;
 import io.gossip.core.monitoring.export.Json;
 import io.gossip.duties.record.DutyRecord;
+import io.gossip.spi.PlainText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -62,7 +62,7 @@ final class MembersCommand implements Callable<Integer> {
             if (!entry.key().equals(DutyRecord.KEY.name())) {
                 values.merge(
                         entry.value().node(),
-                        entry.key() + "=" + Printable.value(entry.value().value()),
+                        entry.key() + "=" + PlainText.of(entry.value().value()),
                         (a, b) -> a + " " + b);
             }
         }

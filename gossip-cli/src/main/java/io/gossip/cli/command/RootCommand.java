@@ -5,10 +5,10 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.cli.agent.Preset;
 import io.gossip.cli.control.RunDirectories;
-import io.gossip.cli.report.Printable;
 import io.gossip.cli.report.Terminal;
 import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.scenario.Scenarios;
+import io.gossip.spi.PlainText;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -176,7 +176,7 @@ public final class RootCommand implements Runnable {
 
     /** Tells on standard error what is wrong, in a line. */
     static void printError(final CommandLine command, final String message) {
-        command.getErr().println("gossip: " + Printable.text(String.valueOf(message)));
+        command.getErr().println("gossip: " + PlainText.of(String.valueOf(message)));
         command.getErr().flush();
     }
 }

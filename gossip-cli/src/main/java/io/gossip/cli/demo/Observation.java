@@ -5,7 +5,7 @@ import io.gossip.NodeStatus;
 import io.gossip.cli.query.AgentProxy;
 import io.gossip.cli.query.MemberRow;
 import io.gossip.cli.query.ValueRow;
-import io.gossip.cli.report.Printable;
+import io.gossip.spi.PlainText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +30,7 @@ record Observation(Optional<NodeStatus> status, Set<NodeId> up, Set<NodeId> down
         final List<MemberRow> members = agent.members();
         final Map<NodeId, String> values = new TreeMap<>();
         for (final ValueRow value : agent.get(key)) {
-            values.put(value.node(), Printable.value(value.value()));
+            values.put(value.node(), PlainText.of(value.value()));
         }
         return new Observation(
                 members.stream()

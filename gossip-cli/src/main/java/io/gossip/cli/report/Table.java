@@ -1,5 +1,6 @@
 package io.gossip.cli.report;
 
+import io.gossip.spi.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +29,7 @@ public final class Table {
     /**
      * Appends a row.
      *
-     * @param cells one for each column; printed as {@link Printable#text} has it
+     * @param cells one for each column; printed as {@link PlainText#of} has it
      * @return this
      */
     public Table row(final Object... cells) {
@@ -36,7 +37,7 @@ public final class Table {
             throw new IllegalArgumentException("cells=" + cells.length + " columns=" + widths.length);
         }
         final String[] row =
-                Arrays.stream(cells).map(String::valueOf).map(Printable::text).toArray(String[]::new);
+                Arrays.stream(cells).map(String::valueOf).map(PlainText::of).toArray(String[]::new);
         for (int i = 0; i < row.length; i++) {
             widths[i] = Math.max(widths[i], width(row[i]));
         }

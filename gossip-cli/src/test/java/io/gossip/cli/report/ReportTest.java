@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.core.monitoring.export.Json;
+import io.gossip.spi.PlainText;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -36,18 +37,18 @@ class ReportTest {
 
     @Test
     void shouldLetNothingMoveTheCursor() {
-        assertEquals("\\u001b[2J\\u000ax", Printable.text("\u001b[2J\nx"));
-        assertEquals("a\\u202eb", Printable.text("a\u202Eb"));
-        assertEquals("wörld 😀", Printable.text("wörld 😀"));
-        assertEquals("\\ud800", Printable.text("\uD800"));
+        assertEquals("\\u001b[2J\\u000ax", PlainText.of("\u001b[2J\nx"));
+        assertEquals("a\\u202eb", PlainText.of("a\u202Eb"));
+        assertEquals("wörld 😀", PlainText.of("wörld 😀"));
+        assertEquals("\\ud800", PlainText.of("\uD800"));
         assertEquals("K\n\\u000a\n", new Table("K").row("\n").toString());
     }
 
     @Test
     void shouldPrintValuesAsTextOrDigits() {
-        assertEquals("ä", Printable.value("ä".getBytes(StandardCharsets.UTF_8)));
-        assertEquals("0xff00", Printable.value(new byte[] {-1, 0}));
-        assertEquals("", Printable.value(new byte[0]));
+        assertEquals("ä", PlainText.of("ä".getBytes(StandardCharsets.UTF_8)));
+        assertEquals("0xff00", PlainText.of(new byte[] {-1, 0}));
+        assertEquals("", PlainText.of(new byte[0]));
     }
 
     @Test
