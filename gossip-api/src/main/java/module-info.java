@@ -13,6 +13,7 @@ module io.gossip.api {
             io.gossip.transport.aeron,
             io.gossip.transport.udp;
     exports io.gossip.spi.file to
+            io.gossip.cli,
             io.gossip.core,
             io.gossip.store,
             io.gossip.transport.aeron;

@@ -1,6 +1,7 @@
 package io.gossip;
 
 import io.gossip.spi.file.TextFile;
+import io.gossip.spi.file.TimeText;
 import io.gossip.spi.file.WrittenValue;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,32 +1,40 @@
 package io.gossip.cli.command;
 
+import io.gossip.InvalidValueException;
+import io.gossip.spi.file.TimeText;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads times as people write them: {@code 500ms}, {@code 60s}, {@code 10m}, {@code 2h}. */
+/** Converts a duration option. It has the syntax of a setting, such as {@code 10s} or {@code PT10S}, but requires a unit. */
 final class TimeSpan implements ITypeConverter<Duration> {
-    private static final Pattern SPAN = Pattern.compile("([0-9]{1,9})(ms|s|m|h)");
+    private static final Duration MAX = Duration.ofHours(999_999_999);
 
     @Override
     public Duration convert(final String text) {
-        final Matcher matcher = SPAN.matcher(text);
-        if (!matcher.matches()) {
-            throw new TypeConversionException(
-                    "must be a whole number with its unit: ms, s, m or h, duration='" + text + "'");
+        if (text.chars().noneMatch(Character::isLetter)) {
+            throw malformed(text);
         }
-        final long count = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "ms" -> Duration.ofMillis(count);
-            case "s" -> Duration.ofSeconds(count);
-            case "m" -> Duration.ofMinutes(count);
-            default -> Duration.ofHours(count);
-        };
+        final Duration time;
+        try {
+            time = TimeText.parse(text);
+        } catch (final InvalidValueException e) {
+            throw malformed(text);
+        }
+        if (time.isNegative() || time.compareTo(MAX) > 0 || !time.equals(Duration.ofMillis(time.toMillis()))) {
+            throw new TypeConversionException(
+                    "must be whole milliseconds from 0 to " + MAX.toHours() + "h, duration='" + text + "'");
+        }
+        return time;
     }
 
-    /** @return text that is read as that time, in whole milliseconds */
+    private static TypeConversionException malformed(final String text) {
+        return new TypeConversionException(
+                "must be a whole number with the unit ms, s, m, h or d, or have the form PT10S, duration='" + text
+                        + "'");
+    }
+
+    /** Formats a duration in whole seconds or milliseconds. */
     static String text(final Duration time) {
         return time.toMillis() % 1_000 == 0 ? time.toSeconds() + "s" : time.toMillis() + "ms";
     }
