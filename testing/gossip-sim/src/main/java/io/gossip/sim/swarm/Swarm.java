@@ -18,7 +18,7 @@ public final class Swarm {
     /** {@return the test that {@code gossip sim --scenario swarm} runs} */
     public static Swarm standard() {
         return new Swarm(
-                List.of(MembershipCheck::new, RecordWorkload::new, EventWorkload::new),
+                List.of(MembershipCheck::new, RecordWorkload::new, EventWorkload::new, ListenerWorkload::new),
                 "./gossip sim --scenario swarm --seed ");
     }
 
