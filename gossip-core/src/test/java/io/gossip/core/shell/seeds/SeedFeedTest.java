@@ -137,7 +137,7 @@ class SeedFeedTest {
         assertEquals(Set.of(Cluster.address(1)), joined());
         assertEquals(1, findings().size());
         final String fact = findings().get(0).fact();
-        assertEquals("\"pods:7946\" cannot be asked: IOException: no answer", fact);
+        assertEquals("\"pods:7946\" cannot be queried: IOException: no answer", fact);
         failure = null;
         runFor(feed, MINUTE_NS);
         assertEquals(List.of(), findings());

@@ -42,8 +42,8 @@ class SeedFormsTest {
         "gossip 7946, host:port",
         "dns+gossip, address='gossip'",
         "dnssrv+gossip.shop, _gossip._udp",
-        "dnssrv+_gossip._udp, the whole name",
-        "dnssrv+_gossip._udp.a/b, the whole name",
+        "dnssrv+_gossip._udp, fully qualified name",
+        "dnssrv+_gossip._udp.a/b, fully qualified name",
         "file:, file:/path"
     })
     void shouldRefuseWhatIsMalformedAtOnceAndSayHowItIsWritten(final String seed, final String remedy) {
