@@ -20,9 +20,13 @@ final class ListenerWorkload implements Workload {
     private static final int MAX_MEMBERS = 3;
     private static final int STEPS_PER_OUTAGE = 500;
     private static final int STEPS_PER_RESUBSCRIPTION = 2_000;
-    private static final List<String> KEYS =
-            List.of(RecordHistory.SEQUENCE.name(), "k0", "job20", RecordWriter.EXPIRING_PREFIX + 0);
-    private static final List<String> PREFIXES = List.of("k2", "job", RecordWriter.EXPIRING_PREFIX);
+    private static final List<String> KEYS = List.of(
+            RecordHistory.SEQUENCE.name(),
+            RecordHistory.PREFIX + "k0",
+            RecordHistory.PREFIX + "job20",
+            RecordWriter.EXPIRING_PREFIX + 0);
+    private static final List<String> PREFIXES =
+            List.of(RecordHistory.PREFIX + "k2", RecordHistory.PREFIX + "job", RecordWriter.EXPIRING_PREFIX);
 
     private final SwarmRun run;
     private final RandomGenerator random;
