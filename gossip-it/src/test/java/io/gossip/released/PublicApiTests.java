@@ -26,9 +26,10 @@ import org.junit.platform.commons.annotation.Testable;
 final class PublicApiTests {
     private static final Pattern TEST_CLASS = Pattern.compile("[^$]*(Test|Properties|Simulation)");
 
-    /** These test the repository and its tools, not the library. */
-    private static final Pattern REPOSITORY_TEST =
-            Pattern.compile("io\\.gossip\\.(architecture|bench|docs|fuzz|jqwik|released|stress)\\..*");
+    /** Tests of the implementation, of the project's tools, and of the release's own documentation. */
+    private static final Pattern OUT_OF_SCOPE = Pattern.compile(
+            "io\\.gossip\\.(architecture|bench|cli|core(?!\\.(counters|finding|probation|shell))|docs|fuzz|hostile"
+                    + "|jqwik|released|store(?!\\.Marshallable)|stress)\\..*|.*Doc(s|ument)?Test");
 
     /** Simulations that use neither package pin the traces and traffic of the protocol, which may change. */
     private static final Set<String> SIMULATED_APIS = Set.of("io.gossip.duties", "io.gossip.services");
@@ -54,7 +55,7 @@ final class PublicApiTests {
         for (final JavaClass type : new ClassFileImporter().importPaths(folders)) {
             if (isTestCode(type)
                     && TEST_CLASS.matcher(type.getName()).matches()
-                    && !REPOSITORY_TEST.matcher(type.getName()).matches()) {
+                    && !OUT_OF_SCOPE.matcher(type.getName()).matches()) {
                 analyse(type);
             }
         }
@@ -86,6 +87,13 @@ final class PublicApiTests {
                 }
                 internal.add(test.getName() + '#' + method.get().getName());
             }
+        }
+        final long methods = test.getAllMethods().stream()
+                .filter(method -> method.isMetaAnnotatedWith(Testable.class))
+                .count();
+        if (2L * internal.size() >= methods) {
+            // The subject of the class is internal, so the class may not even load.
+            return;
         }
         if (!test.getName().endsWith("Simulation")
                 || used.stream().anyMatch(type -> SIMULATED_APIS.contains(type.getPackageName()))) {
