@@ -28,8 +28,8 @@ final class PublicApiTests {
 
     /** Tests of the implementation, of the project's tools, and of the release's own documentation. */
     private static final Pattern OUT_OF_SCOPE = Pattern.compile(
-            "io\\.gossip\\.(architecture|bench|cli|core(?!\\.(counters|finding|probation|shell))|docs|fuzz|hostile"
-                    + "|jqwik|released|store(?!\\.Marshallable)|stress)\\..*|.*Doc(s|ument)?Test");
+            "io\\.gossip\\.(architecture|bench|cli|core(?!\\.(counters|finding|node|probation|shell))|docs|fuzz|hostile"
+                    + "|jqwik|released|stress)\\..*|.*Doc(s|ument)?Test");
 
     /** Simulations that use neither package pin the traces and traffic of the protocol, which may change. */
     private static final Set<String> SIMULATED_APIS = Set.of("io.gossip.duties", "io.gossip.services");
