@@ -204,7 +204,7 @@ public final class GossiperBuilder {
     public GossiperBuilder seeds(final String... specifications) {
         final List<SeedSource> sources = new ArrayList<>();
         for (final String specification : Arguments.notNull(specifications, "seeds")) {
-            sources.add(SeedText.open(specification));
+            sources.add(SeedParser.open(specification));
         }
         return addSeeds(sources);
     }

@@ -17,6 +17,6 @@ public interface PlainData {
      */
     @JsonValue
     default Map<String, Object> toMap() {
-        return PlainForm.ofRecord(this);
+        return RecordMapper.ofRecord(this);
     }
 }

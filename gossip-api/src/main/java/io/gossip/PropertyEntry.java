@@ -30,7 +30,7 @@ record PropertyEntry(String name, String value, int line, boolean losesBackslash
             final int begin = i;
             final StringBuilder entry = new StringBuilder(lines[i]);
             if (!isComment(lines[i])) {
-                while (goesOn(lines[i]) && i + 1 < lines.length) {
+                while (isContinued(lines[i]) && i + 1 < lines.length) {
                     i++;
                     entry.append('\n').append(lines[i]);
                 }
@@ -50,7 +50,7 @@ record PropertyEntry(String name, String value, int line, boolean losesBackslash
     }
 
     /** A line is continued if it ends with an odd number of backslashes. */
-    private static boolean goesOn(final String line) {
+    private static boolean isContinued(final String line) {
         int first = line.length();
         while (first > 0 && line.charAt(first - 1) == '\\') {
             first--;

@@ -61,7 +61,8 @@ class BadInputTest {
             "fromUtf8OrNull", "wire input: a verdict, never an exception");
 
     /** Packages that only modules of this project see. */
-    private static final Set<String> INTERNAL = Set.of("io.gossip.spi.address.", "io.gossip.spi.duty.", "io.gossip.spi.service.");
+    private static final Set<String> INTERNAL =
+            Set.of("io.gossip.spi.address.", "io.gossip.spi.duty.", "io.gossip.spi.service.");
 
     /** Types whose methods are not called. */
     private static final Map<String, String> EXCLUDED_TYPES = Map.ofEntries(

@@ -36,18 +36,18 @@ public final class UserCode {
     /** Runs all steps, even if some throw. After an {@code OutOfMemoryError} it continues once memory is available. */
     public static void run(final Steps steps) {
         Arguments.notNull(steps, "steps");
-        Throwable untold = null;
+        Throwable unreported = null;
         boolean isMore = true;
         while (isMore) {
             try {
-                if (untold != null) {
-                    steps.onFailure(untold);
-                    untold = null;
+                if (unreported != null) {
+                    steps.onFailure(unreported);
+                    unreported = null;
                 }
                 isMore = steps.tryStep();
             } catch (final Throwable e) {
                 // Call nothing here: without memory, linking a method can fail and end the thread.
-                untold = e;
+                unreported = e;
             }
         }
     }

@@ -40,14 +40,14 @@ final class ClusterJson {
                         "problems",
                         health.problems().stream().map(ClusterJson::problem).toList())
                 .put("quorum", quorum(view.quorum()));
-        final SaidValues said = hasValues ? SaidValues.read(node) : new SaidValues();
+        final ValuePreview preview = hasValues ? ValuePreview.read(node) : new ValuePreview();
         final ModuleTables tables = hasValues ? ModuleTables.read(node) : new ModuleTables();
-        json.put("hasValues", hasValues).put("keysLeftOut", said.keysLeftOut());
+        json.put("hasValues", hasValues).put("keysLeftOut", preview.keysLeftOut());
         json.put(
                 "members",
                 view.members().values().stream()
                         .filter(member -> PeerViewReport.isMember(view, node.moduleSupport(), member.id()))
-                        .map(member -> member(member, said.of(member.id()))
+                        .map(member -> member(member, preview.of(member.id()))
                                 .put("services", tables.rows("services", member.id())))
                         .toList());
         json.put("duties", tables.rows("duties")).put("places", tables.rows("places"));
@@ -73,8 +73,8 @@ final class ClusterJson {
     }
 
     private static Json member(final ClusterView.Member member, final Map<String, String> values) {
-        final Json said = Json.object();
-        values.forEach(said::put);
+        final Json preview = Json.object();
+        values.forEach(preview::put);
         final Json json = Json.object()
                 .put("id", shown(member.id().value()))
                 .put("status", member.status().name())
@@ -85,14 +85,14 @@ final class ClusterJson {
                 .put("address", shown(member.address().map(Object::toString).orElse("")))
                 .put("since", member.since().toEpochMilli())
                 .put("link", member.link().state().name())
-                .put("values", said);
+                .put("values", preview);
         // The last round-trip time of a member that is down would look current.
         return member.status().countsAsUp() && member.link().roundTrip().isPresent()
                 ? json.put("roundTripNs", member.link().roundTrip().get().toNanos())
                 : json.putNull("roundTripNs");
     }
 
-    private static Json event(final RecentEvents.Happening event) {
+    private static Json event(final RecentEvents.Entry event) {
         return Json.object()
                 .put("time", event.atMs())
                 .put("node", shown(event.node()))

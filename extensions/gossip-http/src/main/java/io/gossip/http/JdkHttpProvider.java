@@ -8,13 +8,13 @@ import java.time.Duration;
 
 /** Serves a node's HTTP endpoints with the JDK's server, {@code jdk.httpserver}. */
 public final class JdkHttpProvider implements HttpProvider {
-    private static final Duration LONGEST_REQUEST = Duration.ofSeconds(5);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
     /** Called by {@link java.util.ServiceLoader}. */
     public JdkHttpProvider() {}
 
     @Override
     public Server open(final Gossiper node, final NodeAddress address) {
-        return new NodeServer(Arguments.notNull(node, "node"), Arguments.notNull(address, "address"), LONGEST_REQUEST);
+        return new NodeServer(Arguments.notNull(node, "node"), Arguments.notNull(address, "address"), REQUEST_TIMEOUT);
     }
 }

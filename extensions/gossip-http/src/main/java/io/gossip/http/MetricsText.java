@@ -93,7 +93,7 @@ final class MetricsText {
 
     /** Formats a number for Go's parser, which spells {@code NaN} as Java does. Infinity does not occur. */
     static String number(final double value) {
-        final boolean isWhole = value == Math.rint(value) && Math.abs(value) <= LARGEST_WHOLE;
-        return isWhole ? Long.toString((long) value) : Double.toString(value);
+        final boolean isComplete = value == Math.rint(value) && Math.abs(value) <= LARGEST_WHOLE;
+        return isComplete ? Long.toString((long) value) : Double.toString(value);
     }
 }

@@ -11,18 +11,18 @@ import java.util.Base64;
 /** The status page, a single HTML file that polls {@code cluster.json}. */
 final class Page {
     /** Loaded at the first request. */
-    static final Answer ANSWER = load();
+    static final Response RESPONSE = load();
 
     private Page() {}
 
-    private static Answer load() {
+    private static Response load() {
         final String html;
         try (InputStream in = Page.class.getResourceAsStream("page.html")) {
             html = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
-        return Answer.of(Answer.OK, "text/html; charset=utf-8", html)
+        return Response.of(Response.OK, "text/html; charset=utf-8", html)
                 .with("Content-Security-Policy", policy(html))
                 .with("Referrer-Policy", "no-referrer");
     }

@@ -14,7 +14,7 @@ final class RecentEvents implements GossipListener {
     private static final int CAPACITY = 100;
 
     private final EpochClock clock;
-    private final Deque<Happening> last = new ArrayDeque<>();
+    private final Deque<Entry> last = new ArrayDeque<>();
 
     /**
      * One line of the event list.
@@ -25,7 +25,7 @@ final class RecentEvents implements GossipListener {
      * @param detail further text, which may be empty
      * @param implied the status that the event implies, or INVALID if it implies none
      */
-    record Happening(long atMs, String node, String what, String detail, NodeStatus implied) {}
+    record Entry(long atMs, String node, String what, String detail, NodeStatus implied) {}
 
     RecentEvents(final EpochClock clock) {
         this.clock = clock;
@@ -37,12 +37,12 @@ final class RecentEvents implements GossipListener {
             if (isImplied(event)) {
                 return;
             }
-            final Happening happening = words(event);
-            if (happening != null) {
+            final Entry entry = describe(event);
+            if (entry != null) {
                 if (last.size() == CAPACITY) {
                     last.removeLast();
                 }
-                last.addFirst(happening);
+                last.addFirst(entry);
             }
         }
     }
@@ -50,9 +50,9 @@ final class RecentEvents implements GossipListener {
     /** Returns whether a status change follows from an earlier entry, as DOWN does from a failure. */
     private boolean isImplied(final GossipEvent event) {
         if (event instanceof GossipEvent.PeerStatusChanged change) {
-            for (final Happening happening : last) {
-                if (happening.node.equals(event.node().value())) {
-                    return happening.implied == change.after();
+            for (final Entry entry : last) {
+                if (entry.node.equals(event.node().value())) {
+                    return entry.implied == change.after();
                 }
             }
         }
@@ -60,14 +60,14 @@ final class RecentEvents implements GossipListener {
     }
 
     /** Returns the entries, newest first. */
-    List<Happening> latest() {
+    List<Entry> latest() {
         synchronized (last) {
             return List.copyOf(last);
         }
     }
 
     /** Returns null for an event that the page shows elsewhere. */
-    private Happening words(final GossipEvent event) {
+    private Entry describe(final GossipEvent event) {
         if (event instanceof GossipEvent.Snapshot || event instanceof GossipEvent.KeysChanged) {
             return null;
         }
@@ -112,7 +112,7 @@ final class RecentEvents implements GossipListener {
         return event instanceof GossipEvent.IdentityConflict ? "has an id that is in use elsewhere" : "missed events";
     }
 
-    private Happening quorum(final GossipEvent event, final QuorumStatus quorum) {
+    private Entry quorum(final GossipEvent event, final QuorumStatus quorum) {
         return of(
                 event,
                 quorum.inQuorum() ? "found the quorum" : "lost the quorum",
@@ -124,7 +124,7 @@ final class RecentEvents implements GossipListener {
         return status == NodeStatus.INVALID ? "" : "was " + status;
     }
 
-    private Happening of(final GossipEvent event, final String what, final String detail, final NodeStatus implied) {
-        return new Happening(clock.time(), event.node().value(), what, detail, implied);
+    private Entry of(final GossipEvent event, final String what, final String detail, final NodeStatus implied) {
+        return new Entry(clock.time(), event.node().value(), what, detail, implied);
     }
 }

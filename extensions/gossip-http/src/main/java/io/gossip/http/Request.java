@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
  * @param method for example {@code GET}
  * @param path the path without the query string
  * @param isAllowed false if the server is bound to loopback and the Host header names another machine, which indicates DNS rebinding
- * @param isFromHere whether the client and the Host header are both local
+ * @param isLocalClient whether the client and the Host header are both local
  */
-record Request(String method, String path, boolean isAllowed, boolean isFromHere) {
+record Request(String method, String path, boolean isAllowed, boolean isLocalClient) {
     private static final Pattern PORT = Pattern.compile(":[0-9]*$");
     private static final Pattern LOOPBACK =
             Pattern.compile("localhost|.+\\.localhost|127(\\.[0-9]{1,3}){3}|\\[::1]|\\[0:0:0:0:0:0:0:1]");

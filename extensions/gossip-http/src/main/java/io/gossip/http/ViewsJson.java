@@ -20,24 +20,24 @@ import org.agrona.concurrent.NanoClock;
  */
 final class ViewsJson {
     private final Gossiper node;
-    private final OtherViews others;
+    private final PeerViewCache peers;
 
     ViewsJson(final Gossiper node, final NanoClock clock) {
         this.node = node;
-        others = new OtherViews(node, clock);
+        peers = new PeerViewCache(node, clock);
     }
 
-    /** @param isFromHere whether the browser runs on this machine and can therefore reach loopback addresses */
-    String text(final boolean isFromHere) {
+    /** @param isLocalClient whether the browser runs on this machine and can therefore reach loopback addresses */
+    String text(final boolean isLocalClient) {
         final ClusterView view = node.view();
         final Map<NodeId, String> own = new TreeMap<>(PeerViewReport.of(view));
         own.keySet().removeIf(id -> !PeerViewReport.isMember(view, node.moduleSupport(), id));
-        final Map<NodeId, HeardView> heard = new TreeMap<>(others.read(own));
-        final boolean isWhole = own.size() <= HeardView.MAX_MEMBERS;
-        final Collection<NodeId> rows = new TreeSet<>(isWhole ? own.keySet() : List.of());
+        final Map<NodeId, PeerView> reported = new TreeMap<>(peers.read(own));
+        final boolean isComplete = own.size() <= PeerView.MAX_MEMBERS;
+        final Collection<NodeId> rows = new TreeSet<>(isComplete ? own.keySet() : List.of());
         final Collection<NodeId> columns = new TreeSet<>(rows);
         int differing = 0;
-        for (final Map.Entry<NodeId, HeardView> one : heard.entrySet()) {
+        for (final Map.Entry<NodeId, PeerView> one : reported.entrySet()) {
             final Collection<NodeId> members = one.getValue().differing(own);
             if (!members.isEmpty()) {
                 differing++;
@@ -51,45 +51,46 @@ final class ViewsJson {
         final long silent = own.entrySet().stream()
                 .filter(one -> !one.getValue().equals(PeerViewReport.DOWN)
                         && !one.getKey().equals(view.self())
-                        && !heard.containsKey(one.getKey()))
+                        && !reported.containsKey(one.getKey()))
                 .count();
-        heard.put(view.self(), HeardView.own(own));
+        reported.put(view.self(), PeerView.own(own));
         return Json.object()
-                .put("whole", isWhole)
-                .put("heard", heard.size() - 1)
+                .put("whole", isComplete)
+                .put("heard", reported.size() - 1)
                 .put("silent", silent)
                 .put("differing", differing)
                 .putTexts("columns", columns.stream().map(ViewsJson::shown).toList())
                 .put(
                         "rows",
                         rows.stream()
-                                .map(by -> row(by, heard.get(by), columns, own))
+                                .map(by -> row(by, reported.get(by), columns, own))
                                 .toList())
-                .put("pages", pages(view, heard, isFromHere))
+                .put("pages", pages(view, reported, isLocalClient))
                 .toString();
     }
 
     private static void add(final Collection<NodeId> more, final Collection<NodeId> shown) {
-        more.stream().filter(id -> shown.size() < HeardView.MAX_MEMBERS).forEach(shown::add);
+        more.stream().filter(id -> shown.size() < PeerView.MAX_MEMBERS).forEach(shown::add);
     }
 
     private static Json row(
-            final NodeId by, final HeardView heard, final Collection<NodeId> columns, final Map<NodeId, String> own) {
+            final NodeId by, final PeerView reported, final Collection<NodeId> columns, final Map<NodeId, String> own) {
         return Json.object()
                 .put("by", shown(by))
                 .putTexts(
                         "seen",
-                        heard == null
+                        reported == null
                                 ? List.of()
                                 : columns.stream()
-                                        .map(id -> heard.sees(id, own))
+                                        .map(id -> reported.statusOf(id, own))
                                         .toList());
     }
 
-    private List<Json> pages(final ClusterView view, final Map<NodeId, HeardView> heard, final boolean isFromHere) {
+    private List<Json> pages(
+            final ClusterView view, final Map<NodeId, PeerView> reported, final boolean isLocalClient) {
         final List<Json> pages = new ArrayList<>();
-        heard.forEach((id, other) -> other.page()
-                .flatMap(page -> PageLink.of(page, view.members().get(id).address(), node.address(), isFromHere))
+        reported.forEach((id, other) -> other.page()
+                .flatMap(page -> PageLink.of(page, view.members().get(id).address(), node.address(), isLocalClient))
                 .ifPresent(link -> pages.add(Json.object().put("id", shown(id)).put("link", link))));
         return pages;
     }

@@ -58,7 +58,7 @@ class PageTest {
                 "views", new ObjectMapper().readTree(new ViewsJson(node, System::nanoTime).text(true)));
         final Matcher reads = Pattern.compile(
                         "(?<![.\\w'])(state|quorum|member|event|problem|service|duty|place|views)\\.(\\w+)")
-                .matcher(Page.ANSWER.text());
+                .matcher(Page.RESPONSE.text());
         final Set<String> found = new TreeSet<>();
         while (reads.find()) {
             found.add(reads.group(1));
@@ -70,11 +70,11 @@ class PageTest {
     @ParameterizedTest
     @ValueSource(strings = {"script", "style"})
     void shouldAllowItsOwnScriptAndStyleOnly(final String tag) throws Exception {
-        final List<String> parts = List.of(Page.ANSWER.text().split("</?" + tag + ">", -1));
+        final List<String> parts = List.of(Page.RESPONSE.text().split("</?" + tag + ">", -1));
         assertEquals(3, parts.size(), "one of each");
         final byte[] hash =
                 MessageDigest.getInstance("SHA-256").digest(parts.get(1).getBytes(StandardCharsets.UTF_8));
-        final String policy = Page.ANSWER.headers().get("Content-Security-Policy");
+        final String policy = Page.RESPONSE.headers().get("Content-Security-Policy");
         assertTrue(policy.contains(tag + "-src 'sha256-" + Base64.getEncoder().encodeToString(hash) + "';"), policy);
         assertTrue(policy.startsWith("default-src 'none';"), policy);
         assertFalse(policy.contains("unsafe"), policy);
@@ -99,7 +99,7 @@ class PageTest {
                 "style="
             })
     void shouldPutInTextAsTextAndLoadNothing(final String forbidden) {
-        assertFalse(Page.ANSWER.text().contains(forbidden));
+        assertFalse(Page.RESPONSE.text().contains(forbidden));
     }
 
     @Test

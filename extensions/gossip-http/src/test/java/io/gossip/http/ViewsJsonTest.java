@@ -83,7 +83,7 @@ class ViewsJsonTest {
     /** What they said before would look like a disagreement. */
     @Test
     void shouldAskAgainSoonWhenThisNodeSeesAMemberOtherwise() {
-        final OtherViews others = new OtherViews(cluster(3), () -> nowNs);
+        final PeerViewCache others = new PeerViewCache(cluster(3), () -> nowNs);
         final Map<NodeId, String> own = new TreeMap<>();
         for (int i = 0; i < 3; i++) {
             own.put(NodeId.of("shop-" + i), PeerViewReport.UP);
@@ -142,7 +142,7 @@ class ViewsJsonTest {
     void shouldShowOnlyThoseThatDisagreeInALargeClusterAndAskAFewAtATime() throws IOException {
         final ViewsJson views = of(500);
         read(views);
-        assertEquals(OtherViews.AT_ONCE, questions);
+        assertEquals(PeerViewCache.AT_ONCE, questions);
         // Members 11, 108 … are down here, and 7, 120 … suspected.
         final String same = "\nsame" + notUp(11, 97, "down") + notUp(7, 113, "suspected");
         for (int i = 0; i < 10; i++) {
@@ -157,7 +157,7 @@ class ViewsJsonTest {
         assertEquals(questions, json.get("heard").asInt());
         assertEquals(2, json.get("differing").asInt());
         assertEquals(List.of("shop-0", "shop-1", "shop-3"), json.get("rows").findValuesAsText("by"));
-        assertEquals(HeardView.MAX_MEMBERS, json.get("columns").size());
+        assertEquals(PeerView.MAX_MEMBERS, json.get("columns").size());
     }
 
     private static String notUp(final int first, final int step, final String how) {

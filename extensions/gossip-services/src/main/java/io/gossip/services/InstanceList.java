@@ -9,7 +9,7 @@ import io.gossip.QuorumStatus;
 import io.gossip.StoreKey;
 import io.gossip.services.record.ServiceOffer;
 import io.gossip.services.record.ServiceRecord;
-import io.gossip.spi.name.Words;
+import io.gossip.spi.name.Names;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ record InstanceList(List<Instance> live, List<Instance> listed, List<Instance> c
             final String host = record.host().isEmpty()
                     ? member.address().map(NodeAddress::host).orElse("")
                     : record.host();
-            if (!Words.isHost(host)) {
+            if (!Names.isHost(host)) {
                 throw new InvalidValueException("no host for a URI");
             }
             return new NodeAddress(host, record.port());

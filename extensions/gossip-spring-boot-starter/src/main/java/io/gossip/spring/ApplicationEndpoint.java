@@ -24,11 +24,11 @@ final class ApplicationEndpoint {
 
     /** Returns the service name, which is empty if the application has no name. */
     String service() {
-        return OneWord.of(environment.getProperty("spring.application.name", ""));
+        return ServiceName.of(environment.getProperty("spring.application.name", ""));
     }
 
     String version() {
-        return OneWord.of(environment.getProperty("spring.application.version", ""));
+        return ServiceName.of(environment.getProperty("spring.application.version", ""));
     }
 
     /** Returns the port on which the web server listens, or 0 if there is none yet. */

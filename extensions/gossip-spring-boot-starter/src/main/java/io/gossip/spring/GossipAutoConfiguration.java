@@ -28,15 +28,15 @@ import org.springframework.util.StringUtils;
 @EnableConfigurationProperties(GossipProperties.class)
 public class GossipAutoConfiguration {
     @Bean
-    FoundSettings gossipSettings(final ConfigurableEnvironment environment) {
-        return new FoundSettings(environment);
+    BoundSettings gossipSettings(final ConfigurableEnvironment environment) {
+        return new BoundSettings(environment);
     }
 
     @Bean
     @ConditionalOnMissingBean
     Gossiper gossiper(
             final GossipProperties properties,
-            final FoundSettings found,
+            final BoundSettings found,
             final ObjectProvider<GossiperCustomizer> customizers,
             final ConfigurableEnvironment environment) {
         for (final String doubt : found.doubts()) {
@@ -64,7 +64,7 @@ public class GossipAutoConfiguration {
     NodeIdCheck gossipNodeIdCheck(
             final Map<String, Gossiper> nodes,
             final GossipProperties properties,
-            final FoundSettings found,
+            final BoundSettings found,
             final ConfigurableEnvironment environment) {
         return new NodeIdCheck(
                 StringUtils.hasText(properties.nodeId()) ? List.of() : nodes.values(),
@@ -74,7 +74,7 @@ public class GossipAutoConfiguration {
     /** The health indicator for Spring Boot 3. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.actuate.health.HealthIndicator")
-    @Conditional(EnabledHealth.class)
+    @Conditional(OnHealthEnabledCondition.class)
     static class ActuatorHealth {
         @Bean
         org.springframework.boot.actuate.health.HealthContributor gossipHealthIndicator(
@@ -87,7 +87,7 @@ public class GossipAutoConfiguration {
 
         private static org.springframework.boot.actuate.health.HealthIndicator indicator(final Gossiper node) {
             return () -> {
-                final NodeCondition now = new NodeCondition(node.health());
+                final HealthStatusMapper now = new HealthStatusMapper(node.health());
                 return new org.springframework.boot.actuate.health.Health.Builder()
                         .status(now.status())
                         .withDetails(now.details())
@@ -99,7 +99,7 @@ public class GossipAutoConfiguration {
     /** The health indicator for Spring Boot 4, which has moved the types. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(name = "org.springframework.boot.health.contributor.HealthIndicator")
-    @Conditional(EnabledHealth.class)
+    @Conditional(OnHealthEnabledCondition.class)
     static class ContributedHealth {
         @Bean
         org.springframework.boot.health.contributor.HealthContributor gossipHealthIndicator(
@@ -112,7 +112,7 @@ public class GossipAutoConfiguration {
 
         private static org.springframework.boot.health.contributor.HealthIndicator indicator(final Gossiper node) {
             return () -> {
-                final NodeCondition now = new NodeCondition(node.health());
+                final HealthStatusMapper now = new HealthStatusMapper(node.health());
                 return new org.springframework.boot.health.contributor.Health.Builder()
                         .status(now.status())
                         .withDetails(now.details())

@@ -13,7 +13,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
  * The properties under {@code gossip}, each null unless set: {@code enabled}, {@code drain-time}, and the external settings of
- * docs/settings.md. {@code key-file} is an alias of {@code keys}. {@link FoundSettings} rejects unknown names, because Spring Boot's own
+ * docs/settings.md. {@code key-file} is an alias of {@code keys}. {@link BoundSettings} rejects unknown names, because Spring Boot's own
  * check would also reject empty values.
  */
 @ConfigurationProperties("gossip")

@@ -72,7 +72,7 @@ final class ServiceCatalog {
 
     /** Returns the live instances or, while this node is cut off from the cluster, the instances that it knew last. */
     List<ServiceInstance> instances(final String serviceId) {
-        final String service = OneWord.of(serviceId);
+        final String service = ServiceName.of(serviceId);
         try {
             return (isCutOff() ? services.candidates(service) : services.instances(service))
                     .stream().map(ServiceCatalog::toSpring).toList();

@@ -396,7 +396,7 @@ class GossipAutoConfigurationTest {
             assertEquals(
                     "shop # production",
                     context.getBean(Gossiper.class).configuration().node().clusterId());
-            final List<String> doubts = context.getBean(FoundSettings.class).doubts();
+            final List<String> doubts = context.getBean(BoundSettings.class).doubts();
             assertEquals(3, doubts.size(), doubts::toString);
             final String all = doubts.toString();
             assertTrue(all.contains("application.properties] - 2:18': the comment"), all);

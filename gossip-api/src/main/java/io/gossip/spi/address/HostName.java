@@ -16,9 +16,9 @@ public final class HostName {
      * @throws InvalidValueException if it cannot be determined
      */
     public static String of(final Map<String, String> environment) {
-        final String told = environment.getOrDefault("HOSTNAME", "");
-        if (!told.isBlank()) {
-            return told.strip();
+        final String variable = environment.getOrDefault("HOSTNAME", "");
+        if (!variable.isBlank()) {
+            return variable.strip();
         }
         try {
             return InetAddress.getLocalHost().getHostName();

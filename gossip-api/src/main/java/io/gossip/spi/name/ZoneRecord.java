@@ -19,19 +19,19 @@ public final class ZoneRecord {
      * @throws InvalidValueException if it is null, is longer than 100 characters, or contains whitespace or invisible characters
      */
     public static String checked(final String zone) {
-        return Words.checked(zone, "zone");
+        return Names.checked(zone, "zone");
     }
 
     /**
      * {@return the effective zone of a node, or an empty string}
      *
      * @param node the node id
-     * @param said the configured zone, or empty
+     * @param configured the configured zone, or empty
      * @throws InvalidValueException if an argument is null
      */
-    public static String of(final NodeId node, final String said) {
+    public static String of(final NodeId node, final String configured) {
         final String id = Arguments.notNull(node, "node").value();
         final String start = id.substring(0, Math.max(0, id.indexOf('/')));
-        return Arguments.notNull(said, "said").isEmpty() && Words.isWord(start) ? start : said;
+        return Arguments.notNull(configured, "said").isEmpty() && Names.isValid(start) ? start : configured;
     }
 }

@@ -4,7 +4,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.StoreKey;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.name.Words;
+import io.gossip.spi.name.Names;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,8 +31,8 @@ public record PlaceRecord(int weight, String zone, String process) {
     /** @throws InvalidValueException when a component is null or out of range, or a text contains whitespace or invisible characters */
     public PlaceRecord {
         Arguments.inRange(weight, 1, MAX_WEIGHT, "weight");
-        Words.checked(zone, "zone");
-        Words.checked(process, "process");
+        Names.checked(zone, "zone");
+        Names.checked(process, "process");
     }
 
     /**
@@ -42,7 +42,7 @@ public record PlaceRecord(int weight, String zone, String process) {
      * @throws InvalidValueException when it is null, empty or longer than 100 characters, or contains whitespace or invisible characters
      */
     public static StoreKey<PlaceRecord> key(final String name) {
-        if (Words.checked(name, "places").isEmpty()) {
+        if (Names.checked(name, "places").isEmpty()) {
             throw new InvalidValueException("must not be empty, places=''");
         }
         return StoreKey.of(PREFIX + name, CODEC);

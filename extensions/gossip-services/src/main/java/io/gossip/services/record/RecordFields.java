@@ -1,6 +1,6 @@
 package io.gossip.services.record;
 
-import io.gossip.spi.name.Words;
+import io.gossip.spi.name.Names;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ final class RecordFields {
     /** Returns the valid name that follows the prefix of a key, if any. Peers may write arbitrary keys. */
     static Optional<String> nameIn(final String key, final String prefix) {
         final String name = key.startsWith(prefix) ? key.substring(prefix.length()) : "";
-        return name.isEmpty() || !Words.isWord(name) ? Optional.empty() : Optional.of(name);
+        return name.isEmpty() || !Names.isValid(name) ? Optional.empty() : Optional.of(name);
     }
 
     /** Returns the {@code name=value} fields among the tokens of a record, starting at the given index. */

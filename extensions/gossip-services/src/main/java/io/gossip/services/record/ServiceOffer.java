@@ -4,7 +4,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.StoreKey;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.name.Words;
+import io.gossip.spi.name.Names;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,8 +35,8 @@ public record ServiceOffer(ServiceRecord record, Map<String, String> metadata) {
     }
 
     private static void check(final String name, final String value) {
-        Words.checked(name, "metadata name");
-        Words.checked(value, "metadata value");
+        Names.checked(name, "metadata name");
+        Names.checked(value, "metadata value");
         if (name.isEmpty() || value.isEmpty() || name.contains("=")) {
             throw new InvalidValueException(
                     "metadata needs a name without '=' and a value, name='" + name + "' value='" + value + "'");

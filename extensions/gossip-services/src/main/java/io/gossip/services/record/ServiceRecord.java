@@ -5,7 +5,7 @@ import io.gossip.NodeAddress;
 import io.gossip.StoreKey;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.name.Words;
+import io.gossip.spi.name.Names;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -37,12 +37,12 @@ public record ServiceRecord(
     /** @throws InvalidValueException when a component is null or out of range, or a text contains whitespace or invisible characters */
     public ServiceRecord {
         Arguments.inRange(port, 1, NodeAddress.MAX_PORT, "port");
-        if (!Words.isHost(Words.checked(host, "host"))) {
+        if (!Names.isHost(Names.checked(host, "host"))) {
             throw new InvalidValueException("no name or address of a machine, host='" + host + "'");
         }
-        Words.checked(zone, "zone");
-        Words.checked(version, "version");
-        Words.checked(process, "process");
+        Names.checked(zone, "zone");
+        Names.checked(version, "version");
+        Names.checked(process, "process");
     }
 
     /**
@@ -53,7 +53,7 @@ public record ServiceRecord(
      */
     public static StoreKey<ServiceRecord> key(final String service) {
         // Checked again because conversion to lower case can lengthen a name.
-        final String name = Words.checked(Words.checked(service, "service").toLowerCase(Locale.ROOT), "service");
+        final String name = Names.checked(Names.checked(service, "service").toLowerCase(Locale.ROOT), "service");
         if (name.isEmpty()) {
             throw new InvalidValueException("must not be empty, service=''");
         }

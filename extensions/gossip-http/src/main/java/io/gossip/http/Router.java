@@ -9,7 +9,7 @@ import org.agrona.concurrent.SystemEpochClock;
 import org.agrona.concurrent.SystemNanoClock;
 
 /** Routes each request to the endpoint for its path. Thread-safe. */
-final class NodeAnswers {
+final class Router {
     private static final Set<String> METHODS = Set.of("GET", "HEAD");
     private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
@@ -22,42 +22,42 @@ final class NodeAnswers {
     private final ClusterJson cluster;
     private final ViewsJson views;
 
-    NodeAnswers(final Gossiper node, final RecentEvents events) {
+    Router(final Gossiper node, final RecentEvents events) {
         this.node = node;
         metrics = new MetricsText(node, SystemNanoClock.INSTANCE);
         cluster = new ClusterJson(node, events, SystemEpochClock.INSTANCE);
         views = new ViewsJson(node, SystemNanoClock.INSTANCE);
     }
 
-    Answer to(final Request request) {
+    Response to(final Request request) {
         if (!request.isAllowed()) {
-            return Answer.plain(FORBIDDEN, "only for this machine: ask for localhost, not for another name");
+            return Response.plain(FORBIDDEN, "only for this machine: ask for localhost, not for another name");
         }
         if (!METHODS.contains(request.method())) {
-            return Answer.plain(WRONG_METHOD, "only to be read, by GET").with("Allow", "GET, HEAD");
+            return Response.plain(WRONG_METHOD, "only to be read, by GET").with("Allow", "GET, HEAD");
         }
         try {
             return read(request);
         } catch (final RuntimeException e) {
             // A custom quorum provider may throw, for example. The server would otherwise send no response.
-            return Answer.plain(FAILED, PlainText.of("failed, cause=" + e));
+            return Response.plain(FAILED, PlainText.of("failed, cause=" + e));
         }
     }
 
-    private Answer read(final Request request) {
+    private Response read(final Request request) {
         return switch (request.path()) {
-            case "/" -> Page.ANSWER;
-            case "/cluster.json" -> Answer.of(Answer.OK, "application/json", cluster.text(request.isFromHere()));
-            case "/views.json" -> Answer.of(Answer.OK, "application/json", views.text(request.isFromHere()));
+            case "/" -> Page.RESPONSE;
+            case "/cluster.json" -> Response.of(Response.OK, "application/json", cluster.text(request.isLocalClient()));
+            case "/views.json" -> Response.of(Response.OK, "application/json", views.text(request.isLocalClient()));
             case "/live" -> probe(NodeHealth::live);
             case "/ready" -> probe(NodeHealth::ready);
-            case "/metrics" -> Answer.of(Answer.OK, MetricsText.TYPE, metrics.text());
-            default -> Answer.plain(NOT_FOUND, "there are /, /cluster.json, /live, /metrics, /ready and /views.json");
+            case "/metrics" -> Response.of(Response.OK, MetricsText.TYPE, metrics.text());
+            default -> Response.plain(NOT_FOUND, "there are /, /cluster.json, /live, /metrics, /ready and /views.json");
         };
     }
 
-    private Answer probe(final Predicate<NodeHealth> isWell) {
+    private Response probe(final Predicate<NodeHealth> isWell) {
         final NodeHealth health = node.health();
-        return Answer.plain(isWell.test(health) ? Answer.OK : UNAVAILABLE, PlainText.of(health.summary()));
+        return Response.plain(isWell.test(health) ? Response.OK : UNAVAILABLE, PlainText.of(health.summary()));
     }
 }

@@ -12,43 +12,44 @@ import java.util.Optional;
  * The member statuses that one peer reports, limited to what the page displays. Immutable.
  *
  * @param page the address of the peer's status page, if it has one
- * @param isWhole false if only the statuses that differ from this node's are kept
+ * @param isComplete false if only the statuses that differ from this node's are kept
  * @param seen the status of each member, at most {@link #MAX_MEMBERS}
  */
-record HeardView(Optional<NodeAddress> page, boolean isWhole, Map<NodeId, String> seen) {
+record PeerView(Optional<NodeAddress> page, boolean isComplete, Map<NodeId, String> seen) {
     /** In a larger cluster only the differences are kept. */
     static final int MAX_MEMBERS = 50;
 
     /** The status of a member that the peer does not know. */
     private static final String UNKNOWN = "unknown";
     /** The status of a member that joined after the query. */
-    private static final String NOT_SAID = "";
+    private static final String NOT_REPORTED = "";
 
     /**
      * Parses a peer's response.
      *
      * @param answer the response
-     * @param asked this node's view when it sent the query
+     * @param viewAtQuery this node's view when it sent the query
      * @return empty if the peer has too many members for one response
      * @throws io.gossip.InvalidValueException if the response is malformed
      */
-    static Optional<HeardView> of(final String answer, final Map<NodeId, String> asked) {
-        final boolean isWhole = asked.size() <= MAX_MEMBERS;
-        return PeerViewReport.members(answer, asked.keySet())
-                .map(seen -> new HeardView(PeerViewReport.page(answer), isWhole, kept(seen, asked, isWhole)));
+    static Optional<PeerView> of(final String answer, final Map<NodeId, String> viewAtQuery) {
+        final boolean isComplete = viewAtQuery.size() <= MAX_MEMBERS;
+        return PeerViewReport.members(answer, viewAtQuery.keySet())
+                .map(seen ->
+                        new PeerView(PeerViewReport.page(answer), isComplete, kept(seen, viewAtQuery, isComplete)));
     }
 
     private static Map<NodeId, String> kept(
-            final Map<NodeId, String> seen, final Map<NodeId, String> asked, final boolean isWhole) {
+            final Map<NodeId, String> seen, final Map<NodeId, String> viewAtQuery, final boolean isComplete) {
         final Map<NodeId, String> kept = new HashMap<>();
-        asked.forEach((id, here) -> {
+        viewAtQuery.forEach((id, here) -> {
             final String there = seen.getOrDefault(id, UNKNOWN);
-            if (isWhole || (kept.size() < MAX_MEMBERS && !there.equals(here))) {
+            if (isComplete || (kept.size() < MAX_MEMBERS && !there.equals(here))) {
                 kept.put(id, there);
             }
         });
         seen.forEach((id, there) -> {
-            if (kept.size() < MAX_MEMBERS && !asked.containsKey(id)) {
+            if (kept.size() < MAX_MEMBERS && !viewAtQuery.containsKey(id)) {
                 kept.put(id, there);
             }
         });
@@ -56,13 +57,13 @@ record HeardView(Optional<NodeAddress> page, boolean isWhole, Map<NodeId, String
     }
 
     /** Returns this node's own view in the same form. */
-    static HeardView own(final Map<NodeId, String> own) {
-        return new HeardView(Optional.empty(), false, own);
+    static PeerView own(final Map<NodeId, String> own) {
+        return new PeerView(Optional.empty(), false, own);
     }
 
     /** Returns a member's status according to the peer, given this node's current view. */
-    String sees(final NodeId id, final Map<NodeId, String> own) {
-        return seen.getOrDefault(id, isWhole ? NOT_SAID : own.getOrDefault(id, UNKNOWN));
+    String statusOf(final NodeId id, final Map<NodeId, String> own) {
+        return seen.getOrDefault(id, isComplete ? NOT_REPORTED : own.getOrDefault(id, UNKNOWN));
     }
 
     /** Returns the members whose status differs from this node's current view. */

@@ -10,14 +10,14 @@ import java.util.TreeMap;
  * @param headers the headers by name
  * @param text the body, which is sent as UTF-8
  */
-record Answer(int status, Map<String, String> headers, String text) {
+record Response(int status, Map<String, String> headers, String text) {
     static final int OK = 200;
 
     private static final String PLAIN = "text/plain; charset=utf-8";
 
     /** Returns a response with the given media type. */
-    static Answer of(final int status, final String type, final String text) {
-        return new Answer(
+    static Response of(final int status, final String type, final String text) {
+        return new Response(
                 status,
                 Map.of(
                         "Content-Type", type,
@@ -29,13 +29,13 @@ record Answer(int status, Map<String, String> headers, String text) {
     }
 
     /** Returns a response with one line of plain text. */
-    static Answer plain(final int status, final String line) {
+    static Response plain(final int status, final String line) {
         return of(status, PLAIN, line + "\n");
     }
 
-    Answer with(final String header, final String value) {
+    Response with(final String header, final String value) {
         final Map<String, String> more = new TreeMap<>(headers);
         more.put(header, value);
-        return new Answer(status, more, text);
+        return new Response(status, more, text);
     }
 }

@@ -18,23 +18,23 @@ import java.util.concurrent.TimeUnit;
  * slow client; the server's own timeouts can only be set for the whole process. Requests are never queued, because Kubernetes restarts a
  * process whose liveness probe is delayed.
  */
-final class RequestThreads implements Executor, AutoCloseable {
+final class RequestExecutor implements Executor, AutoCloseable {
     private static final long IDLE_SECONDS = 10;
 
     private final ThreadPoolExecutor workers;
-    private final ScheduledThreadPoolExecutor alarms;
+    private final ScheduledThreadPoolExecutor timer;
     private final int count;
-    private final long longestNs;
+    private final long timeoutNs;
 
     /** The running requests, oldest first. Guarded by itself. */
-    private final Set<Turn> turns = new LinkedHashSet<>();
+    private final Set<RunningRequest> runningRequests = new LinkedHashSet<>();
 
     /**
      * @param name the name of the threads
      * @param count the limit on concurrent requests; one more aborts the oldest
-     * @param longest the timeout of a request
+     * @param timeout the timeout of a request
      */
-    RequestThreads(final String name, final int count, final Duration longest) {
+    RequestExecutor(final String name, final int count, final Duration timeout) {
         final ThreadFactory factory = task -> {
             final Thread thread = new Thread(task, name);
             thread.setDaemon(true);
@@ -44,13 +44,13 @@ final class RequestThreads implements Executor, AutoCloseable {
         // Twice as many threads, because an interrupted request takes a moment to end.
         workers =
                 new ThreadPoolExecutor(0, 2 * count, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
-        alarms = new ScheduledThreadPoolExecutor(1, factory);
-        alarms.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
-        alarms.allowCoreThreadTimeOut(true);
-        alarms.setRemoveOnCancelPolicy(true);
+        timer = new ScheduledThreadPoolExecutor(1, factory);
+        timer.setKeepAliveTime(IDLE_SECONDS, TimeUnit.SECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        timer.setRemoveOnCancelPolicy(true);
         // A request that begins during close() needs no timeout, because close() interrupts it.
-        alarms.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-        longestNs = longest.toNanos();
+        timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
+        timeoutNs = timeout.toNanos();
     }
 
     /** @throws java.util.concurrent.RejectedExecutionException if all threads are busy; the server then closes the connection */
@@ -60,39 +60,39 @@ final class RequestThreads implements Executor, AutoCloseable {
     }
 
     private void run(final Runnable request) {
-        final Turn turn = new Turn(Thread.currentThread());
-        begin(turn);
-        final Future<?> pending = alarms.schedule(turn::interrupt, longestNs, TimeUnit.NANOSECONDS);
+        final RunningRequest running = new RunningRequest(Thread.currentThread());
+        begin(running);
+        final Future<?> pending = timer.schedule(running::interrupt, timeoutNs, TimeUnit.NANOSECONDS);
         try {
             request.run();
         } finally {
             pending.cancel(false);
-            synchronized (turns) {
-                turns.remove(turn);
+            synchronized (runningRequests) {
+                runningRequests.remove(running);
             }
-            turn.end();
+            running.end();
         }
     }
 
-    private void begin(final Turn turn) {
-        final Turn oldest;
-        synchronized (turns) {
-            turns.add(turn);
-            if (turns.size() <= count) {
+    private void begin(final RunningRequest running) {
+        final RunningRequest oldest;
+        synchronized (runningRequests) {
+            runningRequests.add(running);
+            if (runningRequests.size() <= count) {
                 return;
             }
-            oldest = turns.iterator().next();
-            turns.remove(oldest);
+            oldest = runningRequests.iterator().next();
+            runningRequests.remove(oldest);
         }
         oldest.interrupt();
     }
 
     /** Interrupts a thread only while it runs this request, never during a later one. */
-    private static final class Turn {
+    private static final class RunningRequest {
         private final Thread thread;
         private boolean isOver;
 
-        Turn(final Thread thread) {
+        RunningRequest(final Thread thread) {
             this.thread = thread;
         }
 
@@ -111,6 +111,6 @@ final class RequestThreads implements Executor, AutoCloseable {
     @Override
     public void close() {
         workers.shutdownNow();
-        alarms.shutdownNow();
+        timer.shutdownNow();
     }
 }

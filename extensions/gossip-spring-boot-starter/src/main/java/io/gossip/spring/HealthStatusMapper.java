@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Maps a node's health to the status and details of a health indicator, for Spring Boot 3 and 4. */
-record NodeCondition(NodeHealth health) {
+record HealthStatusMapper(NodeHealth health) {
     /** A lost quorum is never reported as DOWN, because a restart would not help. */
     String status() {
         if (health.ready()) {

@@ -4,10 +4,10 @@ import io.gossip.spi.file.TextFile;
 import java.util.regex.Pattern;
 
 /** Derives a service name without whitespace from an application name, for use in URLs. */
-final class OneWord {
+final class ServiceName {
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
 
-    private OneWord() {}
+    private ServiceName() {}
 
     /** Returns {@code My-Shop} for {@code My Shop}. */
     static String of(final String text) {

@@ -6,7 +6,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Matches if the health indicator is enabled. As for Spring Boot's own indicators, its property overrides the default for all. */
-final class EnabledHealth implements Condition {
+final class OnHealthEnabledCondition implements Condition {
     @Override
     public boolean matches(final ConditionContext context, final AnnotatedTypeMetadata metadata) {
         final Environment environment = context.getEnvironment();

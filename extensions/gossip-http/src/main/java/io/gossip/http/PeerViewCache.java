@@ -18,7 +18,7 @@ import org.agrona.concurrent.NanoClock;
  * Queries peers for their views of the cluster, and caches the responses. Queries are sent only while the page is being read, a few at a
  * time. Each peer is queried every ten seconds, or sooner after a change that outdates its response. Thread-safe.
  */
-final class OtherViews {
+final class PeerViewCache {
     static final int AT_ONCE = 50;
 
     private static final Question<String, String> QUESTION = Question.utf8(PeerViewReport.QUESTION);
@@ -31,22 +31,22 @@ final class OtherViews {
 
     private final Gossiper node;
     private final NanoClock clock;
-    private final Map<NodeId, Other> others = new HashMap<>();
+    private final Map<NodeId, Peer> peers = new HashMap<>();
     private long readNs;
 
     /** The state of the queries to one peer. */
-    private static final class Other {
-        private long askedNs;
+    private static final class Peer {
+        private long queriedNs;
         /** The hash of this node's view at the last query. */
-        private int askedHash;
+        private int viewHash;
         /** This node's view at the last query; null unless that query is pending. */
-        private Map<NodeId, String> asked;
+        private Map<NodeId, String> viewAtQuery;
 
         private CompletableFuture<String> answer;
-        private Optional<HeardView> heard = Optional.empty();
+        private Optional<PeerView> reported = Optional.empty();
     }
 
-    OtherViews(final Gossiper node, final NanoClock clock) {
+    PeerViewCache(final Gossiper node, final NanoClock clock) {
         this.node = node;
         this.clock = clock;
     }
@@ -55,72 +55,73 @@ final class OtherViews {
      * @param own this node's view, in the order of ids
      * @return the responses of the peers that are not DOWN
      */
-    synchronized Map<NodeId, HeardView> read(final Map<NodeId, String> own) {
+    synchronized Map<NodeId, PeerView> read(final Map<NodeId, String> own) {
         final long nowNs = clock.nanoTime();
         if (nowNs - readNs >= PAUSE_NS) {
-            others.values().forEach(other -> other.heard = Optional.empty());
+            peers.values().forEach(peer -> peer.reported = Optional.empty());
         }
         readNs = nowNs;
-        others.values().forEach(OtherViews::readAnswer);
-        others.entrySet()
-                .removeIf(one -> !own.containsKey(one.getKey()) && nowNs - one.getValue().askedNs >= SPACING_NS);
+        peers.values().forEach(PeerViewCache::readAnswer);
+        peers.entrySet()
+                .removeIf(one -> !own.containsKey(one.getKey()) && nowNs - one.getValue().queriedNs >= SPACING_NS);
         ask(own, nowNs);
-        final Map<NodeId, HeardView> heard = new HashMap<>();
-        others.forEach((id, other) -> other.heard
+        final Map<NodeId, PeerView> reported = new HashMap<>();
+        peers.forEach((id, peer) -> peer.reported
                 .filter(any -> !own.getOrDefault(id, PeerViewReport.DOWN).equals(PeerViewReport.DOWN))
-                .ifPresent(view -> heard.put(id, view)));
-        return heard;
+                .ifPresent(view -> reported.put(id, view)));
+        return reported;
     }
 
     /** Parses on the request thread, because the future completes on a thread that runs application code. */
-    private static void readAnswer(final Other other) {
-        if (other.asked == null || !other.answer.isDone()) {
+    private static void readAnswer(final Peer peer) {
+        if (peer.viewAtQuery == null || !peer.answer.isDone()) {
             return;
         }
         // Members of older releases do not support this query.
-        final Optional<String> answer = other.answer
-                .handle((said, failure) -> Optional.ofNullable(said))
-                .join();
+        final Optional<String> answer =
+                peer.answer.handle((text, failure) -> Optional.ofNullable(text)).join();
         try {
-            other.heard = answer.flatMap(said -> HeardView.of(said, other.asked));
+            peer.reported = answer.flatMap(text -> PeerView.of(text, peer.viewAtQuery));
         } catch (final InvalidValueException e) {
-            other.heard = Optional.empty();
+            peer.reported = Optional.empty();
         }
-        other.asked = null;
-        other.answer = null;
+        peer.viewAtQuery = null;
+        peer.answer = null;
     }
 
     private void ask(final Map<NodeId, String> own, final long nowNs) {
         final int hash = own.hashCode();
         long free = AT_ONCE
-                - others.values().stream().filter(other -> other.asked != null).count();
+                - peers.values().stream()
+                        .filter(peer -> peer.viewAtQuery != null)
+                        .count();
         for (final Map.Entry<NodeId, String> one : own.entrySet()) {
             final NodeId id = one.getKey();
-            final Other known = others.get(id);
+            final Peer known = peers.get(id);
             final boolean isDue = known == null
-                    || (known.asked == null
-                            && nowNs - known.askedNs >= (known.askedHash == hash ? SPACING_NS : SOON_NS));
+                    || (known.viewAtQuery == null
+                            && nowNs - known.queriedNs >= (known.viewHash == hash ? SPACING_NS : SOON_NS));
             if (free > 0
                     && isDue
                     && !id.equals(node.nodeId())
                     && !one.getValue().equals(PeerViewReport.DOWN)) {
                 free--;
-                final Other other = known == null ? new Other() : known;
-                others.put(id, other);
-                other.askedHash = hash;
-                ask(id, other, own, nowNs);
+                final Peer peer = known == null ? new Peer() : known;
+                peers.put(id, peer);
+                peer.viewHash = hash;
+                ask(id, peer, own, nowNs);
             }
         }
     }
 
-    private void ask(final NodeId id, final Other other, final Map<NodeId, String> own, final long nowNs) {
-        other.askedNs = nowNs;
+    private void ask(final NodeId id, final Peer peer, final Map<NodeId, String> own, final long nowNs) {
+        peer.queriedNs = nowNs;
         try {
-            other.answer = node.messenger().ask(id, QUESTION, PeerViewReport.question(own.keySet()), LIMIT);
-            other.asked = own;
+            peer.answer = node.messenger().ask(id, QUESTION, PeerViewReport.question(own.keySet()), LIMIT);
+            peer.viewAtQuery = own;
         } catch (final LifecycleException | LimitExceededException e) {
             // The node is closed, or its message length limit is too small for the query.
-            other.heard = Optional.empty();
+            peer.reported = Optional.empty();
         }
     }
 }

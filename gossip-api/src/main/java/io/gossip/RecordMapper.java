@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Converts records to maps, keyed by component name. */
-final class PlainForm {
+final class RecordMapper {
     /** Records that have no annotation, because Jackson already serializes them this way, and as strings when they are map keys. */
-    private static final List<Class<?>> PLAIN_ANYWAY = List.of(NodeAddress.class, Generation.class, Incarnation.class);
+    private static final List<Class<?>> UNANNOTATED_RECORDS =
+            List.of(NodeAddress.class, Generation.class, Incarnation.class);
 
     /** The types whose string form is complete. */
     private static final List<Class<?>> TEXTS = List.of(
@@ -27,9 +28,9 @@ final class PlainForm {
             TemporalAmount.class,
             Path.class);
 
-    private static final Package OURS = PlainForm.class.getPackage();
+    private static final Package OURS = RecordMapper.class.getPackage();
 
-    private PlainForm() {}
+    private RecordMapper() {}
 
     /** Converts a record. */
     static Map<String, Object> ofRecord(final Object data) {
@@ -60,7 +61,7 @@ final class PlainForm {
         if (value instanceof final PlainData data) {
             return data.toMap();
         }
-        if (isOne(PLAIN_ANYWAY, value)) {
+        if (isOne(UNANNOTATED_RECORDS, value)) {
             return ofRecord(value);
         }
         if (value instanceof final Optional<?> optional) {

@@ -15,35 +15,35 @@ import org.agrona.DirectBuffer;
  * A preview of the members' values for the status page: the first keys by name, and the start of each value. Both limits shrink in large
  * clusters. Not thread-safe.
  */
-final class SaidValues {
+final class ValuePreview {
     private static final int MAX_KEYS = 32;
     private static final int MAX_LENGTH = 120;
     private static final int MAX_TOTAL = 1 << 20;
-    private static final int LONGEST_CHARACTER = 4;
+    private static final int MAX_CHARACTER_LENGTH = 4;
 
     private final Map<NodeId, Map<String, String>> byNode = new HashMap<>();
     private int total;
     private int keysLeftOut;
 
-    static SaidValues read(final Gossiper node) {
-        final SaidValues said = new SaidValues();
+    static ValuePreview read(final Gossiper node) {
+        final ValuePreview preview = new ValuePreview();
         int shown = 0;
         for (final String name : new TreeSet<>(node.storeKeys())) {
             if (ModuleTables.ownsKey(name)) {
                 // Shown in a separate table.
                 continue;
             }
-            if (shown == MAX_KEYS || said.total >= MAX_TOTAL) {
-                said.keysLeftOut++;
+            if (shown == MAX_KEYS || preview.total >= MAX_TOTAL) {
+                preview.keysLeftOut++;
             } else {
                 shown++;
                 node.forEachValue(
                         StoreKey.bytes(name),
                         (id, counter, nonce, version, buffer, offset, length) ->
-                                said.add(id, name, buffer, offset, length));
+                                preview.add(id, name, buffer, offset, length));
             }
         }
-        return said;
+        return preview;
     }
 
     private void add(
@@ -61,7 +61,7 @@ final class SaidValues {
     /** Returns the greatest length within the limit that does not split a UTF-8 character. */
     private static int cut(final DirectBuffer buffer, final int offset) {
         int length = MAX_LENGTH;
-        while (length > MAX_LENGTH - LONGEST_CHARACTER && (buffer.getByte(offset + length) & 0xC0) == 0x80) {
+        while (length > MAX_LENGTH - MAX_CHARACTER_LENGTH && (buffer.getByte(offset + length) & 0xC0) == 0x80) {
             length--;
         }
         return length;

@@ -9,11 +9,11 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 
 /** Parses a seed specification: either {@code host:port}, or a scheme that selects a provider, followed by the provider's argument. */
-final class SeedText {
+final class SeedParser {
     /** The default scheme. */
     private static final String DNS = "dns";
 
-    private SeedText() {}
+    private SeedParser() {}
 
     /**
      * Creates a source without querying it.
@@ -51,7 +51,7 @@ final class SeedText {
 
     /** Returns the providers by scheme. */
     private static Map<String, SeedSourceProvider> providers() {
-        final ClassLoader own = SeedText.class.getClassLoader();
+        final ClassLoader own = SeedParser.class.getClassLoader();
         final ClassLoader context = Thread.currentThread().getContextClassLoader();
         final Map<String, SeedSourceProvider> byScheme = new TreeMap<>();
         try {

@@ -24,7 +24,7 @@ import org.springframework.core.env.StandardEnvironment;
  * Finds and validates the {@link GossipProperties} that Spring Boot binds, in any spelling, such as {@code GOSSIP_CLUSTERID} or {@code
  * gossip.clusterId}.
  */
-final class FoundSettings {
+final class BoundSettings {
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("gossip");
 
     private static final List<ConfigurationPropertyName> LISTS_OF_NAMES =
@@ -34,7 +34,7 @@ final class FoundSettings {
             List.of(PREFIX.append("leave-timeout"), PREFIX.append("tolerated-pause"), PREFIX.append("drain-time"));
 
     /** The sources that other software shares. The node's builder checks them for unknown names. */
-    private static final Set<String> OF_THE_PROCESS = Set.of(
+    private static final Set<String> SYSTEM_SOURCES = Set.of(
             StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
             StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
 
@@ -52,7 +52,7 @@ final class FoundSettings {
     private final Set<String> spellings = new HashSet<>();
 
     /** @throws InvalidValueException if a configuration file or an argument of the application has an unknown setting */
-    FoundSettings(final ConfigurableEnvironment environment) {
+    BoundSettings(final ConfigurableEnvironment environment) {
         for (final ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             for (final String name : GossipProperties.names()) {
                 final ConfigurationPropertyName whole = PREFIX.append(name);
@@ -81,7 +81,7 @@ final class FoundSettings {
 
     private static boolean isOfTheProcess(final ConfigurationPropertySource source) {
         return source.getUnderlyingSource() instanceof PropertySource<?> underlying
-                && OF_THE_PROCESS.contains(underlying.getName());
+                && SYSTEM_SOURCES.contains(underlying.getName());
     }
 
     private void check(final ConfigurationPropertyName name, final ConfigurationPropertySource source) {

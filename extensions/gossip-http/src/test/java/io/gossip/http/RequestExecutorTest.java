@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class RequestThreadsTest {
+class RequestExecutorTest {
     private static void waitForEver(final CompletableFuture<Void> end) {
         try {
             new CountDownLatch(1).await();
@@ -29,7 +29,7 @@ class RequestThreadsTest {
 
     @Test
     void shouldEndWhatTakesTooLongAndLeaveTheNextOneAlone() {
-        try (RequestThreads threads = new RequestThreads("test", 1, Duration.ofMillis(20))) {
+        try (RequestExecutor threads = new RequestExecutor("test", 1, Duration.ofMillis(20))) {
             final CompletableFuture<Void> end = new CompletableFuture<>();
             threads.execute(() -> waitForEver(end));
             end.join();
@@ -41,7 +41,7 @@ class RequestThreadsTest {
 
     @Test
     void shouldEndTheOldestForTheNextOne() {
-        try (RequestThreads threads = new RequestThreads("test", 2, Duration.ofMinutes(1))) {
+        try (RequestExecutor threads = new RequestExecutor("test", 2, Duration.ofMinutes(1))) {
             final List<CompletableFuture<Void>> ends =
                     Stream.generate(CompletableFuture<Void>::new).limit(3).toList();
             for (final CompletableFuture<Void> end : ends) {
@@ -62,7 +62,7 @@ class RequestThreadsTest {
     @Test
     void shouldRefuseMoreWhereNoneCanBeEnded() {
         final AtomicBoolean isOver = new AtomicBoolean();
-        try (RequestThreads threads = new RequestThreads("test", 1, Duration.ofMinutes(1))) {
+        try (RequestExecutor threads = new RequestExecutor("test", 1, Duration.ofMinutes(1))) {
             assertThrows(RejectedExecutionException.class, () -> {
                 for (int i = 0; i < 100; i++) {
                     threads.execute(() -> {
