@@ -72,7 +72,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- For "bench peers". This scope keeps them out of benchmarks.jar. -->
+    <!-- For "bench peers" and "bench sustained". This scope keeps them out of benchmarks.jar. -->
     <dependency>
       <groupId>io.scalecube</groupId>
       <artifactId>scalecube-cluster</artifactId>
@@ -83,6 +83,12 @@
       <groupId>io.scalecube</groupId>
       <artifactId>scalecube-transport-netty</artifactId>
       <version>${scalecube.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.hazelcast</groupId>
+      <artifactId>hazelcast</artifactId>
+      <version>5.7.0</version>
       <scope>provided</scope>
     </dependency>
     <dependency>

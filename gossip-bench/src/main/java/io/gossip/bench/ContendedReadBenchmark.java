@@ -1,6 +1,7 @@
 package io.gossip.bench;
 
-import io.gossip.bench.baseline.RecordMap;
+import io.gossip.NodeId;
+import io.gossip.bench.baseline.KeyMap;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.report.GarbageFree;
 import io.gossip.bench.workload.FilledStore;
@@ -9,6 +10,7 @@ import io.gossip.bench.workload.SummingVisitor;
 import io.gossip.bench.workload.Workload;
 import io.gossip.store.OwnerReader;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Group;
@@ -32,6 +34,11 @@ import org.openjdk.jmh.annotations.State;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class ContendedReadBenchmark {
+    /** Returns the next position. No value is long enough to change it, but the processor has to wait for the previous read. */
+    private static int after(final int position, final int lastLength) {
+        return (position + 1 + lastLength / (2 * Workload.VALUE_LENGTH)) & (ReadOrder.LENGTH - 1);
+    }
+
     /** Twice the owners: the first half is written to, and another store like it. */
     @State(Scope.Benchmark)
     public static class Stores {
@@ -75,7 +82,7 @@ public class ContendedReadBenchmark {
         }
 
         private long read(final OwnerReader reader, final ReadOrder order) {
-            next = next + 1 & ReadOrder.LENGTH - 1;
+            next = after(next, visitor.lastLength());
             if (!reader.read(order.id(next), order.key(next), visitor)) {
                 throw new IllegalStateException("not found, owner=" + order.id(next));
             }
@@ -177,18 +184,24 @@ public class ContendedReadBenchmark {
     @State(Scope.Benchmark)
     public static class Map {
         final byte[] value = new byte[Workload.VALUE_LENGTH];
-        RecordMap map;
+        KeyMap map;
         String[] names;
+        String[] writtenNames;
 
         @Setup(Level.Trial)
         public void setUp(final Stores stores) {
-            map = new RecordMap();
-            names = new String[ReadOrder.LENGTH];
-            final ReadOrder order = new ReadOrder(Workload.owners(stores.owners), 42);
-            for (int i = 0; i < ReadOrder.LENGTH; i++) {
-                names[i] = RecordMap.name(order.id(i), order.key(i).name());
-                map.put(names[i], 1, value);
+            map = new KeyMap();
+            for (final NodeId owner : Workload.owners(2 * stores.owners)) {
+                Workload.keys().forEach(key -> map.put(KeyMap.name(owner, key.name()), 1, value));
             }
+            names = names(new ReadOrder(Workload.owners(stores.owners), 42));
+            writtenNames = names(new ReadOrder(Workload.owners(stores.owners), 7));
+        }
+
+        private static String[] names(final ReadOrder order) {
+            return IntStream.range(0, ReadOrder.LENGTH)
+                    .mapToObj(i -> KeyMap.name(order.id(i), order.key(i).name()))
+                    .toArray(String[]::new);
         }
     }
 
@@ -196,9 +209,10 @@ public class ContendedReadBenchmark {
     @State(Scope.Thread)
     public static class Place {
         private int next;
+        private int lastLength;
 
         int next() {
-            next = next + 1 & ReadOrder.LENGTH - 1;
+            next = after(next, lastLength);
             return next;
         }
     }
@@ -207,14 +221,16 @@ public class ContendedReadBenchmark {
     @Group("mapSame")
     @Baseline(value = "map of records, written to", of = "readSame")
     public byte readMap(final Map map, final Place place) {
-        return map.map.find(map.names[place.next()]).value()[0];
+        final byte[] value = map.map.find(map.names[place.next()]).value();
+        place.lastLength = value.length;
+        return value[0];
     }
 
     @Benchmark
     @Group("mapSame")
     @Baseline(value = "map of records, one write", of = "mergeSame")
     public void writeMap(final Map map, final Place place, final Pace pace) {
-        map.map.put(map.names[place.next()], 1, map.value);
+        map.map.put(map.writtenNames[place.next()], 1, map.value);
         pace.await();
     }
 }

@@ -50,9 +50,9 @@ public class DeltaBenchmark {
             cutter = new DeltaCutter(filled.store().replica());
             final int[] order = Workload.ascending(owners);
             Workload.shuffle(order, new SplittableRandom(42));
-            hashes = new long[owners];
-            for (int i = 0; i < owners; i++) {
-                hashes[i] = Workload.HASH.of(ids[order[i]]);
+            hashes = new long[CHUNKS];
+            for (int i = 0; i < CHUNKS; i++) {
+                hashes[i] = Workload.HASH.of(ids[order[i % owners]]);
             }
         }
 
@@ -60,7 +60,7 @@ public class DeltaBenchmark {
         long cut(final long frontier) {
             cutter.begin();
             for (int i = 0; i < CHUNKS; i++) {
-                cutter.cut(hashes[i & hashes.length - 1], frontier);
+                cutter.cut(hashes[i], frontier);
             }
             return cutter.end();
         }

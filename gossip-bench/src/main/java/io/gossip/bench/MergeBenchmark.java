@@ -144,10 +144,10 @@ public class MergeBenchmark {
             final PacketQueue first = begin();
             map = new RecordMap();
             map.receive(first);
-            expected = (long) owners * Workload.KEYS;
+            expected = owners;
         }
 
-        /** @return newer entries */
+        /** @return chunks with something newer in them */
         abstract int prepare();
 
         @Setup(Level.Invocation)
@@ -157,7 +157,7 @@ public class MergeBenchmark {
 
         @TearDown(Level.Invocation)
         public void check() {
-            BenchmarkChecks.equal(expected, map.newer(), "newer");
+            BenchmarkChecks.equal(expected, map.published(), "published");
         }
     }
 
@@ -166,7 +166,24 @@ public class MergeBenchmark {
         @Override
         int prepare() {
             nextNewer();
-            return ENTRIES;
+            return CHUNKS;
+        }
+    }
+
+    /** Newer entries of other lengths for the map. */
+    public static class NewerLengthsForMap extends NewerForMap {
+        @Override
+        public void setUp() {
+            super.setUp();
+            packets.varyLengths();
+        }
+    }
+
+    /** One newer entry in a hundred for the map. */
+    public static class OnePercentNewerForMap extends Mapping {
+        @Override
+        int prepare() {
+            return nextKnown(WRITERS_IN_HUNDRED);
         }
     }
 
@@ -228,17 +245,25 @@ public class MergeBenchmark {
     }
 
     @Benchmark
-    @Baseline(
-            value = "map of records",
-            of = {"allNewer", "newLengths"})
+    @Baseline(value = "map of records", of = "allNewer")
     public void mapAllNewer(final NewerForMap state) {
         state.map.receive(state.packets.queue());
     }
 
     @Benchmark
-    @Baseline(
-            value = "map of records",
-            of = {"onePercentNewer", "nothingNew"})
+    @Baseline(value = "map of records", of = "newLengths")
+    public void mapNewLengths(final NewerLengthsForMap state) {
+        state.map.receive(state.packets.queue());
+    }
+
+    @Benchmark
+    @Baseline(value = "map of records", of = "onePercentNewer")
+    public void mapOnePercentNewer(final OnePercentNewerForMap state) {
+        state.map.receive(state.packets.queue());
+    }
+
+    @Benchmark
+    @Baseline(value = "map of records", of = "nothingNew")
     public void mapNothingNew(final NothingNewForMap state) {
         state.map.receive(state.packets.queue());
     }

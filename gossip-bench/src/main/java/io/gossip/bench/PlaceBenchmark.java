@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -19,15 +20,16 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 
-/** Finds out which member has a key, beside a map that holds the same. */
+/** Looks up the member on which a key is placed. The keys have been looked up before, and the baseline is a map of the results. */
 @GarbageFree
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class PlaceBenchmark {
     private static final int KEYS = 1 << 10;
 
-    /** Places that all members have joined, and keys that have been looked up before. */
+    /** A placement that all members have joined, and its keys. */
     @State(Scope.Thread)
     public static class Joined {
         @Param({"50"})
@@ -51,6 +53,14 @@ public class PlaceBenchmark {
                 keys[i] = "account " + i;
                 map.put(keys[i], places.members(keys[i]).get(0));
             }
+        }
+
+        @TearDown(Level.Trial)
+        public void check() {
+            final long unchanged = Stream.of(keys)
+                    .filter(key -> places.members(key).get(0).equals(map.get(key)))
+                    .count();
+            BenchmarkChecks.equal(KEYS, unchanged, "unchanged placements");
         }
 
         String key() {

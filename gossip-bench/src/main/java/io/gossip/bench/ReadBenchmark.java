@@ -2,7 +2,7 @@ package io.gossip.bench;
 
 import io.gossip.NodeId;
 import io.gossip.bench.baseline.FlatSlots;
-import io.gossip.bench.baseline.RecordMap;
+import io.gossip.bench.baseline.KeyMap;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.report.GarbageFree;
 import io.gossip.bench.workload.FilledStore;
@@ -60,22 +60,22 @@ public class ReadBenchmark {
         public int owners;
 
         final String[] names = new String[ReadOrder.LENGTH];
-        RecordMap map;
+        KeyMap map;
 
         @Setup(Level.Trial)
         public void setUp() {
             final NodeId[] ids = Workload.owners(owners);
-            map = new RecordMap();
+            map = new KeyMap();
             final byte[] value = new byte[Workload.VALUE_LENGTH];
             Arrays.fill(value, (byte) 1);
             for (int owner = 0; owner < owners; owner++) {
                 for (int key = 0; key < Workload.KEYS; key++) {
-                    map.put(RecordMap.name(ids[owner], Workload.keyName(key)), 1, value);
+                    map.put(KeyMap.name(ids[owner], Workload.keyName(key)), 1, value);
                 }
             }
             final ReadOrder order = new ReadOrder(ids, 42);
             for (int i = 0; i < ReadOrder.LENGTH; i++) {
-                names[i] = RecordMap.name(order.id(i), order.key(i).name());
+                names[i] = KeyMap.name(order.id(i), order.key(i).name());
             }
         }
     }

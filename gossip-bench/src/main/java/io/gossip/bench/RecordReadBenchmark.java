@@ -7,7 +7,10 @@ import io.gossip.ValueHandle;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.workload.NodePair;
 import io.gossip.bench.workload.RecordShape;
+import io.gossip.bench.workload.Workload;
+import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -22,10 +25,16 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
 
-/** Reads one {@code long} of a peer through a running {@link Gossiper}, by the size of the peer's record. */
+/**
+ * Reads a {@code long} of a peer through a running {@link Gossiper}, by the size of the peer's record. The reads visit all small keys in a
+ * random order, and each depends on the value of the previous one, so that the processor cannot overlap them.
+ */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RecordReadBenchmark {
+    /** Above the values for which boxing is cached, so that each entry of the map has a box of its own. */
+    private static final long VALUE = 1_000;
+
     /** Two nodes, and a map with the same keys as the record. */
     @State(Scope.Benchmark)
     public static class Nodes {
@@ -35,17 +44,18 @@ public class RecordReadBenchmark {
         final Map<String, Long> map = new ConcurrentHashMap<>();
         NodePair pair;
         NodeId owner;
-        StoreKey<Long> key;
-        String name;
+        List<StoreKey<Long>> keys;
+        String[] names;
 
         @Setup(Level.Trial)
         public void setUp() {
             final RecordShape shape = RecordShape.parse(record);
             pair = new NodePair("udp", shape);
             owner = pair.owner().nodeId();
-            key = shape.keys().get(0);
-            name = key.name();
-            shape.keys().forEach(each -> map.put(each.name(), 1L));
+            keys = shape.keys();
+            names = keys.stream().map(StoreKey::name).toArray(String[]::new);
+            keys.forEach(key -> map.put(key.name(), VALUE));
+            pair.writeAndAwait(keys, VALUE);
         }
 
         @TearDown(Level.Trial)
@@ -54,15 +64,42 @@ public class RecordReadBenchmark {
         }
     }
 
-    /** The handle of one thread. */
+    /** The handles of one thread, and its position in the order of the reads. */
     @State(Scope.Thread)
     public static class Reader {
-        ValueHandle<Long> handle;
+        List<ValueHandle<Long>> handles;
+        private int[] order;
+        private int position;
+        private long reads;
+        private long sum;
 
         @Setup(Level.Trial)
         public void setUp(final Nodes nodes) {
-            handle = nodes.pair.reader().handle(nodes.owner, nodes.key);
-            BenchmarkChecks.equal(1, handle.getLong(0), "value");
+            handles = nodes.keys.stream()
+                    .map(key -> nodes.pair.reader().handle(nodes.owner, key))
+                    .toList();
+            order = Workload.ascending(handles.size());
+            Workload.shuffle(order, new SplittableRandom(42));
+        }
+
+        int key() {
+            return order[position];
+        }
+
+        /** Moves to the next key by a step that is computed from the value. */
+        long advance(final long value) {
+            position += Long.signum(value);
+            if (position == order.length) {
+                position = 0;
+            }
+            reads++;
+            sum += value;
+            return value;
+        }
+
+        @TearDown(Level.Trial)
+        public void check() {
+            BenchmarkChecks.equal(reads * VALUE, sum, "sum");
         }
     }
 
@@ -95,16 +132,16 @@ public class RecordReadBenchmark {
     /** The value has not changed since the last read. */
     @Benchmark
     public long handle(final Reader reader) {
-        return reader.handle.getLong(0);
+        return reader.advance(reader.handles.get(reader.key()).getLong(0));
     }
 
     @Benchmark
     @Threads(2)
     public long handleTwoThreads(final Reader reader) {
-        return reader.handle.getLong(0);
+        return handle(reader);
     }
 
-    /** A write and a read. Less {@link RecordWriteBenchmark#sameKey}, this is the cost of reading a value that has changed. */
+    /** A write and a read of the same key, so that the handle finds a changed value. */
     @Benchmark
     public long writeThenHandle(final Changing own) {
         own.gossiper.updateSelf(own.key, ++own.value);
@@ -112,13 +149,30 @@ public class RecordReadBenchmark {
     }
 
     @Benchmark
-    public long value(final Nodes nodes) {
-        return nodes.pair.reader().value(nodes.owner, nodes.key).orElseThrow();
+    public long value(final Nodes nodes, final Reader reader) {
+        final StoreKey<Long> key = nodes.keys.get(reader.key());
+        return reader.advance(nodes.pair.reader().value(nodes.owner, key).orElseThrow());
     }
 
     @Benchmark
-    @Baseline("ConcurrentHashMap")
-    public long map(final Nodes nodes) {
-        return nodes.map.get(nodes.name);
+    @Baseline(
+            value = "ConcurrentHashMap",
+            of = {"handle", "value"})
+    public long map(final Nodes nodes, final Reader reader) {
+        return reader.advance(nodes.map.get(nodes.names[reader.key()]));
+    }
+
+    @Benchmark
+    @Threads(2)
+    @Baseline(value = "ConcurrentHashMap", of = "handleTwoThreads")
+    public long mapTwoThreads(final Nodes nodes, final Reader reader) {
+        return map(nodes, reader);
+    }
+
+    @Benchmark
+    @Baseline(value = "ConcurrentHashMap", of = "writeThenHandle")
+    public long mapWriteThenRead(final Nodes nodes) {
+        nodes.map.put(nodes.names[0], VALUE);
+        return nodes.map.get(nodes.names[0]);
     }
 }

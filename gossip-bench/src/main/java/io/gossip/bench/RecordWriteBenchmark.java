@@ -23,11 +23,12 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.infra.ThreadParams;
 
 /**
  * Overwrites one {@code long} through {@link Gossiper}, by the size of the record. Compactions are included. By default
- * the node is not started, so this is the cost to the writing thread alone. With {@code -p running=true} it replicates to a
- * peer in the same process, and both protocol threads compete with the writer for cores and cache lines.
+ * the node replicates to a peer in the same process, so both protocol threads compete with the writer for cores and cache lines. With
+ * {@code -p running=false} it is not started. {@link PropagationBenchmark#writeAfterPause} measures a write that has to wake the node.
  */
 @GarbageFree
 @BenchmarkMode(Mode.AverageTime)
@@ -39,7 +40,7 @@ public class RecordWriteBenchmark {
         @Param({"8", "1000", "10000", "1MB"})
         public String record;
 
-        @Param("false")
+        @Param("true")
         public boolean running;
 
         final Map<String, Long> map = new ConcurrentHashMap<>();
@@ -68,6 +69,7 @@ public class RecordWriteBenchmark {
         @TearDown(Level.Trial)
         public void tearDown() {
             if (running) {
+                pair.awaitReplicated(keys.get(0));
                 pair.close();
             } else {
                 gossiper.close();
@@ -75,12 +77,18 @@ public class RecordWriteBenchmark {
         }
     }
 
-    /** What one thread writes next. */
+    /** The next key and value of one thread. */
     @State(Scope.Thread)
     public static class Writer {
         // Above the values for which boxing is cached.
         long value = 1_000;
         private int index;
+
+        /** Threads that began at the same key would contend for the same entries of the baselines. */
+        @Setup(Level.Trial)
+        public void setUp(final Node node, final ThreadParams thread) {
+            index = node.keys.size() * thread.getThreadIndex() / thread.getThreadCount();
+        }
 
         StoreKey<Long> nextKey(final Node node) {
             index = index + 1 == node.keys.size() ? 0 : index + 1;

@@ -20,24 +20,25 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * What keys cost for each packet between peers that know each other: a ping, and the longest packet. That nothing is allocated is for the
- * core's tests to say: the longest takes so long that what the JVM itself allocates beside it shows.
+ * Encrypts and authenticates a packet between peers that have completed their handshake: a ping, and the longest packet. The core's tests
+ * check that this allocates nothing, because here the JVM's own allocation would exceed the limit per operation.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class SealBenchmark {
     private static final int BLOCK = 16;
     private static final int KEY_LENGTH = 32;
-    /** By so much packets between known peers grow. */
+    /** The bytes that encryption adds to a packet. */
     private static final int ENVELOPE = 40;
 
-    /** A packet, and two that exchange it. */
+    /** A packet and the two peers that exchange it. */
     @State(Scope.Thread)
     public static class Packet {
         @Param({"85", "1360"})
         public int length;
 
         SealedPair pair;
+        long opened;
         private final CRC32C checksum = new CRC32C();
         private byte[] bytes;
         private byte[] text;
@@ -50,7 +51,8 @@ public class SealBenchmark {
             bytes = new byte[length];
             new SplittableRandom(42).nextBytes(bytes);
             pair = new SealedPair(bytes);
-            // What is encrypted, in whole blocks: run and number in place of the packet's first half block.
+            opened = pair.sealAndOpen();
+            // The plaintext in whole blocks. A run id and a sequence number replace the packet's first half block.
             text = new byte[(length + BLOCK / 2 + BLOCK - 1) / BLOCK * BLOCK];
             out = new byte[text.length];
             final SecretKeySpec key = new SecretKeySpec(new byte[KEY_LENGTH], "AES");
@@ -82,7 +84,10 @@ public class SealBenchmark {
 
     @Benchmark
     public long sealAndOpen(final Packet packet) {
-        return packet.pair.sealAndOpen();
+        final long before = packet.opened;
+        packet.opened = packet.pair.sealAndOpen();
+        BenchmarkChecks.equal(packet.length, packet.opened - before, "opened length");
+        return packet.opened;
     }
 
     @Benchmark
@@ -91,7 +96,7 @@ public class SealBenchmark {
         return packet.checksum();
     }
 
-    /** What AES-SIV cannot do without: the text once through AES in a chain, and once block by block. */
+    /** The minimum work of AES-SIV: one chained and one unchained AES pass over the text. */
     @Benchmark
     @Baseline(value = "AES", of = "seal")
     public byte cipher(final Packet packet) throws GeneralSecurityException {

@@ -3,7 +3,7 @@ package io.gossip.bench;
 import io.gossip.Batch;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
-import io.gossip.bench.baseline.RecordMap;
+import io.gossip.bench.baseline.KeyMap;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.workload.Workload;
 import io.gossip.store.SelfWriter;
@@ -32,14 +32,14 @@ public class SelfWriteBenchmark {
         final SelfWriter writer = Workload.store("self").self();
         final List<StoreKey<byte[]>> keys = Workload.keys();
         final byte[] value = new byte[Workload.VALUE_LENGTH];
-        final RecordMap map = new RecordMap();
+        final KeyMap map = new KeyMap();
         final String[] names = new String[Workload.KEYS];
         final Consumer<Batch> allKeys = this::putAll;
 
         /** Names for the map. */
         public Own() {
             for (int key = 0; key < Workload.KEYS; key++) {
-                names[key] = RecordMap.name(NodeId.of("self"), Workload.keyName(key));
+                names[key] = KeyMap.name(NodeId.of("self"), Workload.keyName(key));
             }
         }
 
@@ -52,17 +52,21 @@ public class SelfWriteBenchmark {
 
     @Benchmark
     public long put(final Own own) {
+        final long before = own.writer.version();
         for (final StoreKey<byte[]> key : own.keys) {
             own.value[0]++;
             own.writer.put(key, own.value);
         }
+        BenchmarkChecks.equal(Workload.KEYS, own.writer.version() - before, "writes");
         return own.writer.version();
     }
 
     @Benchmark
     public long batch(final Own own) {
+        final long before = own.writer.version();
         own.value[0]++;
         own.writer.batch(own.allKeys);
+        BenchmarkChecks.equal(Workload.KEYS, own.writer.version() - before, "writes");
         return own.writer.version();
     }
 

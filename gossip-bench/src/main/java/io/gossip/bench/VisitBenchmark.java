@@ -3,7 +3,7 @@ package io.gossip.bench;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.bench.baseline.FlatSlots;
-import io.gossip.bench.baseline.RecordMap;
+import io.gossip.bench.baseline.KeyMap;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.report.GarbageFree;
 import io.gossip.bench.workload.FilledStore;
@@ -44,7 +44,7 @@ public class VisitBenchmark {
         NodeId[] ids;
         StoreKey<byte[]> key;
         OwnerReader reader;
-        RecordMap map;
+        KeyMap map;
         FlatSlots slots;
 
         @Setup(Level.Trial)
@@ -53,7 +53,7 @@ public class VisitBenchmark {
             key = Workload.keys().get(KEY);
             reader = new FilledStore(ids).store().reader();
             slots = new FlatSlots(ids, 0);
-            map = new RecordMap();
+            map = new KeyMap();
             for (final NodeId id : ids) {
                 map.put(id.toString(), 1, value);
             }

@@ -8,17 +8,23 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
+import java.util.concurrent.locks.LockSupport;
 
-/** Sends a number over the loopback interface to a thread that blocks in {@code receive} and then makes it readable. */
+/**
+ * Passes a number over the loopback interface with plain sockets. Like a write to the store, it takes two wake-ups: the caller wakes a
+ * sending thread, and the datagram wakes a receiving thread, which makes the number readable.
+ */
 public final class DatagramHandOff implements AutoCloseable {
     private final DatagramChannel sender = DatagramChannel.open();
     private final DatagramChannel receiver = DatagramChannel.open();
     private final ByteBuffer out = ByteBuffer.allocateDirect(Long.BYTES);
     private final SocketAddress destination;
+    private final Thread sendingThread = new Thread(this::forward, "datagram-sender");
+    private volatile long offered;
     private volatile long received;
 
     /**
-     * Opens both sockets and starts the receiving thread.
+     * Opens both sockets and starts both threads.
      *
      * @throws IOException if a socket cannot be opened
      */
@@ -29,6 +35,8 @@ public final class DatagramHandOff implements AutoCloseable {
         final Thread thread = new Thread(this::receive, "datagram-receiver");
         thread.setDaemon(true);
         thread.start();
+        sendingThread.setDaemon(true);
+        sendingThread.start();
     }
 
     private void receive() {
@@ -45,14 +53,28 @@ public final class DatagramHandOff implements AutoCloseable {
         }
     }
 
-    /**
-     * Sends a number. For one thread.
-     *
-     * @param value the number
-     * @throws IOException if the socket fails
-     */
-    public void send(final long value) throws IOException {
-        sender.send(out.clear().putLong(0, value), destination);
+    private void forward() {
+        long sent = 0;
+        try {
+            while (sender.isOpen()) {
+                if (offered == sent) {
+                    LockSupport.park();
+                } else {
+                    sent = offered;
+                    sender.send(out.clear().putLong(0, sent), destination);
+                }
+            }
+        } catch (final ClosedChannelException e) {
+            // The benchmark has ended.
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Hands a number to the sending thread. It replaces a number that has not been sent yet. */
+    public void send(final long value) {
+        offered = value;
+        LockSupport.unpark(sendingThread);
     }
 
     /** {@return the last number that has arrived} */
@@ -64,5 +86,6 @@ public final class DatagramHandOff implements AutoCloseable {
     public void close() throws IOException {
         sender.close();
         receiver.close();
+        LockSupport.unpark(sendingThread);
     }
 }

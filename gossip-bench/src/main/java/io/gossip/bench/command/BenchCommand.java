@@ -2,6 +2,7 @@ package io.gossip.bench.command;
 
 import io.gossip.bench.peers.PeersCommand;
 import io.gossip.bench.ping.PingPongCommand;
+import io.gossip.bench.sustained.SustainedCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Spec;
                     + " benchmarks."
         },
         sortOptions = false,
-        subcommands = {PingPongCommand.class, PeersCommand.class},
+        subcommands = {PingPongCommand.class, PeersCommand.class, SustainedCommand.class},
         footer = {
             "",
             "Exit codes: 0 done, 1 a benchmark failed or a garbage-free one allocated, 2 wrong usage.",

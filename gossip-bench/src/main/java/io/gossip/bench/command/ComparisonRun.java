@@ -43,8 +43,8 @@ final class ComparisonRun {
         System.out.println(report.toMarkdown());
         System.out.println("Written to " + out);
         for (final Row row : report.broken()) {
-            System.err.println("bench: allocates and must not, benchmark=" + row.name() + " bytesPerOperation="
-                    + row.bytesPerOperation());
+            System.err.println("bench: a garbage-free benchmark allocates, benchmark=" + row.name()
+                    + " bytesPerOperation=" + row.bytesPerOperation());
         }
         return report.broken().isEmpty();
     }

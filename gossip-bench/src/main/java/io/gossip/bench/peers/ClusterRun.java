@@ -1,5 +1,6 @@
 package io.gossip.bench.peers;
 
+import io.gossip.bench.report.JitWarmUp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -19,6 +20,7 @@ final class ClusterRun {
     private static final int MAX_WARM_SAMPLES = 200;
     private static final int WARM_UP_WINDOW = 32;
     private static final long WARM_UP_PAUSE_NS = 400_000;
+    private static final long SAMPLE_PAUSE_NS = 10_000_000;
     private static final int VICTIMS = PeerCluster.SEPARATE_NODES / 2;
 
     /** Longest time between two failures. Waiting for each detection would take minutes with the slower libraries. */
@@ -30,7 +32,7 @@ final class ClusterRun {
      * How long the phases take.
      *
      * @param settle the pause in which the traffic of the previous phase ends
-     * @param warmUp the time under load between the cold and the warm samples
+     * @param warmUp the time under load between the cold and the warm requests; broadcasts may take three times as long
      * @param sampling the longest time for the warm samples of one metric
      * @param idle the time over which idle traffic is counted
      */
@@ -55,29 +57,44 @@ final class ClusterRun {
         this.progress = progress;
     }
 
-    Result run(final Set<Experiment> experiments) throws IOException, InterruptedException {
+    Map<Metric, Samples> run(final Set<Experiment> experiments) throws IOException, InterruptedException {
         for (final Experiment experiment : experiments) {
             progress.accept("measuring " + experiment);
             Thread.sleep(durations.settle().toMillis());
             switch (experiment) {
-                case LATENCY -> measureLatency();
+                case LATENCY -> measureRequests();
                 case IDLE -> measureIdleTraffic();
                 case KILL -> measureDetection(Metric.KILL_DETECTION, cluster.size() - 2 * VICTIMS);
                 case FREEZE -> measureDetection(Metric.FREEZE_DETECTION, cluster.size() - VICTIMS);
             }
         }
-        return new Result(cluster.version(), samples);
+        return samples;
     }
 
-    private void measureLatency() throws InterruptedException {
-        sampleLatency(Metric.REQUEST_COLD, cluster::request, COLD_SAMPLES);
+    /** Measures broadcasts. All nodes must share one process: a process with a single node receives too few messages to warm up. */
+    Map<Metric, Samples> runBroadcasts() throws InterruptedException {
+        Thread.sleep(durations.settle().toMillis());
         sampleLatency(Metric.BROADCAST_COLD, cluster::broadcast, COLD_SAMPLES);
+        progress.accept("warming up until the JIT compiler has settled");
+        JitWarmUp.run(
+                () -> cluster.awaitLatencyNs(cluster.broadcast(), PeerNode.TIMEOUT),
+                cluster::compilationMs,
+                durations.warmUp().multipliedBy(3));
+        final long compiledMs = cluster.compilationMs();
+        final long beginNs = System.nanoTime();
+        sampleLatency(Metric.BROADCAST_WARM, cluster::broadcast, MAX_WARM_SAMPLES);
+        final double elapsedMs = (System.nanoTime() - beginNs) / 1e6;
+        add(Metric.BROADCAST_COMPILATION, List.of(100 * (cluster.compilationMs() - compiledMs) / elapsedMs));
+        return samples;
+    }
+
+    private void measureRequests() throws InterruptedException {
+        sampleLatency(Metric.REQUEST_COLD, cluster::request, COLD_SAMPLES);
         progress.accept("warming up for " + durations.warmUp().toSeconds() + " s");
-        warmUp();
+        warmUpRequests();
         // Lets the JIT compilers finish, which would otherwise compete with the nodes for the processors.
         Thread.sleep(durations.settle().toMillis());
         sampleLatency(Metric.REQUEST_WARM, cluster::request, MAX_WARM_SAMPLES);
-        sampleLatency(Metric.BROADCAST_WARM, cluster::broadcast, MAX_WARM_SAMPLES);
     }
 
     /** Sends one message at a time until there are enough samples, or the sampling time is over. */
@@ -85,28 +102,25 @@ final class ClusterRun {
         final List<Double> values = new ArrayList<>();
         final long endNs = System.nanoTime() + durations.sampling().toNanos();
         do {
+            // Lets the acknowledgements of the previous message arrive.
+            LockSupport.parkNanos(SAMPLE_PAUSE_NS);
             values.add(cluster.awaitLatencyNs(sender.get(), PeerNode.TIMEOUT) / 1e6);
         } while (values.size() < count && System.nanoTime() - endNs < 0);
         add(metric, values);
     }
 
     /** Limits the messages under way, so that no library begins the warm samples with a backlog. */
-    private void warmUp() {
+    private void warmUpRequests() {
         final long endNs = System.nanoTime() + durations.warmUp().toNanos();
         final Queue<PeerCluster.Message> requests = new ArrayDeque<>();
-        PeerCluster.Message broadcast = cluster.broadcast();
         while (System.nanoTime() - endNs < 0) {
             requests.add(cluster.request());
             if (requests.size() == WARM_UP_WINDOW) {
                 cluster.awaitLatencyNs(requests.remove(), PeerNode.TIMEOUT);
             }
-            if (Double.isFinite(cluster.awaitLatencyNs(broadcast, Duration.ZERO))) {
-                broadcast = cluster.broadcast();
-            }
             LockSupport.parkNanos(WARM_UP_PAUSE_NS);
         }
         cluster.awaitLatencyNs(cluster.request(), PeerNode.TIMEOUT);
-        cluster.awaitLatencyNs(broadcast, PeerNode.TIMEOUT);
     }
 
     private void measureIdleTraffic() throws IOException, InterruptedException {

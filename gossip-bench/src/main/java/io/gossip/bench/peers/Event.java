@@ -9,6 +9,8 @@ enum Event {
     STARTED,
     /** The subject is the version of the node's library. */
     VERSION,
+    /** The subject is the total time of the JIT compiler in the node's process, in milliseconds. */
+    COMPILED,
     /** The node has added the subject to its members. */
     JOINED,
     /** The node has removed the subject from its members, or marked it as failed. */

@@ -5,12 +5,11 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
-/** Records when each node of a cluster reported each event. Thread-safe. */
+/** Records when each node of a cluster reported each event. Any thread may add events, and one thread may wait for them. */
 final class EventLog {
-    private static final long POLL_NS = 2_000_000;
-
     private record Key(Event event, String name) {}
 
     /** By event and subject, and then by node. */
@@ -18,6 +17,9 @@ final class EventLog {
 
     /** The latest subject, by event and node. */
     private final Map<Key, String> subjects = new ConcurrentHashMap<>();
+
+    /** Has a permit after each change, so that the waiting thread does not take CPU from the nodes by polling. */
+    private final Semaphore changes = new Semaphore(0);
 
     private volatile String failure = "";
 
@@ -33,11 +35,13 @@ final class EventLog {
         }
         timesNs(event, subject).putIfAbsent(node, Long.parseLong(words[3]));
         subjects.put(new Key(event, node), subject);
+        changes.release();
     }
 
     /** Makes all waiting methods throw an {@link IllegalStateException} with this message. */
     void fail(final String message) {
         failure = message;
+        changes.release();
     }
 
     /** Returns the time at which the last of the nodes reported the event, or nothing if one has not done so within the timeout. */
@@ -53,7 +57,7 @@ final class EventLog {
         return nodes.stream().mapToLong(node -> times.getOrDefault(node, 0L)).max();
     }
 
-    /** Returns the subject of an event that a node reports once. */
+    /** Returns the latest subject that a node has reported for an event. */
     String awaitSubject(final Event event, final String node, final Duration timeout) {
         final Key key = new Key(event, node);
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
@@ -72,7 +76,14 @@ final class EventLog {
         if (System.nanoTime() - deadlineNs >= 0) {
             return false;
         }
-        LockSupport.parkNanos(POLL_NS);
+        try {
+            if (changes.tryAcquire(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                changes.drainPermits();
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while waiting for a node", e);
+        }
         return true;
     }
 

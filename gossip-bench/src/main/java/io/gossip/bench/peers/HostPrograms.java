@@ -2,14 +2,13 @@ package io.gossip.bench.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Provides the program that runs the nodes of each library.
@@ -30,19 +29,9 @@ record HostPrograms(Path jars, String go, Path out) {
         if (library == Library.MEMBERLIST) {
             return List.of(buildGoProgram().toString());
         }
-        String classPath = System.getProperty("java.class.path");
-        if (library != Library.GOSSIP) {
-            if (!Files.isDirectory(jars)) {
-                throw new IOException("the other libraries' jars are missing, jars='" + jars
-                        + "'; copy the folder gossip-bench/target/peers of a build there, or give --jars");
-            }
-            classPath += File.pathSeparator + jars + File.separator + "*";
-        }
-        final String java =
-                Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        final List<String> command = new ArrayList<>(JVM_FLAGS);
-        command.add(0, java);
-        command.addAll(List.of("-cp", classPath, NodeHost.class.getName(), library.name()));
+        final List<String> command =
+                PeerJars.javaCommand(JVM_FLAGS, library == Library.GOSSIP ? Optional.empty() : Optional.of(jars));
+        command.addAll(List.of(NodeHost.class.getName(), library.name()));
         return command;
     }
 

@@ -4,6 +4,7 @@ package io.gossip.bench.peers;
 enum Metric {
     BROADCAST_COLD("Broadcast to all nodes, cold", "ms"),
     BROADCAST_WARM("Broadcast to all nodes, warm", "ms"),
+    BROADCAST_COMPILATION("JIT compilation during the warm broadcasts", "% of the time"),
     REQUEST_COLD("Request and response, cold", "ms"),
     REQUEST_WARM("Request and response, warm", "ms"),
     IDLE_TRAFFIC("Traffic of an idle node", "bytes/s"),

@@ -13,7 +13,11 @@ import java.util.Optional;
  * The loopback interface that the nodes use. Where the system allows it, this is the interface of a new network namespace, which isolates
  * the nodes and counts only their traffic.
  */
-final class Network implements AutoCloseable {
+public final class Network implements AutoCloseable {
+    /** The reason and the remedy for a measurement that is skipped because the network is not isolated. */
+    public static final String NO_NAMESPACE =
+            "it needs a network namespace; use Linux with unshare, nsenter and ip, as root or with user namespaces";
+
     /** Keeps the namespace until its input ends. JGroups needs the multicast route. */
     private static final String SETUP = "PATH=$PATH:/usr/sbin:/sbin; command -v nsenter > /dev/null"
             + " && ip link set lo up multicast on && ip route add 224.0.0.0/4 dev lo && echo ready && exec cat";
@@ -26,7 +30,8 @@ final class Network implements AutoCloseable {
         this.namespace = namespace;
     }
 
-    static Network open() {
+    /** {@return a new namespace if possible, and otherwise the host's loopback interface} */
+    public static Network open() {
         try {
             final Process holder = new ProcessBuilder("unshare", "--map-root-user", "--net", "sh", "-c", SETUP)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -38,12 +43,13 @@ final class Network implements AutoCloseable {
         }
     }
 
-    boolean isIsolated() {
+    /** {@return whether this is a namespace} */
+    public boolean isIsolated() {
         return namespace.isPresent();
     }
 
     /** Returns a command that runs the given one in this network, as the same process. */
-    List<String> enter(final List<String> command) {
+    public List<String> enter(final List<String> command) {
         final List<String> entering = new ArrayList<>();
         namespace.ifPresent(holder -> entering.addAll(
                 List.of("nsenter", "--target=" + holder.pid(), "--user", "--net", "--preserve-credentials")));
@@ -52,7 +58,7 @@ final class Network implements AutoCloseable {
     }
 
     /** Returns the bytes sent so far, with their headers. The network must be isolated. */
-    long bytesSent() throws IOException {
+    public long bytesSent() throws IOException {
         final Path devices = Path.of("/proc/" + namespace.orElseThrow().pid() + "/net/dev");
         final String line = Files.readAllLines(devices).stream()
                 .filter(device -> device.strip().startsWith("lo:"))

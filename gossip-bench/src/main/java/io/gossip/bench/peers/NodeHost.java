@@ -2,6 +2,7 @@ package io.gossip.bench.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossip.bench.report.JitWarmUp;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,8 +11,10 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A child process with nodes of one Java library. It prints {@link Event}s, and executes these commands until its input ends:
@@ -23,16 +26,21 @@ import java.util.concurrent.LinkedBlockingQueue;
  * </pre>
  */
 final class NodeHost {
-    /** Events are printed in batches, so that the launcher does not run while a broadcast is under way. */
+    /** Events are printed in batches, so that the launcher does not run while a request is under way. */
     private static final long BATCH_MS = 10;
 
     private record Report(Event event, String node, String subject, long timeNs) {}
 
-    private final BlockingQueue<Report> reports = new LinkedBlockingQueue<>();
+    private record Broadcast(String sender, String text, CountDownLatch missing) {}
+
+    private final Queue<Report> reports = new ConcurrentLinkedQueue<>();
     private final Map<String, PeerNode> nodes = new HashMap<>();
     private final Library library;
+    private final PrintStream out;
+    private volatile Broadcast current = new Broadcast("", "", new CountDownLatch(0));
 
-    private NodeHost(final Library library) {
+    private NodeHost(final Library library, final PrintStream out) {
+        this.out = out;
         this.library = library;
     }
 
@@ -42,8 +50,8 @@ final class NodeHost {
         // JGroups prints a banner for each node.
         System.setOut(System.err);
         try {
-            final NodeHost host = new NodeHost(Library.valueOf(arguments[0]));
-            new Thread(() -> host.print(out), "reporter").start();
+            final NodeHost host = new NodeHost(Library.valueOf(arguments[0]), out);
+            new Thread(host::printPeriodically, "reporter").start();
             final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 host.execute(line.split(" ", -1));
@@ -60,16 +68,28 @@ final class NodeHost {
         final String name = words[1];
         switch (words[0]) {
             case "start" -> start(name, words[2]);
-            case "broadcast" -> {
-                report(Event.SENT, name, words[2]);
-                nodes.get(name).broadcast(words[2]);
-            }
+            case "broadcast" -> broadcast(name, words[2]);
             case "request" -> {
                 report(Event.SENT, name, words[2]);
                 nodes.get(name).request(words[3], words[2]);
             }
             default -> throw new IllegalArgumentException("unknown command, command=" + words[0]);
         }
+    }
+
+    /** Holds back all output until the other nodes of this process have received the broadcast. */
+    private synchronized void broadcast(final String name, final String text) throws Exception {
+        current = new Broadcast(name, text, new CountDownLatch(nodes.size() - 1));
+        report(Event.SENT, name, text);
+        nodes.get(name).broadcast(text);
+        if (current.missing().await(PeerNode.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            reportCompilation(name);
+        }
+        print();
+    }
+
+    private void reportCompilation(final String name) {
+        report(Event.COMPILED, name, Long.toString(JitWarmUp.compilationMs()));
     }
 
     private void start(final String name, final String seed) throws Exception {
@@ -83,6 +103,7 @@ final class NodeHost {
                 };
         nodes.put(name, node);
         report(Event.VERSION, name, version());
+        reportCompilation(name);
         report(Event.JOINED, name, name);
         report(Event.STARTED, name, node.seed());
     }
@@ -101,22 +122,29 @@ final class NodeHost {
 
     private void report(final Event event, final String node, final String subject) {
         reports.add(new Report(event, node, subject, Event.nowNs()));
+        final Broadcast broadcast = current;
+        if (event == Event.RECEIVED && subject.equals(broadcast.text()) && !node.equals(broadcast.sender())) {
+            broadcast.missing().countDown();
+        }
     }
 
-    private void print(final PrintStream out) {
+    private void printPeriodically() {
         try {
             while (true) {
-                final StringBuilder lines = new StringBuilder();
-                Report report = reports.take();
                 Thread.sleep(BATCH_MS);
-                for (; report != null; report = reports.poll()) {
-                    lines.append(report.event + " " + report.node + " " + report.subject + " " + report.timeNs + "\n");
-                }
-                out.print(lines);
-                out.flush();
+                print();
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private synchronized void print() {
+        final StringBuilder lines = new StringBuilder();
+        for (Report report = reports.poll(); report != null; report = reports.poll()) {
+            lines.append(report.event + " " + report.node + " " + report.subject + " " + report.timeNs + "\n");
+        }
+        out.print(lines);
+        out.flush();
     }
 }

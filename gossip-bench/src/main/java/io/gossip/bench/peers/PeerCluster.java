@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** The nodes of one library. The last {@value #SEPARATE_NODES} have a process each, so that they can fail, and the others share one. */
+/** The nodes of one library. The last few may have a process each, so that they can fail, and the others share one. */
 final class PeerCluster implements AutoCloseable {
     static final int SEPARATE_NODES = 6;
 
@@ -18,15 +18,17 @@ final class PeerCluster implements AutoCloseable {
     private final EventLog events = new EventLog();
     private final List<HostProcess> hosts = new ArrayList<>();
     private final List<String> names;
+    private final int separateNodes;
     private long messageCount;
 
-    PeerCluster(final int size) {
+    PeerCluster(final int size, final int separateNodes) {
+        this.separateNodes = separateNodes;
         names = IntStream.range(0, size).mapToObj(number -> "n" + number).toList();
     }
 
     /** Starts the nodes one at a time, because some libraries suspect members that join at once, and waits until all know each other. */
     void start(final List<String> command, final Path logFile) throws IOException {
-        for (int i = 0; i <= SEPARATE_NODES; i++) {
+        for (int i = 0; i <= separateNodes; i++) {
             hosts.add(new HostProcess(command, logFile, events));
         }
         hostOf(0).send("start", names.get(0), PeerNode.NO_SEED);
@@ -50,6 +52,11 @@ final class PeerCluster implements AutoCloseable {
 
     String version() {
         return events.awaitSubject(Event.VERSION, names.get(0), JOIN_TIMEOUT);
+    }
+
+    /** Returns the JIT compiler's total time in the shared process, as of the last broadcast. */
+    long compilationMs() {
+        return Long.parseLong(events.awaitSubject(Event.COMPILED, names.get(0), JOIN_TIMEOUT));
     }
 
     HostProcess hostOf(final int node) {
@@ -86,7 +93,7 @@ final class PeerCluster implements AutoCloseable {
 
     /** Returns the time from a node's failure until all nodes of the shared process had detected it, or infinity after the timeout. */
     double awaitDetectionNs(final int node, final long failureNs, final Duration timeout) {
-        final List<String> observers = names.subList(0, size() - SEPARATE_NODES);
+        final List<String> observers = names.subList(0, size() - separateNodes);
         return elapsedNs(failureNs, events.await(Event.FAILED, names.get(node), observers, timeout));
     }
 

@@ -1,7 +1,6 @@
 package io.gossip.bench.peers;
 
 import io.gossip.bench.report.Machine;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -35,8 +34,6 @@ import picocli.CommandLine.Spec;
 public final class PeersCommand implements Callable<Integer> {
     private static final int MIN_NODES = PeerCluster.SEPARATE_NODES + 2;
     private static final int MAX_NODES = 1_000;
-    private static final String NO_NAMESPACE =
-            "it needs a network namespace; use Linux with unshare, nsenter and ip, as root or with user namespaces";
 
     /** memberlist and scalecube exchange their whole state every 30 s, and the idle time must include that. */
     private static final ClusterRun.Durations FULL = durations(2, 10, 8, 30);
@@ -82,8 +79,7 @@ public final class PeersCommand implements Callable<Integer> {
             names = "--jars",
             paramLabel = "DIRECTORY",
             description = "The jars of scalecube and JGroups (default: the folder 'peers' beside benchmarks.jar).")
-    private Path jars = Path.of(System.getProperty("java.class.path").split(File.pathSeparator, -1)[0])
-            .resolveSibling("peers");
+    private Path jars = PeerJars.defaultFolder();
 
     @Option(
             names = "--out",
@@ -124,7 +120,7 @@ public final class PeersCommand implements Callable<Integer> {
         }
         final Set<Experiment> possible = EnumSet.copyOf(experiments);
         if (!network.isIsolated() && possible.remove(Experiment.IDLE)) {
-            note("idle traffic is skipped: " + NO_NAMESPACE);
+            note("idle traffic is skipped: " + Network.NO_NAMESPACE);
         }
         final String date = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         final String profile = nodes + " nodes, " + (isQuick ? "quick" : "full");
@@ -162,7 +158,7 @@ public final class PeersCommand implements Callable<Integer> {
         final Map<Library, List<String>> commands = new EnumMap<>(Library.class);
         for (final Library library : libraries) {
             if (library.needsIsolation() && !network.isIsolated()) {
-                note(library.title() + " is skipped: " + NO_NAMESPACE);
+                note(library.title() + " is skipped: " + Network.NO_NAMESPACE);
                 continue;
             }
             try {
@@ -181,11 +177,23 @@ public final class PeersCommand implements Callable<Integer> {
         final PrintWriter console = spec.commandLine().getOut();
         final Consumer<String> progress = text -> console.println(library.title() + ": " + text);
         final Path logFile = out.resolve("peers-" + library + ".log");
-        try (PeerCluster cluster = new PeerCluster(nodes)) {
+        final ClusterRun.Durations durations = isQuick ? QUICK : FULL;
+        final Map<Metric, Samples> samples = new EnumMap<>(Metric.class);
+        try {
             Files.deleteIfExists(logFile);
-            progress.accept("starting " + nodes + " nodes");
-            cluster.start(network.enter(command), logFile);
-            report.add(library, new ClusterRun(cluster, network, isQuick ? QUICK : FULL, progress).run(possible));
+            if (possible.contains(Experiment.LATENCY)) {
+                try (PeerCluster cluster = new PeerCluster(nodes, 0)) {
+                    progress.accept("starting " + nodes + " nodes in one process");
+                    cluster.start(network.enter(command), logFile);
+                    samples.putAll(new ClusterRun(cluster, network, durations, progress).runBroadcasts());
+                }
+            }
+            try (PeerCluster cluster = new PeerCluster(nodes, PeerCluster.SEPARATE_NODES)) {
+                progress.accept("starting " + nodes + " nodes");
+                cluster.start(network.enter(command), logFile);
+                samples.putAll(new ClusterRun(cluster, network, durations, progress).run(possible));
+                report.add(library, new ClusterRun.Result(cluster.version(), samples));
+            }
             return true;
         } catch (final IOException | UncheckedIOException | IllegalStateException e) {
             note(library.title() + " failed: " + e.getMessage() + "; see " + logFile);

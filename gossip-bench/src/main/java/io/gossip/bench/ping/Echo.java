@@ -24,6 +24,10 @@ final class Echo implements PingEnd.Handler {
     public void onPacket(final DirectBuffer buffer, final int offset, final int length) {
         switch (buffer.getInt(offset + Packets.KIND_OFFSET)) {
             case Packets.PING -> end.trySend(buffer, offset, length);
+            case Packets.WARM_UP -> {
+                count();
+                flooded = 0;
+            }
             case Packets.FLOOD -> count();
             case Packets.HOW_MANY -> tell();
             default -> throw new IllegalStateException("neither a ping nor to be counted, length=" + length);

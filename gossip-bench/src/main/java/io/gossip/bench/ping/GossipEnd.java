@@ -6,6 +6,7 @@ import io.gossip.spi.PacketHandler;
 import io.gossip.spi.Transport;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.IdleStrategy;
 
 /** A transport of this project, driven as a node drives it: poll, then wait until something can be polled. */
 final class GossipEnd implements PingEnd {
@@ -13,15 +14,15 @@ final class GossipEnd implements PingEnd {
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Transport transport;
-    private final boolean isSpinning;
+    private final IdleStrategy idleOrNull;
     private final PacketHandler adapter = this::onPacket;
     private NodeAddress peer;
     private Handler handler;
 
-    /** @param isSpinning whether it polls again instead of waiting */
-    GossipEnd(final Transport transport, final boolean isSpinning) {
+    /** @param idleOrNull pauses between polls; null to wait in the transport */
+    GossipEnd(final Transport transport, final IdleStrategy idleOrNull) {
         this.transport = transport;
-        this.isSpinning = isSpinning;
+        this.idleOrNull = idleOrNull;
     }
 
     @Override
@@ -52,8 +53,9 @@ final class GossipEnd implements PingEnd {
 
     @Override
     public void idle(final boolean hasWorked) {
-        if (isSpinning) {
-            Thread.onSpinWait();
+        if (idleOrNull != null) {
+            transport.flush();
+            idleOrNull.idle(hasWorked ? 1 : 0);
         } else {
             transport.await(WAIT_NS);
         }

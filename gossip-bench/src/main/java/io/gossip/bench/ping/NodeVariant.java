@@ -5,7 +5,7 @@ import io.gossip.GossiperBuilder;
 import java.time.Duration;
 
 /** A transport and, for Aeron, the arrangement of the embedded drivers. */
-enum NodeVariant {
+public enum NodeVariant {
     UDP("udp"),
     AERON_DRIVER_EACH("aeron, a driver for each node"),
     AERON_ONE_DRIVER("aeron, one driver (IPC)");
@@ -21,7 +21,7 @@ enum NodeVariant {
     }
 
     /** Returns a builder for the node with this index. Only the transport and the graceful leave differ from the defaults. */
-    GossiperBuilder builder(final int index) {
+    public GossiperBuilder builder(final int index) {
         final GossiperBuilder builder = Gossiper.node("n" + index)
                 .transport(this == UDP ? "udp" : "aeron")
                 .leaveAtClose(Duration.ZERO);

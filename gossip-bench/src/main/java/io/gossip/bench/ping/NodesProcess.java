@@ -1,10 +1,12 @@
 package io.gossip.bench.ping;
 
 import io.gossip.Gossiper;
+import io.gossip.bench.report.JitWarmUp;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -27,6 +29,7 @@ final class NodesProcess {
     /** From the start of a cluster until Aeron's idle timeout has passed, so that the number of open publications has settled. */
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(11);
 
+    private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(8);
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The options of {@link NodesCommand}. */
@@ -67,7 +70,8 @@ final class NodesProcess {
             results.put(variant, new Samples());
             try (WriteLatency warmUp = new WriteLatency(plan.isSpinning())) {
                 warmUp.start(variant, plan.nodes());
-                warmUp.write(0, 3 * SECOND_NS, new Histogram(3));
+                JitWarmUp.run(
+                        () -> warmUp.write(0, SECOND_NS, new Histogram(3)), JitWarmUp::compilationMs, WARM_UP_LIMIT);
             }
         }
         for (int round = 1; round <= plan.rounds(); round++) {

@@ -13,5 +13,8 @@ final class Packets {
     /** Comes back with the rate of the counted ones in place of the number. */
     static final int HOW_MANY = 3;
 
+    /** Part of the stream that precedes the measured one. */
+    static final int WARM_UP = 4;
+
     private Packets() {}
 }

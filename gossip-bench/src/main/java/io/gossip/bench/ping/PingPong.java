@@ -39,7 +39,10 @@ final class PingPong implements PingEnd.Handler {
         roundTrips.reset();
         lost = 0;
         pingFor(times.pingMs());
-        floodFor(times.floodMs());
+        floodFor(Packets.WARM_UP, times.warmUpMs() / 2);
+        // The reply shows that the receiver has worked off the warm-up stream.
+        howMany();
+        floodFor(Packets.FLOOD, times.floodMs());
         return PingResult.of(roundTrips, lost, howMany());
     }
 
@@ -91,9 +94,9 @@ final class PingPong implements PingEnd.Handler {
         }
     }
 
-    private void floodFor(final long spanMs) {
+    private void floodFor(final int kind, final long spanMs) {
         final long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(spanMs);
-        packet.putInt(Packets.KIND_OFFSET, Packets.FLOOD);
+        packet.putInt(Packets.KIND_OFFSET, kind);
         long sent = 0;
         // A rate takes two packets, also where this thread did not run for the whole span.
         while (System.nanoTime() - endNs < (sent < 2 ? PATIENCE_NS : 0)) {

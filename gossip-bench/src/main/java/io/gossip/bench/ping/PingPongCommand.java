@@ -20,13 +20,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "transport",
         subcommands = NodesCommand.class,
-        description = "Round trips and packets per second between two processes, over the transports and, beside each,"
-                + " over what it is built on.",
+        description =
+                "Measures round trips and packets per second between two processes, over each transport and over the bare socket or bare Aeron.",
         sortOptions = false,
         footer = {"", "Exit codes: 0 done, 1 a process failed, 2 wrong usage."})
 public final class PingPongCommand implements Callable<Integer> {
     private static final List<String> FLAGS = List.of("-Xms256m", "-Xmx256m", "-XX:+UseSerialGC");
-    private static final PingTimes FULL = new PingTimes(2_000, 2_000, 1_000);
+    private static final PingTimes FULL = new PingTimes(2_000, 2_000, 5_000);
     private static final PingTimes QUICK = new PingTimes(700, 700, 300);
     private static final int FULL_ROUNDS = 7;
     private static final int QUICK_ROUNDS = 1;
@@ -37,17 +37,17 @@ public final class PingPongCommand implements Callable<Integer> {
             description = "Print this help.")
     private boolean isHelp;
 
-    @Option(names = "--quick", description = "One short round, under a minute, instead of seven in nine minutes.")
+    @Option(names = "--quick", description = "Run one short round in a minute, instead of seven in 20 minutes.")
     private boolean isQuick;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "How many rounds instead.")
+    @Option(names = "--rounds", paramLabel = "N", description = "The number of rounds.")
     private Integer roundsOrNull;
 
     @Option(
             names = "--only",
             split = ",",
             paramLabel = "VARIANT",
-            description = "Which ones; what one is compared with comes along. All: ${COMPLETION-CANDIDATES}.")
+            description = "The variants to measure, each with its baseline: ${COMPLETION-CANDIDATES}.")
     private Set<PingVariant> only = EnumSet.allOf(PingVariant.class);
 
     @Option(
@@ -63,7 +63,7 @@ public final class PingPongCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (roundsOrNull != null && roundsOrNull < 1) {
-            System.err.println("bench: at least one round, rounds=" + roundsOrNull);
+            System.err.println("bench: use at least one round, rounds=" + roundsOrNull);
             return CommandLine.ExitCode.USAGE;
         }
         final PingTimes times = isQuick ? QUICK : FULL;
@@ -121,6 +121,6 @@ public final class PingPongCommand implements Callable<Integer> {
 
     private static String words(final PingTimes times, final int rounds) {
         return "medians of " + rounds + " rounds, each of " + times.warmUpMs() + " ms to warm up, " + times.pingMs()
-                + " ms of pings of 64 bytes and " + times.floodMs() + " ms of packets as fast as they go";
+                + " ms of pings of 64 bytes and " + times.floodMs() + " ms of streaming after a warm-up stream";
     }
 }

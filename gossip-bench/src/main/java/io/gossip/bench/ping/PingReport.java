@@ -28,7 +28,7 @@ public record PingReport(String date, String profile, Machine machine, List<Ping
     public String toMarkdown() {
         final List<String> lines = new ArrayList<>(machine.toMarkdown(date, profile));
         lines.add("");
-        lines.add("| what | p50 µs | p99 µs | p99.9 µs | packets/s | lost | times the p50 of the line above |");
+        lines.add("| variant | p50 µs | p99 µs | p99.9 µs | packets/s | lost | p50 relative to the baseline above |");
         lines.add("|---|---:|---:|---:|---:|---:|---:|");
         rows.forEach(row -> lines.add(line(row)));
         lines.add("");

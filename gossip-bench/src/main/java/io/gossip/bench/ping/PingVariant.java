@@ -31,6 +31,7 @@ enum PingVariant {
     AERON_SPIN("aeron, busy", BARE_SPIN, Driver.EMBEDDED, 10_000),
     BARE_IPC_10000("Aeron IPC, backoff", null, Driver.SHARED, 10_000),
     AERON_IPC_10000("aeron, one driver", BARE_IPC_10000, Driver.SHARED, 10_000),
+    AERON_IPC_BACKOFF("aeron, one driver, backoff", BARE_IPC_10000, Driver.SHARED, 10_000),
     BARE_IPC_SPIN("Aeron IPC, busy", null, Driver.SHARED, 10_000),
     AERON_IPC_SPIN("aeron, one driver, busy", BARE_IPC_SPIN, Driver.SHARED, 10_000);
 
@@ -88,6 +89,14 @@ enum PingVariant {
         return name().endsWith("_SPIN");
     }
 
+    /** Returns the idle strategy for a transport, or null for its default, which is to wait in the transport. */
+    private IdleStrategy idleOrNull() {
+        if (isSpinning()) {
+            return BusySpinIdleStrategy.INSTANCE;
+        }
+        return this == AERON_IPC_BACKOFF ? backoff() : null;
+    }
+
     private PingEnd channel() {
         try {
             return new ChannelEnd(isSpinning());
@@ -97,7 +106,7 @@ enum PingVariant {
     }
 
     private PingEnd udp() {
-        return new GossipEnd(new UdpTransportProvider().open(configuration(Map.of())), isSpinning());
+        return new GossipEnd(new UdpTransportProvider().open(configuration(Map.of())), idleOrNull());
     }
 
     private PingEnd aeron(final Path directory) {
@@ -107,7 +116,7 @@ enum PingVariant {
         } else if (this == AERON_PARK_50) {
             options.put("threadingMode", "SHARED");
         }
-        return new GossipEnd(new AeronTransportProvider().open(configuration(options)), isSpinning());
+        return new GossipEnd(new AeronTransportProvider().open(configuration(options)), idleOrNull());
     }
 
     private static TransportConfiguration configuration(final Map<String, String> options) {

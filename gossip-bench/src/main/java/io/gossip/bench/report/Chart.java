@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Each benchmark beside its baselines, as bars of text: the shorter, the faster. */
+/** Draws each benchmark and its baselines as a bar chart in text. A shorter bar is faster. */
 final class Chart {
     private static final int LONGEST = 30;
 
@@ -12,7 +12,7 @@ final class Chart {
 
     private record Bar(String name, double times, String figure) {}
 
-    /** {@return the lines of a chart for each row that was compared with something} */
+    /** {@return the lines of a chart for each row that has a baseline} */
     static List<String> of(final List<Row> rows) {
         final List<String> lines = new ArrayList<>();
         for (final Row row : rows) {

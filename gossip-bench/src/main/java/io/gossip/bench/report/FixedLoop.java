@@ -5,11 +5,10 @@ import java.util.Arrays;
 import java.util.Locale;
 
 /**
- * A piece of arithmetic that always takes the same time on a machine at rest. Timed before and after a run, it shows whether the figures
- * between are worth anything.
+ * The timing of a fixed arithmetic loop. Comparing it before and after a run shows whether the machine's speed was stable.
  *
- * @param millis time of one loop, the median of some
- * @param cores share of a core that this process got meanwhile, 1 when nobody else wanted it
+ * @param millis the median time of the loop
+ * @param cores the share of a core that the loop received, which is 1 on an idle machine
  */
 public record FixedLoop(double millis, double cores) {
     private static final int REPEATS = 15;
@@ -17,7 +16,7 @@ public record FixedLoop(double millis, double cores) {
     private static final int STEPS = 20_000_000;
     private static final double TOLERANCE = 0.1;
 
-    /** {@return it now; takes half a second} */
+    /** {@return a new measurement} It takes about a second. */
     public static FixedLoop measure() {
         final double[] times = new double[REPEATS];
         long blackHole = 0;
@@ -49,8 +48,10 @@ public record FixedLoop(double millis, double cores) {
     }
 
     /**
-     * @param after the same after a run
-     * @return what speaks against the figures between the two; empty when nothing does
+     * Compares this measurement with a later one.
+     *
+     * @param after the measurement after a run
+     * @return the reason why the run's figures are unreliable, or an empty string
      */
     public String faultUntil(final FixedLoop after) {
         if (Math.max(millis, after.millis) > (1 + TOLERANCE) * Math.min(millis, after.millis)) {

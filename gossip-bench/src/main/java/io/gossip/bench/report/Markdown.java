@@ -14,15 +14,14 @@ final class Markdown {
         final List<String> lines = new ArrayList<>();
         if (!report.fault().isEmpty()) {
             lines.addAll(List.of(
-                    "**These figures are worth nothing:** " + report.fault() + ". Run it again on a quiet machine.",
-                    ""));
+                    "**These figures are unreliable:** " + report.fault() + ". Run it again on a quiet machine.", ""));
         }
         lines.addAll(report.machine().toMarkdown(report.date(), report.profile()));
         if (report.footprint() != null) {
             lines.add(line("memory per owner", footprint(report.footprint())));
         }
         lines.add("");
-        lines.add("| benchmark | parameters | score | ± | unit | B/op | times the time of |");
+        lines.add("| benchmark | parameters | score | ± | unit | B/op | time relative to |");
         lines.add("|---|---|---:|---:|---|---:|---|");
         report.rows().forEach(row -> lines.add(line(row)));
         lines.add("");

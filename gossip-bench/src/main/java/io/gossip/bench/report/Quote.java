@@ -4,16 +4,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** One sentence of a report that can stand alone. */
+/** Summarizes a report in one sentence. */
 final class Quote {
-    /** What most people ask first, and what they would write themselves. */
+    /** The benchmark that is quoted if the report contains it. */
     private static final String FAVOURITE = "Merge.allNewer";
 
     private static final String USUAL_BASELINE = "map of records";
 
     private Quote() {}
 
-    /** {@return it; none where the figures are worth nothing} */
+    /** {@return the sentence, or nothing if the figures are unreliable} */
     static Optional<String> of(final Report report) {
         if (!report.fault().isEmpty()) {
             return Optional.empty();

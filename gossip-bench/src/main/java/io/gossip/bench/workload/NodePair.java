@@ -4,6 +4,8 @@ import io.gossip.Gossiper;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Two running nodes on the loopback interface. The reader holds a copy of the owner's record. */
 public final class NodePair implements AutoCloseable {
@@ -28,6 +30,20 @@ public final class NodePair implements AutoCloseable {
                 || !owner.awaitStatus(NodeStatus.UP, TIMEOUT)) {
             close();
             throw new IllegalStateException("the record was not replicated, timeout=" + TIMEOUT);
+        }
+    }
+
+    /** Writes a value under all keys in one batch, and waits until the reader has the batch. */
+    public void writeAndAwait(final List<StoreKey<Long>> keys, final long value) {
+        owner.updateSelf(batch -> keys.forEach(key -> batch.put(key, value)));
+        awaitReplicated(keys.get(0));
+    }
+
+    /** Waits until the reader has the owner's current value of a key. */
+    public void awaitReplicated(final StoreKey<Long> key) {
+        final Optional<Long> expected = owner.value(owner.nodeId(), key);
+        if (!reader.await(store -> store.value(owner.nodeId(), key).equals(expected), TIMEOUT)) {
+            throw new IllegalStateException("a write was not replicated, key=" + key.name() + " timeout=" + TIMEOUT);
         }
     }
 

@@ -19,10 +19,10 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
-/** Two sealed transports that have proven themselves to each other, and no network but an array between them. One thread. */
+/** Two encrypting transports that have completed their handshake, connected in memory. Not thread-safe. */
 public final class SealedPair {
     private static final int MAX_PACKET = 1_400;
-    /** Times that something goes there and back, until nothing is left to ask. */
+    /** The number of round trips that completes the handshake. */
     private static final int MEETING = 4;
 
     private final Wire here = new Wire(new NodeAddress("10.0.0.1", 1));
@@ -33,7 +33,7 @@ public final class SealedPair {
     private long opened;
     private final PacketHandler handler = (lane, source, buffer, offset, length) -> opened += length;
 
-    /** One end: knows where what was sent last still is. */
+    /** A transport that keeps a reference to the last packet sent. */
     private static final class Wire implements Transport {
         private final NodeAddress address;
         private DirectBuffer sent;
@@ -96,7 +96,7 @@ public final class SealedPair {
         public void close() {}
     }
 
-    /** @param bytes of a packet, its header included; not changed */
+    /** Creates a pair that exchanges the given packet, which includes its header and is not modified. */
     public SealedPair(final byte[] bytes) {
         packet = NioBuffer.wrapping(bytes.clone());
         final KeySet keys = KeySet.of(KeyList.parse(GossipKeys.newKey()), KeyCipher::new);
@@ -126,13 +126,13 @@ public final class SealedPair {
         to.poll(handler, 1);
     }
 
-    /** Sends the packet to the known peer. @return bytes that left */
+    /** Encrypts the packet and returns its length on the wire. */
     public int seal() {
         sender.send(Lane.BEST_EFFORT, there.address, packet, 0, packet.capacity());
         return here.sentLength;
     }
 
-    /** The same, and opens it there. @return bytes opened so far */
+    /** Encrypts and decrypts the packet, and returns the total of the bytes decrypted so far. */
     public long sealAndOpen() {
         seal();
         carry(here, receiver);

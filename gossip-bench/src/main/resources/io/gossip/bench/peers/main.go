@@ -69,6 +69,7 @@ func start(name, seed string) *node {
 		log.Fatal(err)
 	}
 	n.report("VERSION", version())
+	n.report("COMPILED", "0")
 	n.report("STARTED", n.list.LocalNode().Address())
 	return n
 }

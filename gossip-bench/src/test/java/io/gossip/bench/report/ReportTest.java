@@ -30,7 +30,7 @@ class ReportTest {
     @Test
     void shouldBeginWithWhatSpeaksAgainstTheFigures() {
         final String text = report("other programs took 40 % of the core").toMarkdown();
-        assertTrue(text.startsWith("**These figures are worth nothing:** other programs took 40 % of the core."), text);
+        assertTrue(text.startsWith("**These figures are unreliable:** other programs took 40 % of the core."), text);
         assertTrue(report("").toMarkdown().startsWith("| run | |"));
     }
 

@@ -1,0 +1,112 @@
+package io.gossip.bench.sustained;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gossip.bench.peers.Network;
+import io.gossip.bench.peers.PeerJars;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** The launcher's end of a {@link StoreHost}. Each has its own network, so that its traffic can be counted while the others are idle. */
+final class StoreProcess implements AutoCloseable {
+    /** Aeron needs the first package, and Hazelcast asks for the others to reach its full speed. */
+    static final List<String> FLAGS = List.of(
+            "-Xms1g",
+            "-Xmx1g",
+            "-XX:+UseG1GC",
+            "-Djava.net.preferIPv4Stack=true",
+            "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
+            "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+            "--add-opens=java.base/java.lang=ALL-UNNAMED",
+            "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
+            "--add-opens=java.management/sun.management=ALL-UNNAMED",
+            "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
+
+    /** The time for starting the nodes and for working off a backlog, after which the process is killed. */
+    private static final long REPLY_TIMEOUT_MS = 180_000;
+
+    private static final long EXIT_TIMEOUT_MS = 10_000;
+
+    private final ObjectMapper json = new ObjectMapper();
+    private final Network network = Network.open();
+    private final Process process;
+    private final Path logFile;
+    private long compilationMs;
+
+    /** Starts the process, or throws an exception that names the missing requirement. */
+    StoreProcess(final StoreKind kind, final int nodes, final int threads, final Path jars, final Path logFile)
+            throws IOException {
+        this.logFile = logFile;
+        final boolean isPeer = kind == StoreKind.HAZELCAST;
+        try {
+            final List<String> command = PeerJars.javaCommand(FLAGS, isPeer ? Optional.of(jars) : Optional.empty());
+            if (isPeer && !network.isIsolated()) {
+                throw new IOException(Network.NO_NAMESPACE);
+            }
+            command.addAll(List.of(
+                    StoreHost.class.getName(), kind.name(), Integer.toString(nodes), Integer.toString(threads)));
+            process = new ProcessBuilder(network.enter(command))
+                    .redirectError(logFile.toFile())
+                    .start();
+        } catch (final IOException e) {
+            network.close();
+            throw e;
+        }
+    }
+
+    /** Runs a load and adds its outcome to the totals. */
+    void run(final int rate, final long millis, final Totals totals) {
+        final CompletableFuture<Void> watchdog = killAfter(millis + REPLY_TIMEOUT_MS);
+        try {
+            final long bytesBefore = bytesSent();
+            process.outputWriter(StandardCharsets.UTF_8)
+                    .append(rate + " " + millis + "\n")
+                    .flush();
+            final String line = process.inputReader(StandardCharsets.UTF_8).readLine();
+            if (line == null) {
+                throw new IOException("no reply");
+            }
+            final LoadGenerator.Result result = json.readValue(line, LoadGenerator.Result.class);
+            compilationMs += result.compilationMs();
+            totals.add(result, bytesSent() - bytesBefore);
+        } catch (final IOException e) {
+            throw new UncheckedIOException(
+                    "its process ended or hung, rate=" + rate + " cause='" + e.getMessage() + "'; see " + logFile, e);
+        } finally {
+            watchdog.cancel(false);
+        }
+    }
+
+    /** Returns the time of the JIT compiler during all runs so far. */
+    long compilationMs() {
+        return compilationMs;
+    }
+
+    private long bytesSent() throws IOException {
+        return network.isIsolated() ? network.bytesSent() : 0;
+    }
+
+    private CompletableFuture<Void> killAfter(final long millis) {
+        return CompletableFuture.runAsync(
+                process::destroyForcibly, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
+    }
+
+    /** Ends the input, so that the process closes its nodes and removes their files. */
+    @Override
+    public void close() {
+        final CompletableFuture<Void> watchdog = killAfter(EXIT_TIMEOUT_MS);
+        try {
+            process.getOutputStream().close();
+        } catch (final IOException e) {
+            process.destroyForcibly();
+        }
+        process.onExit().join();
+        watchdog.cancel(false);
+        network.close();
+    }
+}
