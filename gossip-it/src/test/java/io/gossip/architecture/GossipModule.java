@@ -199,7 +199,7 @@ enum GossipModule {
         } else if (this == BENCH) {
             allowed.addAll(List.of("picocli..", "org.openjdk.jmh..", "com.fasterxml.jackson..", "com.sun.management"));
             allowed.addAll(List.of("io.aeron..", "org.HdrHistogram..", "javax.crypto.."));
-            allowed.addAll(List.of("org.jgroups..", "io.scalecube..", "reactor.core.."));
+            allowed.addAll(List.of("org.jgroups..", "com.hazelcast..", "io.scalecube..", "reactor.core.."));
         } else if (this == STRESS) {
             allowed.add("org.openjdk.jcstress..");
         }
