@@ -20,6 +20,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.cluster }}: {{ $labels.code }}, explained in troubleshooting.md"
+      - alert: GossipReplicaBehind
+        expr: gossip_lag_current_seconds > 10
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.node }} of {{ $labels.cluster }} reads outdated values; its health() names their owner"
       - alert: GossipFlapping
         expr: rate(gossip_changes_total{kind="failed"}[10m]) > 0.01
         labels: {severity: warning}

@@ -279,7 +279,9 @@ public enum NodeCounter implements LabelledCounters.Labelled {
     /** Packets from outside {@code allowedNetworks}. If the sender belongs to the cluster, add its network. */
     PACKETS_FROM_ELSEWHERE(119, "packets from other networks refused"),
     /** Nodes refused because the {@code joinerCheck} rejected them or threw. */
-    JOINERS_VETOED(120, "joiners refused by the application");
+    JOINERS_VETOED(120, "joiners refused by the application"),
+    /** The time since this node learned of the oldest write of a present member that it still lacks. It is 0 when all replicas are current. */
+    LAG_CURRENT(141, "replica lag, ns", Kind.GAUGE);
 
     private enum Kind {
         TOTAL,

@@ -1,5 +1,8 @@
 package io.gossip.store;
 
+import java.nio.ByteBuffer;
+import org.agrona.DirectBuffer;
+
 /**
  * Cuts chunks for askers (S1, S2) and rumors out of one owner's visible view, into the budget of a sink, from where the
  * bytes lie to where they go. Merging thread only; allocates nothing.
@@ -7,6 +10,8 @@ package io.gossip.store;
 final class ChunkCutter {
     private final CutRules rules;
     private final View view = new View();
+    private long lastFrom;
+    private long lastTo;
 
     ChunkCutter(final CutRules rules) {
         this.rules = rules;
@@ -52,20 +57,41 @@ final class ChunkCutter {
             return CutOutcome.NO_ROOM;
         }
         sink.end(to);
+        lastFrom = from;
+        lastTo = to;
         return isComplete ? CutOutcome.COMPLETE : CutOutcome.PARTIAL;
     }
 
+    /** Returns the version from which the last chunk was cut. It is valid until the replica is used again. */
+    View view() {
+        return view;
+    }
+
+    /** Returns where the last chunk began. */
+    long fromVersionExclusive() {
+        return lastFrom;
+    }
+
+    /** Returns where the last chunk ended. */
+    long toVersion() {
+        return lastTo;
+    }
+
     static boolean tryAdd(final View view, final int row, final ChunkSink sink) {
-        final int entry = view.entry(row);
-        final int keyLength = EntryDescriptor.keyLength(view.bytes(), entry);
+        return tryAdd(view.bytes(), view.buffer(), view.entry(row), sink);
+    }
+
+    /** Adds an encoded entry. Both buffers show the same memory. */
+    static boolean tryAdd(final ByteBuffer bytes, final DirectBuffer buffer, final int entry, final ChunkSink sink) {
+        final int keyLength = EntryDescriptor.keyLength(bytes, entry);
         return sink.tryAdd(
-                EntryDescriptor.version(view.bytes(), entry),
-                EntryDescriptor.kind(view.bytes(), entry),
-                view.buffer(),
+                EntryDescriptor.version(bytes, entry),
+                EntryDescriptor.kind(bytes, entry),
+                buffer,
                 EntryDescriptor.keyIndex(entry),
                 keyLength,
-                view.buffer(),
+                buffer,
                 EntryDescriptor.valueIndex(entry, keyLength),
-                EntryDescriptor.valueLength(view.bytes(), entry, keyLength));
+                EntryDescriptor.valueLength(bytes, entry, keyLength));
     }
 }

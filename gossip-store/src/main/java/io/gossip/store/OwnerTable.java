@@ -51,6 +51,11 @@ final class OwnerTable {
         add(self);
     }
 
+    /** Returns the memory of the replicas. */
+    Memory memory() {
+        return memory;
+    }
+
     /** @return whether there is a record of the owner now; without one the table is full or another id has its hash */
     boolean hold(final NodeId owner) {
         if (byId.get(owner) != null) {

@@ -151,6 +151,12 @@ final class PeerRecord extends OwnerRecord {
         }
     }
 
+    /** Drops a stage that has stopped growing, so that the next transfer starts afresh. */
+    void abandonStage() {
+        dropStage();
+        unsettled.onPublish();
+    }
+
     private void freeStaged() {
         final Stage stage = stage();
         if (stage != null && stage.entries() != Memory.NONE) {

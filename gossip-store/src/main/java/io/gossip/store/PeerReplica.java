@@ -16,6 +16,7 @@ final class PeerReplica implements Replica, Merger.Publisher {
     private final Merger merger;
     private final ChunkCutter cutter;
     private final MergeRules rules;
+    private final DeltaTransfers transfers;
     // Those with a stage or with a word far below: the only ones a round must look at. In order of their coming.
     private final Set<PeerRecord> unsettled = new LinkedHashSet<>();
     // Those of no members, in order of their coming.
@@ -47,6 +48,7 @@ final class PeerReplica implements Replica, Merger.Publisher {
         this.rules = rules.merge();
         this.merger = new Merger(rules.merge(), limits, slotHash, this);
         this.cutter = new ChunkCutter(rules.cut());
+        this.transfers = new DeltaTransfers(this, cutter, owners.memory(), limits.maxMemory());
     }
 
     @Override
@@ -114,7 +116,7 @@ final class PeerReplica implements Replica, Merger.Publisher {
     }
 
     /** @return the record of a member, or self; null for one aside, of which nothing is said to others */
-    private OwnerRecord told(final long ownerHash) {
+    OwnerRecord told(final long ownerHash) {
         final OwnerRecord owner = owners.byHash(ownerHash);
         return owner instanceof PeerRecord peer && peer.isAside() ? null : owner;
     }
@@ -208,7 +210,7 @@ final class PeerReplica implements Replica, Merger.Publisher {
         }
         final Stage stage = peer.stage();
         if (stage == null || rules.asksForAll(peer.roundsUnpublished())) {
-            fillVisible(peer, into, rules.asksForAll(peer.roundsUnpublished()), stage != null);
+            fillVisible(peer, into, stage != null, stage != null);
             return;
         }
         into.set(peer.hash(), stage.counter(), stage.nonce(), stage.frontier(), stage.floor(), false, true)
@@ -265,6 +267,9 @@ final class PeerReplica implements Replica, Merger.Publisher {
         final MergeOutcome outcome = merger.merge(peer, chunk);
         if (outcome == MergeOutcome.STAGED) {
             watchStage(peer);
+        } else if (merger.exceeded() == ExceededLimit.MEMORY || merger.exceeded() == ExceededLimit.SYSTEM_MEMORY) {
+            // The chunk will be requested again.
+            transfers.evictSnapshots();
         }
         return outcome;
     }
@@ -363,6 +368,11 @@ final class PeerReplica implements Replica, Merger.Publisher {
     }
 
     @Override
+    public DeltaTransfer newTransfer() {
+        return transfers.create();
+    }
+
+    @Override
     public CutOutcome cutRumor(final long ownerHash, final long fromVersionExclusive, final ChunkSink sink) {
         Arguments.notNull(sink, "sink");
         final OwnerRecord owner = told(ownerHash);
@@ -423,7 +433,7 @@ final class PeerReplica implements Replica, Merger.Publisher {
         if (owner.stage() != null && !isConverging.test(owner.hash())) {
             owner.countStagedRound();
             if (rules.dropsStage(owner.roundsWithoutProgress())) {
-                owner.dropStage();
+                owner.abandonStage();
             }
         }
     }

@@ -116,6 +116,11 @@ public interface Replica {
      */
     CutOutcome cut(OwnerDigest asker, ChunkSink sink);
 
+    /** {@return a cutter for deltas that need more than one message} */
+    default DeltaTransfer newTransfer() {
+        return this::cut;
+    }
+
     /**
      * Cuts one complete, non-reset rumor chunk {@code (fromVersionExclusive, m]}: COMPLETE, or NO_ROOM and nothing
      * written, or NOTHING when the owner or the writes are not there.

@@ -8,7 +8,7 @@ package io.gossip.store;
 final class Unsettled {
     private final Stage stage = new Stage();
     private boolean isStaged;
-    // Rounds with an open stage since the last publish: survives dropping and replacing the stage.
+    // Rounds with an open stage since the last publish: survives replacing the stage.
     private int roundsUnpublished;
     // Rounds since the stage last grew.
     private int roundsWithoutProgress;

@@ -136,6 +136,7 @@ final class MergeProperties {
             @ForAll("steps") final List<Step> second,
             @ForAll("steps") final List<Step> third,
             @ForAll @IntRange(min = 1, max = 4) final int room,
+            @ForAll @IntRange(min = 4, max = 12) final int messageLimit,
             @ForAll final Random random) {
         final OwnerScript owner = new OwnerScript(FIRST).run(first);
         final OwnRecordStore lagging = OwnerScript.replica("lagging");
@@ -148,12 +149,15 @@ final class MergeProperties {
         for (int i = 0; i < 400 && !owner.seen().equals(OwnerScript.seenBy(replica)); i++) {
             final OwnRecordStore sender = senders.get(random.nextInt(senders.size()));
             final OwnerDigest digest = OwnerScript.digestOf(replica);
-            final ChunkBuffer chunk = OwnerScript.cut(sender, digest, digest.isComplete() ? 999 : room);
+            final ChunkBuffer chunk = OwnerScript.cut(sender, digest, digest.isComplete() ? messageLimit : room);
             if (chunk != null && random.nextInt(4) > 0) {
                 replica.replica().merge(chunk);
                 assertNull(owner.history().judge(OwnerScript.seenBy(replica), false));
             }
-            replica.replica().onRound();
+            // Some transfers are interrupted for long enough to lose their stage.
+            for (int rounds = i < 20 && random.nextInt(4) == 0 ? 12 : 1; rounds > 0; rounds--) {
+                replica.replica().onRound();
+            }
         }
         assertEquals(owner.seen(), OwnerScript.seenBy(replica));
     }

@@ -316,8 +316,8 @@ final class ReplicaTest {
     }
 
     @Test
-    @DisplayName("L: a stage without progress is dropped after 8 rounds, and all is asked for from what is visible")
-    void shouldDropStageAndAskForAllWhenNothingComes() {
+    @DisplayName("L: a stage without progress is dropped after 8 rounds, and chunks are asked for from what is visible")
+    void shouldDropStageAndStartAfreshWhenNothingComes() {
         merge(part(5, 0, 3, 3));
         merge(part(5, 3, 4, 9));
         for (int i = 0; i < 8; i++) {
@@ -328,7 +328,7 @@ final class ReplicaTest {
         replica.onRound();
         final OwnerDigest digest = digest();
         assertFalse(digest.isStaged());
-        assertTrue(digest.isComplete());
+        assertFalse(digest.isComplete(), "the record may not fit one message");
         assertEquals(3, digest.frontier());
         assertEquals(3, digest.floor());
         assertEquals(MergeOutcome.PUBLISHED, merge(part(5, 3, 9, 9)));

@@ -19,8 +19,8 @@ import java.util.function.ToLongFunction;
 import org.agrona.DirectBuffer;
 
 /**
- * Sends deltas that do not fit a datagram. Each peer has one message in flight, and the {@link CongestionWindow} limits the
- * total. A message ends with a ping, whose ack confirms it and measures its delay. Nodes of every release answer that ping.
+ * Sends deltas that do not fit a datagram. Each peer has one message in flight, whose length its own {@link CongestionWindow}
+ * limits. A shared window limits the total. A message ends with a ping, whose ack confirms it and measures its delay. Nodes of every release answer that ping.
  *
  * <p>Messages normally use the reliable lane. A single large write is sent in datagram fragments instead, because a stream
  * needs 200 ms to recover a lost final segment. If its ack is overdue, a bare ping follows as a tail loss probe (RFC 8985).
@@ -45,13 +45,18 @@ public final class BulkSender implements TimedTask {
     /** How often a closed window or an empty bucket is checked again. */
     private static final long POLL_NS = 10_000_000;
 
+    private static final long MEASUREMENT_TIMEOUT_NS = 1_000_000_000;
+
     /** The state of the transfer to one peer. */
     private static final class Transfer {
         final DeltaQueue deltas;
         Member peer;
 
-        /** The window that the message in flight counts against, or null if there is no such message. */
+        /** The peer's window while a message is in flight, otherwise null. */
         CongestionWindow window;
+
+        /** The shared window that the message counts against, or null once it is known to wait on the peer's own path. */
+        CongestionWindow shared;
 
         int length;
         int sequence;
@@ -65,6 +70,11 @@ public final class BulkSender implements TimedTask {
         int probes;
         int probeSequence;
         long probedNs;
+
+        // The latest ping that measures the path.
+        boolean isMeasuring;
+        int measureSequence;
+        long measuredNs = Long.MIN_VALUE;
 
         Transfer(final DeltaQueue deltas) {
             this.deltas = deltas;
@@ -88,6 +98,7 @@ public final class BulkSender implements TimedTask {
     private Transfer spare;
 
     private int nextSequence;
+    private long nextMeasurementNs = Long.MIN_VALUE;
     private long deadlineNs = NEVER;
 
     /**
@@ -124,6 +135,8 @@ public final class BulkSender implements TimedTask {
             transfer = spare != null ? spare : new Transfer(new DeltaQueue(replica, tickNs));
             spare = null;
             transfer.peer = peer;
+            transfer.isMeasuring = false;
+            transfer.measuredNs = Long.MIN_VALUE;
             transfers.add(transfer);
         }
         transfer.deltas.request(asker, nowNs);
@@ -140,7 +153,20 @@ public final class BulkSender implements TimedTask {
     }
 
     private boolean tryEvictIdle() {
-        return transfers.removeIf(transfer -> transfer.window == null && !transfer.deltas.hasRequests());
+        for (int i = 0; i < transfers.size(); i++) {
+            if (transfers.get(i).window == null && !transfers.get(i).deltas.hasRequests()) {
+                transfers.remove(i).deltas.close();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Releases the memory of unfinished transfers, because the store outlives this run of the node. */
+    public void close() {
+        for (final Transfer transfer : transfers) {
+            transfer.deltas.close();
+        }
     }
 
     boolean isSendingTo(final Member peer) {
@@ -151,11 +177,20 @@ public final class BulkSender implements TimedTask {
     /** Handles an ack whose sequence number is of the kind {@link PingKind#TRANSFER}. */
     public void onAck(final long senderHash, final int sequence, final long nowNs) {
         final Transfer transfer = find(senderHash);
+        if (transfer != null && transfer.isMeasuring && sequence == transfer.measureSequence) {
+            transfer.isMeasuring = false;
+            flow.onPingAck(transfer.peer.link(), nowNs - transfer.measuredNs, nowNs);
+        }
         if (transfer == null || transfer.window == null) {
             return;
         }
         if (sequence == transfer.sequence) {
             transfer.window.onAck(transfer.length, nowNs - transfer.sentNs, baseRoundTripNs(transfer.peer), nowNs);
+            leaveSharedWindowIfOvertaken(transfer, nowNs);
+            if (transfer.shared != null) {
+                transfer.shared.onAck(transfer.length, nowNs - transfer.sentNs, baseRoundTripNs(transfer.peer), nowNs);
+                transfer.shared = null;
+            }
             if (transfer.fragmented != null) {
                 paths.onFragmented(transfer.peer, nowNs);
             }
@@ -174,7 +209,39 @@ public final class BulkSender implements TimedTask {
     }
 
     private static long baseRoundTripNs(final Member peer) {
-        return peer.link().isFar() ? peer.link().shortestNs() : 0;
+        return peer.link().baseRoundTripNs();
+    }
+
+    /** A message that is delayed on the path to one peer must neither block nor slow down the transfers to the others. */
+    private void leaveSharedWindowIfOvertaken(final Transfer transfer, final long nowNs) {
+        if (CongestionWindow.isDelayed(nowNs - transfer.sentNs, 2 * baseRoundTripNs(transfer.peer))
+                && flow.peers().isOvertaken(transfer.peer.link(), transfer.sentNs)) {
+            leaveSharedWindow(transfer);
+        }
+    }
+
+    private static void leaveSharedWindow(final Transfer transfer) {
+        if (transfer.shared != null) {
+            transfer.shared.release(transfer.length);
+            transfer.shared = null;
+        }
+    }
+
+    /** Pings the peer, whose ack yields the base round trip of its path, and may overtake messages that fill the shared window. */
+    private void measure(final Transfer transfer, final long nowNs) {
+        if (nowNs >= transfer.measuredNs + (transfer.isMeasuring ? MEASUREMENT_TIMEOUT_NS : tickNs / 2)) {
+            transfer.isMeasuring = true;
+            transfer.measuredNs = nowNs;
+            transfer.measureSequence = ping(transfer.peer);
+            nextMeasurementNs = nowNs + tickNs / 4;
+        }
+    }
+
+    private int ping(final Member peer) {
+        final int sequence = PingKind.TRANSFER.number(nextSequence++);
+        ownWord.tryPing(outbox.packet(), sequence, peer.hash());
+        outbox.send(Lane.BEST_EFFORT, peer.address());
+        return sequence;
     }
 
     @Override
@@ -199,6 +266,7 @@ public final class BulkSender implements TimedTask {
     }
 
     private void checkMessage(final Transfer transfer, final long nowNs) {
+        leaveSharedWindowIfOvertaken(transfer, nowNs);
         if (!transfer.peer.isPresent()) {
             transfer.window.release(transfer.length);
             endMessage(transfer, false, nowNs);
@@ -206,6 +274,9 @@ public final class BulkSender implements TimedTask {
             return;
         } else if (transfer.fragmented == null) {
             transfer.window.onTimeout(transfer.length, nowNs);
+            if (transfer.shared != null) {
+                transfer.shared.onLoss();
+            }
             endMessage(transfer, false, nowNs);
             paths.onLate(transfer.peer, nowNs);
         } else if (transfer.probes < MAX_ATTEMPTS) {
@@ -221,6 +292,7 @@ public final class BulkSender implements TimedTask {
             transfer.deltas.expire(nowNs);
             if (transfer.deltas.isEmpty() || !peer.isPresent()) {
                 transfers.remove(transfer);
+                transfer.deltas.close();
                 spare = transfer.deltas.isEmpty() ? transfer : spare;
                 return;
             }
@@ -228,6 +300,8 @@ public final class BulkSender implements TimedTask {
                 sendMessage(transfer, nowNs);
                 transfers.remove(transfer);
                 transfers.add(transfer);
+            } else if (transfer.deltas.hasRequests() && nowNs >= nextMeasurementNs && !areWindowsOpen(peer, nowNs)) {
+                measure(transfer, nowNs);
             }
         }
         final long idleNs = transfer.deltas.hasRequests() ? POLL_NS : tickNs;
@@ -235,18 +309,26 @@ public final class BulkSender implements TimedTask {
     }
 
     private boolean maySend(final Member peer, final long nowNs) {
+        return areWindowsOpen(peer, nowNs) && (!flow.limits().isBulkLimited() || flow.allows(TrafficClass.RELIABLE));
+    }
+
+    private boolean areWindowsOpen(final Member peer, final long nowNs) {
         return flow.window(peer.link()).isOpen(nowNs)
-                && (!flow.limits().isBulkLimited() || flow.allows(TrafficClass.RELIABLE));
+                && flow.sharedWindow(peer.link()).isOpen(nowNs);
     }
 
     private void sendMessage(final Transfer transfer, final long nowNs) {
         final Member peer = transfer.peer;
+        if (!peer.link().isNear() && !peer.link().isFar()) {
+            measure(transfer, nowNs);
+        }
+        final CongestionWindow shared = flow.sharedWindow(peer.link());
         final CongestionWindow window = flow.window(peer.link());
         final boolean isStreamBlocked = isStreamBlocked(peer, nowNs);
         final int maxLength = isStreamBlocked ? outbox.maxFragmentedLength() : outbox.maxBulkLength();
         final int affordable =
                 flow.limits().isBulkLimited() ? Math.min(maxLength, outbox.affordableBulkLength()) : maxLength;
-        final int length = Math.min(window.length(), affordable);
+        final int length = Math.min(Math.min(window.length(), shared.length()), affordable);
         final PacketEncoder message = outbox.bulk(maxLength);
         transfer.deltas.fill(message, length - PING_LENGTH, affordable - PING_LENGTH, maxLength - PING_LENGTH);
         if (message.isEmpty()) {
@@ -259,6 +341,8 @@ public final class BulkSender implements TimedTask {
         transfer.window = window;
         transfer.attempts = 0;
         window.onSent(transfer.length);
+        transfer.shared = shared;
+        shared.onSent(transfer.length);
         if (isStreamBlocked || prefersFragments(transfer)) {
             transfer.fragmented = NioBuffer.allocate(transfer.length);
             message.buffer().getBytes(0, transfer.fragmented, 0, transfer.length);
@@ -273,7 +357,9 @@ public final class BulkSender implements TimedTask {
     }
 
     private boolean prefersFragments(final Transfer transfer) {
-        final int burstLength = Math.max(MIN_BURST_LENGTH, Math.min(MAX_BURST_LENGTH, 2 * transfer.window.length()));
+        final int burstLength = Math.max(
+                MIN_BURST_LENGTH,
+                Math.min(MAX_BURST_LENGTH, 2 * Math.min(transfer.window.length(), transfer.shared.length())));
         return transfer.deltas.isSingleDelta()
                 && transfer.length <= Math.min(burstLength, outbox.maxFragmentedLength())
                 && transfer.peer.lane() == Lane.BEST_EFFORT
@@ -297,9 +383,7 @@ public final class BulkSender implements TimedTask {
     }
 
     private void sendProbe(final Transfer transfer, final long nowNs) {
-        transfer.probeSequence = PingKind.TRANSFER.number(nextSequence++);
-        ownWord.tryPing(outbox.packet(), transfer.probeSequence, transfer.peer.hash());
-        outbox.send(Lane.BEST_EFFORT, transfer.peer.address());
+        transfer.probeSequence = ping(transfer.peer);
         transfer.probedNs = nowNs;
         transfer.timeoutAtNs = nowNs + (retransmitTimeoutNs.applyAsLong(transfer.peer) << transfer.probes);
         transfer.probes++;
@@ -309,6 +393,9 @@ public final class BulkSender implements TimedTask {
         final NioBuffer message = transfer.fragmented;
         transfer.fragmented = null;
         transfer.window.onLoss();
+        if (transfer.shared != null) {
+            transfer.shared.onLoss();
+        }
         if (isStreamBlocked(transfer.peer, nowNs)) {
             // The fragments may still be in a queue, so their ack gets the time of a stream's.
             transfer.timeoutAtNs = nowNs + transfer.window.timeoutNs(transfer.length);
@@ -336,6 +423,7 @@ public final class BulkSender implements TimedTask {
     }
 
     private static void endMessage(final Transfer transfer, final boolean isDelivered, final long nowNs) {
+        leaveSharedWindow(transfer);
         transfer.window = null;
         transfer.fragmented = null;
         transfer.deltas.onMessageEnded(isDelivered, nowNs);

@@ -3,6 +3,7 @@ package io.gossip.core.antientropy;
 import io.gossip.Generation;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.store.CutOutcome;
+import io.gossip.store.DeltaTransfer;
 import io.gossip.store.OwnerDigest;
 import io.gossip.store.Replica;
 import java.util.ArrayDeque;
@@ -25,11 +26,15 @@ final class DeltaQueue {
     /** A smaller share of a message would consist mostly of chunk headers. */
     private static final int MIN_SHARE_LENGTH = 1_400;
 
+    /** An unfinished transfer keeps its position and its snapshot for this long without a request. */
+    static final long MAX_IDLE_NS = 5_000_000_000L;
+
     private static final long IN_FLIGHT = Long.MAX_VALUE;
 
     /** The position of the peer in one owner's record. */
     private static final class Cursor {
         final OwnerDigest position = new OwnerDigest();
+        final DeltaTransfer transfer;
         boolean isQueued;
         boolean needsEmptyMessage;
         long requestedNs;
@@ -39,6 +44,13 @@ final class DeltaQueue {
 
         boolean isPartial;
         long targetVersion;
+
+        /** Whether the peer has asked for the record in one message, and no message can hold it. */
+        boolean exceedsMessage;
+
+        Cursor(final DeltaTransfer transfer) {
+            this.transfer = transfer;
+        }
     }
 
     private final Replica replica;
@@ -64,19 +76,17 @@ final class DeltaQueue {
             if (cursors.size() == MAX_OWNERS) {
                 return;
             }
-            cursor = spares.isEmpty() ? new Cursor() : spares.removeLast();
+            cursor = spares.isEmpty() ? new Cursor(replica.newTransfer()) : spares.removeLast();
             cursor.sentUntilNs = Long.MIN_VALUE;
             cursor.needsEmptyMessage = false;
+            cursor.isPartial = false;
+            cursor.exceedsMessage = false;
             byOwner.put(asker.ownerHash(), cursor);
             cursors.add(cursor);
         }
-        if (nowNs >= cursor.sentUntilNs || isAtOrAfter(asker, cursor.position)) {
-            cursor.position.copy(asker);
-        } else if (cursor.isPartial && !asker.isComplete()) {
+        // A request for the whole record does not tell how far its chunks have arrived, so those simply continue.
+        if (!(asker.isComplete() && cursor.exceedsMessage) && !tryMove(cursor, asker, nowNs)) {
             return;
-        } else if (cursor.isPartial && hasChanged(cursor)) {
-            // The record changes faster than its chunks arrive, so the peer wants all of it in one message.
-            cursor.position.copy(asker);
         }
         cursor.requestedNs = nowNs;
         if (!cursor.isQueued) {
@@ -85,9 +95,23 @@ final class DeltaQueue {
         }
     }
 
+    /** Moves the cursor to where the next chunk must begin, and returns false if the request is a duplicate. */
+    private boolean tryMove(final Cursor cursor, final OwnerDigest asker, final long nowNs) {
+        if (nowNs >= cursor.sentUntilNs || isAtOrAfter(asker, cursor.position)) {
+            cursor.position.copy(asker);
+        } else if (cursor.isPartial && !asker.isComplete()) {
+            return false;
+        } else if (cursor.isPartial && hasChanged(cursor)) {
+            // The record changes faster than its chunks arrive, so the peer wants all of it in one message.
+            cursor.position.copy(asker);
+        }
+        return true;
+    }
+
     private static boolean isAtOrAfter(final OwnerDigest asker, final OwnerDigest sent) {
         final int order = Generation.compare(asker.counter(), asker.nonce(), sent.counter(), sent.nonce());
-        return order > 0 || (order == 0 && asker.frontier() >= sent.frontier());
+        // A reload starts below the peer's visible version, so only the floor shows whether the peer has begun it.
+        return order > 0 || (order == 0 && asker.frontier() >= sent.frontier() && asker.floor() >= sent.floor());
     }
 
     private boolean hasChanged(final Cursor cursor) {
@@ -105,11 +129,20 @@ final class DeltaQueue {
         }
         for (int i = cursors.size() - 1; i >= 0; i--) {
             final Cursor cursor = cursors.get(i);
-            if (!cursor.isQueued && nowNs >= cursor.sentUntilNs) {
+            final boolean mayResume = cursor.isPartial && nowNs - cursor.requestedNs < MAX_IDLE_NS;
+            if (!cursor.isQueued && !mayResume && nowNs >= cursor.sentUntilNs) {
+                cursor.transfer.reset();
                 ArrayListUtil.fastUnorderedRemove(cursors, i);
                 byOwner.remove(cursor.position.ownerHash());
                 spares.addLast(cursor);
             }
+        }
+    }
+
+    /** Releases the snapshots of a queue that is being discarded. */
+    void close() {
+        for (int i = 0; i < cursors.size(); i++) {
+            cursors.get(i).transfer.reset();
         }
     }
 
@@ -164,8 +197,16 @@ final class DeltaQueue {
         int limit = cursor.position.isComplete() ? maxLength : length;
         cursor.needsEmptyMessage = false;
         while (!tryAdd(cursor, message, limit)) {
+            if (limit == maxLength && message.isEmpty() && cursor.position.isComplete()) {
+                final OwnerDigest at = cursor.position;
+                at.set(at.ownerHash(), at.counter(), at.nonce(), at.frontier(), at.floor(), false, false);
+                cursor.exceedsMessage = true;
+                addOversized(cursor, message, length, entryLimit, recordLimit);
+                return;
+            }
             if (limit == maxLength) {
-                // A record that fits no message is dropped here, and the peer goes back to requesting chunks.
+                // An entry that fits no message is dropped here. The peer reports the lag, and the path check the
+                // cause.
                 cursor.isQueued = !message.isEmpty();
                 cursor.needsEmptyMessage = cursor.isQueued;
                 if (cursor.isQueued) {
@@ -179,11 +220,12 @@ final class DeltaQueue {
 
     private boolean tryAdd(final Cursor cursor, final PacketEncoder message, final int limit) {
         message.limit(limit);
-        final CutOutcome outcome = replica.cut(cursor.position, sink.to(message.chunkSink()));
+        final CutOutcome outcome = cursor.transfer.cut(cursor.position, sink.to(message.chunkSink()));
         if (outcome == CutOutcome.NO_ROOM) {
             return false;
         }
         cursor.isQueued = false;
+        cursor.exceedsMessage &= outcome == CutOutcome.PARTIAL;
         if (outcome != CutOutcome.NOTHING) {
             sink.follow(cursor.position);
             cursor.isPartial = outcome == CutOutcome.PARTIAL;
@@ -206,6 +248,7 @@ final class DeltaQueue {
             final Cursor cursor = cursors.get(i);
             if (cursor.sentUntilNs == IN_FLIGHT) {
                 cursor.sentUntilNs = isDelivered ? nowNs + tickNs / 2 : nowNs;
+                cursor.exceedsMessage &= isDelivered;
                 if (!isDelivered && cursor.isQueued) {
                     cursor.isQueued = false;
                     queue.remove(cursor);

@@ -2,7 +2,10 @@ package io.gossip.core.antientropy;
 
 import io.gossip.core.flow.CongestionWindow;
 import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberTable;
+import io.gossip.core.membership.PeerSampler;
 import io.gossip.core.task.TimedTask;
+import io.gossip.store.ChunkSource;
 import io.gossip.store.OwnerDigest;
 import io.gossip.store.Replica;
 import java.util.ArrayList;
@@ -21,6 +24,14 @@ public final class DownloadTracker implements TimedTask {
 
     /** Retransmissions of a request for a write that was only announced: the member may have failed since. */
     private static final int MAX_RETRIES = 8;
+
+    /** A download that lasts this long tries another source. The interval doubles a few times. */
+    private static final long TRIAL_INTERVAL_NS = 1_000_000_000L;
+
+    private static final int MAX_TRIAL_DOUBLINGS = 3;
+
+    /** A change of source may restart the transfer, so the new one must be this many times as fast. */
+    private static final int MIN_SPEEDUP = 3;
 
     /** Sends requests. */
     interface Requester {
@@ -45,11 +56,23 @@ public final class DownloadTracker implements TimedTask {
         long progressNs;
         long exclusiveUntilNs = Long.MIN_VALUE;
         long fewestMissingVersions = Long.MAX_VALUE;
+        long targetVersion;
+
+        /** The smoothed throughput of the source. */
+        double bytesPerNs;
+
+        /** The member that was last asked for a trial chunk, or null. */
+        Member candidate;
+
+        long trialNs;
+        int trials;
+
         long convergingUntilNs = Long.MIN_VALUE;
 
         Download(final long ownerHash, final long nowNs) {
             this.ownerHash = ownerHash;
             this.progressNs = nowNs;
+            this.trialNs = nowNs;
         }
     }
 
@@ -102,28 +125,74 @@ public final class DownloadTracker implements TimedTask {
     /**
      * Requests the continuation of a chunk that arrived in a bulk message and was staged.
      *
-     * @param ownerHash a held owner
-     * @param missingVersions the distance from the end of the chunk to its target
+     * @param chunk a chunk of a held owner
      * @param messageLength the length of the message that held it
      * @param member the member that sent it
      * @param timeoutNs how long to wait for that member's reply
      * @param nowNs the current time
      */
     public void onStaged(
-            final long ownerHash,
-            final long missingVersions,
+            final ChunkSource chunk,
             final int messageLength,
             final Member member,
             final long timeoutNs,
             final long nowNs) {
-        final Download download = downloads.computeIfAbsent(ownerHash, hash -> new Download(hash, nowNs));
+        final Download download = downloads.computeIfAbsent(chunk.ownerHash(), hash -> new Download(hash, nowNs));
         final long intervalNs = nowNs - download.progressNs;
         download.progressNs = nowNs;
         download.exclusiveUntilNs = nowNs + stallTimeoutNs(intervalNs, messageLength);
-        download.convergingUntilNs =
-                missingVersions < download.fewestMissingVersions ? nowNs + MAX_STALL_NS : Long.MIN_VALUE;
+        if (intervalNs > 0) {
+            final double sample = (double) messageLength / intervalNs;
+            download.bytesPerNs = download.bytesPerNs == 0 ? sample : (3 * download.bytesPerNs + sample) / 4;
+        }
+        final long missingVersions = chunk.targetVersion() - chunk.toVersion();
+        final boolean isConverging =
+                chunk.targetVersion() == download.targetVersion || missingVersions < download.fewestMissingVersions;
+        download.convergingUntilNs = isConverging ? nowNs + MAX_STALL_NS : Long.MIN_VALUE;
+        download.targetVersion = chunk.targetVersion();
         download.fewestMissingVersions = Math.min(download.fewestMissingVersions, missingVersions);
         schedule(download, member, Math.max(timeoutNs, 2 * intervalNs), nowNs);
+    }
+
+    /**
+     * Returns whether to merge a partial chunk. Chunks of a second source would raise the target of the stage beyond the version
+     * that the first is sending, so they are dropped, unless they answer a trial much faster and the download changes its source.
+     */
+    public boolean tryAdmit(final long ownerHash, final long senderHash, final int messageLength, final long nowNs) {
+        final Download download = downloads.isEmpty() ? null : downloads.get(ownerHash);
+        if (download == null || !isReceiving(ownerHash, nowNs) || download.source.hash() == senderHash) {
+            return true;
+        }
+        final double bytesPerNs = (double) messageLength / Math.max(1, nowNs - download.trialNs);
+        if (download.candidate == null
+                || download.candidate.hash() != senderHash
+                || bytesPerNs < MIN_SPEEDUP * download.bytesPerNs) {
+            return false;
+        }
+        download.bytesPerNs = bytesPerNs;
+        schedule(download, download.candidate, download.timeoutNs, nowNs);
+        return true;
+    }
+
+    /** Requests one chunk of a long download from another member, alternately its owner and a random one, since the source may be slow. */
+    void tryOtherSource(final MemberTable table, final PeerSampler sampler, final long nowNs) {
+        if (downloads.isEmpty()) {
+            return;
+        }
+        for (final Download download : downloads.values()) {
+            if (isReceiving(download.ownerHash, nowNs)
+                    && nowNs - download.trialNs
+                            >= TRIAL_INTERVAL_NS << Math.min(download.trials, MAX_TRIAL_DOUBLINGS)) {
+                final boolean isOwnersTurn = download.trials++ % 2 == 0 && download.source.hash() != download.ownerHash;
+                download.candidate = isOwnersTurn ? table.findPresent(download.ownerHash) : sampler.one();
+                download.trialNs = nowNs;
+                if (download.candidate != null) {
+                    requester.add(download.ownerHash, nowNs);
+                    requester.flush(download.candidate);
+                }
+                return;
+            }
+        }
     }
 
     /**
@@ -158,6 +227,9 @@ public final class DownloadTracker implements TimedTask {
                 && download.announcedVersion - (int) visible.frontier() > 0;
         if (isBehind) {
             download.fewestMissingVersions = Long.MAX_VALUE;
+            download.bytesPerNs = 0;
+            download.trials = 0;
+            download.trialNs = nowNs;
             schedule(download, download.announcer, download.timeoutNs, nowNs);
         } else {
             forget(ownerHash);

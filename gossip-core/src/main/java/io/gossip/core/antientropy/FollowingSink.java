@@ -29,7 +29,9 @@ final class FollowingSink extends ForwardingChunkSink {
     void follow(final OwnerDigest asker) {
         final boolean sameLife = asker.counter() == counter && asker.nonce() == nonce;
         final boolean inReset = isReset || (sameLife && asker.floor() > asker.frontier());
-        final long floor = isReset ? targetVersion : inReset ? Math.min(asker.floor(), targetVersion) : toVersion;
+        final long floor = isReset
+                ? targetVersion
+                : inReset ? Math.max(toVersion, Math.min(asker.floor(), targetVersion)) : toVersion;
         asker.set(asker.ownerHash(), counter, nonce, toVersion, floor, false, true);
     }
 

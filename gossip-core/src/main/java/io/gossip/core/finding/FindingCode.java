@@ -117,7 +117,11 @@ public enum FindingCode {
     LISTENERS_DELAYED(
             "listeners-delayed",
             "the listenerExecutor rejects tasks or was shut down, or a listener has made no progress for ten seconds",
-            "give the executor more threads, or take a thread dump to see what blocks the listener");
+            "give the executor more threads, or take a thread dump to see what blocks the listener"),
+    REPLICA_BEHIND(
+            "replica-behind",
+            "the values of a member on this node are more than ten seconds behind their owner",
+            "resolve the other problems of both nodes; otherwise check the bandwidth between them, or make the record smaller");
 
     /** Long enough that a condition looked at now and then stays found in between. */
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);

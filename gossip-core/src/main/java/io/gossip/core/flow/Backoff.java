@@ -31,7 +31,6 @@ final class Backoff {
     private long sentBytes;
     private int lateMajority;
     private int lateSteps;
-    private boolean isLastLate;
 
     Backoff(final long minRate, final long maxRate, final Policy policy) {
         this.minRate = minRate;
@@ -49,7 +48,7 @@ final class Backoff {
             isStarted = true;
             steppedNs = nowNs;
         }
-        isLastLate = isLate;
+
         lateMajority += isLate ? 1 : -1;
         final boolean isInconclusive = !isActive() && lateMajority > 0 && lateMajority < MIN_LATE_MAJORITY;
         if (nowNs - steppedNs < STEP_NS || isInconclusive) {
@@ -75,10 +74,6 @@ final class Backoff {
     /** Returns whether most round trips of the current or the previous step were late. */
     boolean isMostlyLate() {
         return lateSteps > 0 || lateMajority >= MIN_LATE_MAJORITY;
-    }
-
-    boolean isLastLate() {
-        return isLastLate;
     }
 
     long rate() {

@@ -39,6 +39,9 @@ final class CongestionController {
     private long saturatedUntilNs = Long.MIN_VALUE;
     private boolean isSaturated;
 
+    /** The latest local round trip if it was late, otherwise 0. */
+    private long lastLateNs;
+
     // Observations of the current tick.
     private boolean isBlocked;
     private boolean isDraining;
@@ -79,7 +82,8 @@ final class CongestionController {
 
     /** Round trips within the local region decide whether the rate drops below the configured one. */
     void onLocalRoundTrip(final long roundTripNs, final long nowNs) {
-        backoff.onSample(roundTripNs > 2 * LATE_NS, nowNs);
+        lastLateNs = roundTripNs > 2 * LATE_NS ? roundTripNs : 0;
+        backoff.onSample(lastLateNs > 0, nowNs);
     }
 
     void onTimeout() {
@@ -175,8 +179,8 @@ final class CongestionController {
     }
 
     /** The rate takes seconds to recover, but one timely round trip shows that the queues have drained. */
-    boolean areRepliesDelayed() {
-        return isOverloaded() && backoff.isLastLate();
+    long replyDelayNs() {
+        return isOverloaded() ? lastLateNs : 0;
     }
 
     boolean isSaturated() {

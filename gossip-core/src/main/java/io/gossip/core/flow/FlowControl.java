@@ -30,6 +30,7 @@ public final class FlowControl {
     private final int packetLength;
     private final NodeCounters counters;
     private final RoundTripEstimator roundTrips = new RoundTripEstimator();
+    private final PeerFlows peers = new PeerFlows();
     private final CongestionController controller;
     private final TokenBucket datagrams;
     private final TokenBucket failureChecks;
@@ -169,11 +170,16 @@ public final class FlowControl {
         if (nowNs - roundTripNs < resumedNs) {
             return;
         }
+        onPathSample(link, roundTripNs, nowNs);
+        if (!peers.onSample(link, roundTripNs, nowNs) && link.isNear()) {
+            controller.onLocalRoundTrip(roundTripNs, nowNs);
+        }
+    }
+
+    private void onPathSample(final LinkTracker link, final long roundTripNs, final long nowNs) {
         roundTrips.onPathSample(link, roundTripNs, nowNs);
         if (link.isFar()) {
             remoteBackoff.onSample(link.isLate(), nowNs);
-        } else if (link.isNear()) {
-            controller.onLocalRoundTrip(roundTripNs, nowNs);
         }
     }
 
@@ -184,15 +190,31 @@ public final class FlowControl {
             final boolean isFirstTry,
             final int lost,
             final long nowNs) {
-        final long delayNs = link.isFar() ? roundTripNs - link.shortestNs() : roundTripNs;
-        final boolean isOnTime = delayNs < (link.isFar() ? LinkTracker.LATE_NS : LinkTracker.FAR_NS);
-        if (isFirstTry && (isOnTime || reflectsPath(link, nowNs))) {
-            onPingAck(link, roundTripNs, nowNs);
-        } else if (link.isNear()) {
+        final boolean spansPause = nowNs - roundTripNs < resumedNs;
+        final boolean isOnTime =
+                queueingDelayNs(link, roundTripNs) < (link.isFar() ? LinkTracker.LATE_NS : LinkTracker.FAR_NS);
+        if (isFirstTry && !spansPause && (isOnTime || reflectsPath(link, nowNs))) {
+            onPathSample(link, roundTripNs, nowNs);
+        }
+        if (!spansPause && peers.onSample(link, roundTripNs, nowNs)) {
+            return;
+        }
+        if (!spansPause && link.isNear()) {
             controller.onLocalRoundTrip(roundTripNs, nowNs);
         }
         roundTrips.onBroadcastSample(link, roundTripNs, isFirstTry, nowNs);
-        controller.onAck(link.isFar() ? roundTripNs - link.shortestNs() : roundTripNs, lost);
+        controller.onAck(queueingDelayNs(link, roundTripNs), lost);
+    }
+
+    private static long queueingDelayNs(final LinkTracker link, final long roundTripNs) {
+        return link.isFar() ? roundTripNs - link.baseRoundTripNs() : roundTripNs;
+    }
+
+    /** Reports an acknowledgement of a broadcast that is no longer tracked. From a peer that seemed silent, it shows a long delay. */
+    public void onUnexpectedAck(final LinkTracker link, final long nowNs) {
+        if (link.isSilent() && !peers.isThrottled(link, nowNs)) {
+            peers.onLate(link, nowNs - CongestionController.LATE_NS, nowNs);
+        }
     }
 
     /** Reports that the peer did not acknowledge a broadcast in time. */
@@ -214,9 +236,19 @@ public final class FlowControl {
         return roundTrips;
     }
 
+    /** {@return the congestion state of single peers} */
+    public PeerFlows peers() {
+        return peers;
+    }
+
     /** {@return the window for bulk transfers to the peer} */
     public CongestionWindow window(final LinkTracker link) {
-        return link.isFar() ? remoteWindow : localWindow;
+        return peers.of(link).window;
+    }
+
+    /** {@return the window that transfers to the peer share with those to other peers} */
+    public CongestionWindow sharedWindow(final LinkTracker link) {
+        return link.baseRoundTripNs() > 0 ? remoteWindow : localWindow;
     }
 
     /** {@return the configured bounds} */
@@ -244,9 +276,9 @@ public final class FlowControl {
         return controller.isOverloaded();
     }
 
-    /** {@return whether an overload is delaying replies right now} This ends with the first timely round trip. */
-    public boolean areRepliesDelayed() {
-        return controller.areRepliesDelayed();
+    /** {@return how long an overload is delaying replies right now} This is 0 from the first timely round trip on. */
+    public long replyDelayNs() {
+        return controller.replyDelayNs();
     }
 
     /** {@return whether datagrams to remote peers are being paced} */

@@ -31,7 +31,7 @@ public final class RoundTripEstimator {
     void onPathSample(final LinkTracker link, final long roundTripNs, final long nowNs) {
         link.onAnswered(roundTripNs, nowNs);
         // Until the base round trip of a peer is known, all of the sample may be queueing.
-        final long delayNs = link.isFar() ? roundTripNs - link.shortestNs() : roundTripNs;
+        final long delayNs = link.isFar() ? roundTripNs - link.baseRoundTripNs() : roundTripNs;
         if (!link.isNear() && delayNs > decayedPeakNs(nowNs)) {
             peakDelayNs = delayNs;
             peakNs = nowNs;

@@ -94,11 +94,8 @@ final class WriteReceiver {
         parts.pulls.onStaged(chunk.ownerHash());
         if (bulkLength > 0) {
             final Member sender = parts.table.find(senderHash);
-            final long missing = chunk.targetVersion() - chunk.toVersion();
-            parts.pulls
-                    .downloads()
-                    .onStaged(
-                            chunk.ownerHash(), missing, bulkLength, sender, parts.broadcaster.timeoutNs(sender), nowNs);
+
+            parts.pulls.downloads().onStaged(chunk, bulkLength, sender, parts.broadcaster.timeoutNs(sender), nowNs);
         }
     }
 
@@ -119,6 +116,11 @@ final class WriteReceiver {
     }
 
     private MergeOutcome merge(final ChunkSource chunk) {
+        if (bulkLength > 0
+                && chunk.toVersion() < chunk.targetVersion()
+                && !parts.pulls.downloads().tryAdmit(chunk.ownerHash(), senderHash, bulkLength, nowNs)) {
+            return MergeOutcome.IGNORED;
+        }
         final MergeOutcome outcome = parts.store.replica().merge(chunk);
         merged.add(chunk.ownerHash(), outcome);
         return outcome;

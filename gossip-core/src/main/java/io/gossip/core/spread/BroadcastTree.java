@@ -5,6 +5,7 @@ import io.gossip.core.membership.MemberTable;
 import io.gossip.core.membership.Zones;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -275,12 +276,12 @@ final class BroadcastTree {
         return draw(part.first, part.count, null);
     }
 
-    /** Returns the next healthy member of the subtree that knows the schema, or the drawn one if there is none. */
-    Member nextOfSchema(final Subtree part, final Member drawn, final int version) {
+    /** Returns the next healthy member of the subtree that is wanted, or the drawn one if there is none. */
+    Member next(final Subtree part, final Member drawn, final Predicate<Member> isWanted) {
         final int start = placeOf(placeOf(drawn)) - part.first;
         for (int i = 1; i < part.count && i < MAX_DRAWS; i++) {
             final Member next = members[part.first + (start + i) % part.count];
-            if (next.isSchemaKnown() && next.knowsSchema(version) && isGood(next, null)) {
+            if (isGood(next, null) && isWanted.test(next)) {
                 return next;
             }
         }

@@ -85,7 +85,7 @@ public final class Broadcaster implements TimedTask {
         this.table = table;
         this.treeByHash = new BroadcastTree(table, own, false, random, MAX_FAN_OUT);
         this.treeByZone = new BroadcastTree(table, own, true, random, MAX_FAN_OUT);
-        this.relays = new RelayPolicy(table);
+        this.relays = new RelayPolicy(table, outbox.flow().peers());
         this.encoder = new BroadcastEncoder(outbox, replica, recent);
         this.retransmits = new RetransmitQueue(treeByHash, outbox, encoder, rumors, random, ceilingNs);
     }
@@ -328,7 +328,7 @@ public final class Broadcaster implements TimedTask {
         if (queued.isOfSeries && queued.owner == own) {
             coalescer.onSent(nowNs);
         }
-        if (queued.isOfSeries && !outbox.flow().hasPlenty()) {
+        if (!outbox.flow().hasPlenty()) {
             outbox.flow().onDraining();
         }
         final int members = tree.count(queued.from, queued.to);

@@ -1,31 +1,55 @@
 package io.gossip.core.spread;
 
+import io.gossip.core.flow.PeerFlows;
 import io.gossip.core.flow.SendLimits;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
+import java.util.function.Predicate;
 
 /**
- * Chooses the members that forward broadcasts. Older releases pay for membership updates and writes from one small budget, which
+ * Chooses the members that forward broadcasts. A slow or remote member would delay its whole subtree. Older releases pay for membership updates and writes from one small budget, which
  * the updates exhaust while many members are suspected. Such members are then spared. Protocol thread only.
  */
-final class RelayPolicy {
+final class RelayPolicy implements Predicate<Member> {
     static final int MANY_SUSPECTS = 3;
     /** The updates that declare members dead follow the suspicions for this long. */
     static final long LASTS_NS = 2_000_000_000L;
 
-    private final MemberTable table;
-    private long untilNs = Long.MIN_VALUE;
+    private static final int REMOTE = 1;
+    private static final int SLOW = 2;
 
-    RelayPolicy(final MemberTable table) {
+    private final MemberTable table;
+    private final PeerFlows flows;
+    private long untilNs = Long.MIN_VALUE;
+    private long choiceNs;
+    private int drawnCost;
+
+    RelayPolicy(final MemberTable table, final PeerFlows flows) {
+        this.flows = flows;
         this.table = table;
     }
 
     /** Draws the member of a subtree that forwards a broadcast to the rest of it. */
     Member choose(final BroadcastTree tree, final BroadcastTree.Subtree subtree, final long nowNs) {
         final Member drawn = tree.draw(subtree);
-        return isOverloaded(drawn, nowNs)
-                ? tree.nextOfSchema(subtree, drawn, SendLimits.ADAPTIVE_SCHEMA_VERSION)
-                : drawn;
+        choiceNs = nowNs;
+        drawnCost = cost(drawn);
+        return drawnCost > 0 ? tree.next(subtree, drawn, this) : drawn;
+    }
+
+    /** Returns whether the member is known to be a better relay than the one that was drawn. */
+    @Override
+    public boolean test(final Member member) {
+        return member.isSchemaKnown()
+                && cost(member) < drawnCost
+                && (drawnCost > REMOTE || member.link().isNear());
+    }
+
+    private int cost(final Member member) {
+        if (isOverloaded(member, choiceNs) || flows.isThrottled(member.link(), choiceNs)) {
+            return SLOW;
+        }
+        return member.link().isFar() ? REMOTE : 0;
     }
 
     /** Returns whether the member, which may be null, probably has no budget left to forward writes. */

@@ -1,6 +1,7 @@
 package io.gossip.core.spread;
 
 import io.gossip.NodeCounter;
+import io.gossip.core.flow.PeerFlow;
 import io.gossip.core.flow.RoundTripEstimator;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
@@ -12,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.PriorityQueue;
 import java.util.random.RandomGenerator;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Tracks unacknowledged broadcasts and retransmits them: first to the same member, then to other members of the range, and
@@ -26,6 +28,9 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     static final int MAX_OPEN = 8_192;
     private static final int MAX_DOUBLINGS = 5;
     private static final long WITHHELD_NS = 50_000_000;
+
+    /** Outlasts the full queue of a router, so that a throttled member is sent no duplicates. */
+    private static final long THROTTLED_TIMEOUT_NS = 600_000_000;
     /** The attempt from which a range of one member takes a detour. Each further member postpones it by one attempt. */
     static final int FIRST_DETOUR = 3;
     /** A larger range is sent to the same member three times instead of twice, since another would repeat it to all. */
@@ -55,6 +60,9 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     private final PriorityQueue<UnackedBroadcast> byTime = new PriorityQueue<>();
     private final Int2ObjectHashMap<UnackedBroadcast> byToken = new Int2ObjectHashMap<>();
     private final ArrayDeque<UnackedBroadcast> spares = new ArrayDeque<>();
+
+    /** The keys of the broadcasts that are deferred. */
+    private final LongHashSet deferred = new LongHashSet();
     /** Flow control allows no retransmission before this time. */
     private long blockedUntilNs = Long.MIN_VALUE;
 
@@ -97,7 +105,46 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
         broadcast.tries = queued.tries;
         broadcast.isAcknowledged = false;
         broadcast.isFresh = true;
-        send(broadcast, target, nowNs);
+        if (isThrottled(target)) {
+            defer(broadcast, target, nowNs);
+        } else {
+            send(broadcast, target, nowNs);
+        }
+    }
+
+    private boolean isThrottled(final Member member) {
+        return outbox.flow().peers().isThrottled(member.link(), outbox.nowNs());
+    }
+
+    /** Holds a broadcast for the next batch. It is encoded then, so it also carries the owner's later writes. */
+    private void defer(final UnackedBroadcast broadcast, final Member target, final long nowNs) {
+        broadcast.target = target.hash();
+        final PeerFlow flow = outbox.flow().peers().of(target.link());
+        if (deferred.contains(keyOf(broadcast)) || byTime.size() >= MAX_OPEN || !flow.tryAddToBatch(nowNs)) {
+            spares.addLast(broadcast);
+            return;
+        }
+        deferred.add(keyOf(broadcast));
+        broadcast.isDeferred = true;
+        broadcast.isOfSeries = true;
+        broadcast.length = outbox.maxPacketLength();
+        broadcast.nextNs = flow.batchNs();
+        byTime.add(broadcast);
+    }
+
+    private static long keyOf(final UnackedBroadcast broadcast) {
+        return ((broadcast.owner * 31 + broadcast.target) * 31 + broadcast.from) * 31 + broadcast.to;
+    }
+
+    private void sendDeferred(final UnackedBroadcast broadcast, final long nowNs) {
+        deferred.remove(keyOf(broadcast));
+        broadcast.isDeferred = false;
+        final Member target = table.findPresent(broadcast.target);
+        if (target == null) {
+            abandon(broadcast);
+        } else {
+            send(broadcast, target, nowNs);
+        }
     }
 
     private void send(final UnackedBroadcast broadcast, final Member target, final long nowNs) {
@@ -141,7 +188,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
 
     /** Returns the retransmission timeout for the member. */
     long timeoutNs(final Member target) {
-        return outbox.waitNs(target, usualTimeoutNs(target));
+        return outbox.waitNs(target, isThrottled(target) ? THROTTLED_TIMEOUT_NS : usualTimeoutNs(target));
     }
 
     private long usualTimeoutNs(final Member target) {
@@ -159,6 +206,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     void onTaken(final Member sender, final Lane lane, final int token, final long nowNs) {
         final UnackedBroadcast broadcast = byToken.remove(token & ~FLAG_BITS);
         if (broadcast == null) {
+            outbox.flow().onUnexpectedAck(sender.link(), nowNs);
             return;
         }
         broadcast.isAcknowledged = true;
@@ -197,7 +245,9 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
                 return;
             }
             final UnackedBroadcast broadcast = byTime.poll();
-            if (!needsRoom(broadcast) || hasRoomForDetours()) {
+            if (broadcast.isDeferred) {
+                sendDeferred(broadcast, nowNs);
+            } else if (!needsRoom(broadcast) || hasRoomForDetours()) {
                 retransmit(broadcast, nowNs);
             } else if (nowNs - broadcast.sentNs < ROOM_WITHIN_NS) {
                 broadcast.nextNs = nowNs + 2 * MIN_TIMEOUT_NS;
@@ -256,6 +306,14 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     private Member nextTarget(final UnackedBroadcast broadcast) {
         final Member last = table.findPresent(broadcast.target);
         final int members = broadcast.tree.count(broadcast.from, broadcast.to);
+        if (members == 1
+                && last != null
+                && isThrottled(last)
+                && !broadcast.isWithheld
+                && BroadcastTree.isIn(broadcast.tree.placeOf(last), broadcast.from, broadcast.to)) {
+            // Further copies would only fill its queue. It pulls what it lacks.
+            return null;
+        }
         if (last != null && isAskedAgain(broadcast, last, members)) {
             return last;
         }

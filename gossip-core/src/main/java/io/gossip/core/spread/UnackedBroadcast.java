@@ -30,6 +30,9 @@ final class UnackedBroadcast implements Comparable<UnackedBroadcast> {
     /** Whether the last attempt used only the datagram lane. */
     boolean isDatagram;
 
+    /** Whether it waits for the next batch of a throttled member. */
+    boolean isDeferred;
+
     long sentNs;
     /** The send times of the latest attempts. */
     final long[] triesNs = new long[8];

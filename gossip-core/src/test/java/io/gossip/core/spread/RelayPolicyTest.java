@@ -112,7 +112,8 @@ class RelayPolicyTest extends BroadcastFixture {
     @Test
     void shouldEndSoonAfterTheSuspicions() {
         beginMixed(RelayPolicy.MANY_SUSPECTS);
-        final RelayPolicy relays = new RelayPolicy(parts.table);
+        final RelayPolicy relays =
+                new RelayPolicy(parts.table, parts.outbox.flow().peers());
         final Member older = parts.member(1);
         assertTrue(relays.isOverloaded(older, NOW_NS));
         parts.kill(MANY, parts.member(MANY).incarnation(), NOW_NS);

@@ -92,7 +92,14 @@ public final class NodeMetrics {
                     SECONDS,
                     "Longest time between learning of a write and receiving it",
                     "",
-                    List.of(new Series("", seconds(NodeCounter.LAG_LONGEST)))));
+                    List.of(new Series("", seconds(NodeCounter.LAG_LONGEST)))),
+            new Metric(
+                    "gossip.lag.current",
+                    Kind.GAUGE,
+                    SECONDS,
+                    "Time since this node learned of the oldest write that it still lacks",
+                    "",
+                    List.of(new Series("", seconds(NodeCounter.LAG_CURRENT)))));
 
     private NodeMetrics() {}
 

@@ -33,7 +33,7 @@ record MembershipCheck(SwarmRun run) implements Workload {
     @Override
     public void onStep() {
         if ((run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN)
-                && run.timeInPhase().toMillis() % 100 == 0) {
+                && run.timeInPhase().toMillis() % 100 < SwarmRun.STEP.toMillis()) {
             findMissing(run).ifPresent(run::fail);
         }
     }

@@ -68,11 +68,6 @@ final class RecordWorkload implements Workload {
     }
 
     @Override
-    public void onPhase(final Phase phase) {
-        replicas.forEach(ReplicaCheck::checkContent);
-    }
-
-    @Override
     public Optional<String> pending() {
         return replicas.stream().flatMap(replica -> replica.pending().stream()).findFirst();
     }

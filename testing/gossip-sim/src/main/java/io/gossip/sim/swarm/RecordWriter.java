@@ -8,10 +8,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /** Writes the record of one member, with a size, a pattern and a rate that the seed has drawn. */
 final class RecordWriter {
     static final String EXPIRING_PREFIX = "expiring/";
+    static final List<StoreKey<byte[]>> EXPIRING = IntStream.range(0, 16)
+            .mapToObj(i -> StoreKey.bytes(EXPIRING_PREFIX + i))
+            .toList();
 
     private enum Pattern {
         COUNTER,
@@ -84,7 +88,7 @@ final class RecordWriter {
                 write(
                         1,
                         batch -> batch.put(
-                                StoreKey.bytes(EXPIRING_PREFIX + random.nextInt(SHORT_LIVED_KEYS)),
+                                Draw.oneOf(random, EXPIRING),
                                 value(Long.BYTES),
                                 Duration.ofMillis(Draw.oneOf(random, 10, 300, 2_000))));
         }

@@ -94,11 +94,10 @@ final class ReplicaCheck {
         if (run.phase() == Phase.HEALED && reportsLag()) {
             return Optional.of(reader.id() + " still reports a lag");
         }
-        return reader.store().localNodeInfo(owner.id()).entries().entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith(RecordWriter.EXPIRING_PREFIX)
-                        && !entry.getValue().isTombstone())
+        return RecordWriter.EXPIRING.stream()
+                .filter(key -> reader.store().value(owner.id(), key).isPresent())
                 .findFirst()
-                .map(entry -> this + " still has " + entry.getKey());
+                .map(key -> this + " still has " + key);
     }
 
     @Override

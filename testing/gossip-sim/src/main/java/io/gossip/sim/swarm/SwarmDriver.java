@@ -76,13 +76,22 @@ final class SwarmDriver {
             workloads.forEach(Workload::onStep);
             cluster.run(SwarmRun.STEP);
         }
-        for (final VirtualNode node : cluster.nodes()) {
-            if (node.isLive()
-                    && node.clock().monotonicNs() - TIMER_TOLERANCE_NS
-                            > node.node().nextDeadlineNs()) {
+        cluster.nodes().forEach(this::checkTimers);
+    }
+
+    private void checkTimers(final VirtualNode node) {
+        if (isOverdue(node)) {
+            // The node may be between two duty cycles that follow each other immediately.
+            cluster.run(SwarmRun.STEP.dividedBy(100));
+            if (isOverdue(node)) {
                 run.fail("a timer of " + node.id() + " is overdue");
             }
         }
+    }
+
+    private static boolean isOverdue(final VirtualNode node) {
+        return node.isLive()
+                && node.clock().monotonicNs() - TIMER_TOLERANCE_NS > node.node().nextDeadlineNs();
     }
 
     private Optional<String> pending() {

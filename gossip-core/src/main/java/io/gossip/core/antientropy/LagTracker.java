@@ -1,0 +1,133 @@
+package io.gossip.core.antientropy;
+
+import io.gossip.Generation;
+import io.gossip.NodeCounter;
+import io.gossip.NodeId;
+import io.gossip.core.finding.Finding;
+import io.gossip.core.finding.FindingCode;
+import io.gossip.core.finding.Findings;
+import io.gossip.store.OwnerDigest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.concurrent.TimeUnit;
+import org.agrona.collections.ArrayListUtil;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/**
+ * Measures how far the replicas of present members are behind right now, and reports a lag of ten seconds as a problem. The lag is
+ * the time since this node learned of a write that it still lacks, so no clocks are compared. Protocol thread only; allocates nothing
+ * in steady state.
+ */
+public final class LagTracker {
+    private static final long PROBLEM_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** The oldest and the newest version that an owner has reported and that are not visible yet. */
+    private static final class Lag {
+        final OwnerDigest oldest = new OwnerDigest();
+        final OwnerDigest newest = new OwnerDigest();
+        long oldestNs;
+        long newestNs;
+        /** How late the previous version was. A replica that advances may still stay behind. */
+        long previousLagNs;
+    }
+
+    private final AntiEntropyParts parts;
+    private final Pulls pulls;
+    private final Findings findings;
+    private final Long2ObjectHashMap<Lag> byOwner = new Long2ObjectHashMap<>();
+    private final ArrayList<Lag> lags = new ArrayList<>();
+    private final ArrayDeque<Lag> spares = new ArrayDeque<>();
+    private final OwnerDigest visible = new OwnerDigest();
+    private final OwnerDigest reported = new OwnerDigest();
+    private long nextUpdateNs = Long.MIN_VALUE;
+    private long worstOwner;
+    private long worstSinceNs;
+
+    /** Creates a tracker that learns of missing writes from their owners and from the pulls. */
+    public LagTracker(final AntiEntropyParts parts, final Pulls pulls, final Findings findings) {
+        this.parts = parts;
+        this.pulls = pulls;
+        this.findings = findings;
+    }
+
+    /** Notes the version that a member has reported for its own record in a ping or an ack. */
+    public void onOwnVersion(
+            final long ownerHash, final long counter, final long nonce, final long version, final long nowNs) {
+        reported.set(ownerHash, counter, nonce, version, 0, false, false);
+        Lag lag = byOwner.get(ownerHash);
+        if (isVisible(reported)) {
+            pulls.onUpToDate(ownerHash, nowNs);
+        } else if (lag == null) {
+            lag = spares.isEmpty() ? new Lag() : spares.removeLast();
+            lag.oldest.copy(reported);
+            lag.oldestNs = nowNs;
+            lag.previousLagNs = 0;
+            lags.add(lag);
+            byOwner.put(ownerHash, lag);
+        }
+        if (lag != null) {
+            lag.newest.copy(reported);
+            lag.newestNs = nowNs;
+        }
+    }
+
+    private boolean isVisible(final OwnerDigest version) {
+        if (!parts.replica().visible(version.ownerHash(), visible)) {
+            return true;
+        }
+        final int order = Generation.compare(visible.counter(), visible.nonce(), version.counter(), version.nonce());
+        return order > 0 || (order == 0 && visible.frontier() >= version.frontier());
+    }
+
+    /** Updates the gauge and the problem, at most twice a second. */
+    public void update(final long nowNs) {
+        if (nowNs < nextUpdateNs) {
+            return;
+        }
+        nextUpdateNs = nowNs + INTERVAL_NS;
+        worstSinceNs = nowNs;
+        pulls.reportMissing(this);
+        for (int i = lags.size() - 1; i >= 0; i--) {
+            final Lag lag = lags.get(i);
+            if (!tryAdvance(lag, nowNs)) {
+                ArrayListUtil.fastUnorderedRemove(lags, i);
+                spares.addLast(byOwner.remove(lag.newest.ownerHash()));
+            }
+        }
+        parts.outbox().counters().setRelease(NodeCounter.LAG_CURRENT, nowNs - worstSinceNs);
+        if (nowNs - worstSinceNs < PROBLEM_NS) {
+            findings.end(FindingCode.REPLICA_BEHIND);
+        } else {
+            final NodeId owner = parts.table().find(worstOwner).id();
+            findings.replace(
+                    new Finding(
+                            FindingCode.REPLICA_BEHIND,
+                            owner.value(),
+                            "the values of " + owner + " on this node are more than 10 s behind their owner"),
+                    nowNs);
+        }
+    }
+
+    /** Accounts for a lag, or returns false if it has ended. */
+    private boolean tryAdvance(final Lag lag, final long nowNs) {
+        final long ownerHash = lag.newest.ownerHash();
+        if (isVisible(lag.newest) || parts.table().findPresent(ownerHash) == null) {
+            return false;
+        }
+        if (isVisible(lag.oldest)) {
+            lag.previousLagNs = Math.max(0, nowNs - lag.oldestNs - INTERVAL_NS);
+            lag.oldest.copy(lag.newest);
+            lag.oldestNs = lag.newestNs;
+        }
+        onMissing(ownerHash, Math.min(lag.oldestNs, nowNs - lag.previousLagNs));
+        return true;
+    }
+
+    void onMissing(final long ownerHash, final long sinceNs) {
+        if (sinceNs < worstSinceNs && parts.table().findPresent(ownerHash) != null) {
+            worstOwner = ownerHash;
+            worstSinceNs = sinceNs;
+        }
+    }
+}
