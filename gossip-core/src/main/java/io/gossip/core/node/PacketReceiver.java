@@ -286,11 +286,20 @@ final class PacketReceiver implements MessageHandler {
         }
         final boolean isOwnWord = claim.idHash() == from.senderHash() && claim.state() == MemberState.ALIVE;
         switch (parts.membership.apply(claim, isOwnWord, isBelieved(from, claim), nowNs)) {
-            case UNREACHED -> parts.joinHandler.onHearsay(claim, nowNs);
+            case UNREACHED -> onUnverified(from, claim);
             case SELF -> corrections.onClaimAboutSelf(from, claim, nowNs);
             case GONE -> corrections.onGone(from, claim);
             case REFUSED -> parts.outbox.counters().incrementRelease(NodeCounter.CLAIMS_REFUSED);
             default -> {}
+        }
+    }
+
+    /** Verifies the member's address, unless this node has just started and fetches the sender's whole table instead. */
+    private void onUnverified(final PacketOrigin from, final MemberClaim claim) {
+        final Member sender = presentSender(from);
+        final boolean mayFetch = nowNs < believesUntilNs && sender != null && parts.table.find(claim.idHash()) == null;
+        if (!mayFetch || !parts.memberSync.onUnknownMember(sender, nowNs)) {
+            parts.joinHandler.onHearsay(claim, nowNs);
         }
     }
 

@@ -265,6 +265,16 @@ public final class AddressValidator implements TimedTask {
         }
     }
 
+    /** Returns whether the member has been added in the meantime, from a member table, so that an ack would change nothing. */
+    private boolean isAlreadyPresent(final PendingMember arrival) {
+        final Member held = parts.table().findPresent(arrival.claim().idHash());
+        return held != null
+                && arrival.join().isEmpty()
+                && arrival.claim().state() == MemberState.ALIVE
+                && held.incarnation().equals(arrival.claim().incarnation())
+                && held.address().equals(arrival.seenAt());
+    }
+
     /** In vain: the same is not asked again for a while. */
     private void rest(final Question question, final long nowNs) {
         isEarliestKnown = false;
@@ -331,7 +341,10 @@ public final class AddressValidator implements TimedTask {
             if (question.isOver || question.nextNs > nowNs) {
                 continue;
             }
-            if (question.attempts < ATTEMPTS) {
+            if (isAlreadyPresent(question.arrival)) {
+                questions.remove(question.arrival.claim().idHash());
+                isEarliestKnown = false;
+            } else if (question.attempts < ATTEMPTS) {
                 ping(question, nowNs);
             } else {
                 rest(question, nowNs);

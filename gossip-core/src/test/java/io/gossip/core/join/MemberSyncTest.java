@@ -69,6 +69,19 @@ class MemberSyncTest {
     }
 
     @Test
+    void shouldRequestOneTablePerTickWhenManyMembersAreUnknown() {
+        final var sender = parts.withMembers(1).table.all().get(0);
+        for (int i = 0; i < 100; i++) {
+            assertEquals(i == 15, sync.onUnknownMember(sender, i));
+        }
+        assertFalse(sync.onUnknownMember(sender, 2 * TICK_NS));
+
+        assertEquals(
+                List.of(new Heard.Sync(true, parts.table.hash())),
+                Packets.all(parts.transport.take(), Heard.Sync.class));
+    }
+
+    @Test
     void shouldSpeakOfItselfAsLeftWhenLeaving() {
         parts.identity.sayGoodbye();
         sync.send(Cluster.address(1), false);

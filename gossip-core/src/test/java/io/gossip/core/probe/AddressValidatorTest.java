@@ -80,6 +80,18 @@ class AddressValidatorTest {
     }
 
     @Test
+    void shouldStopPingingWhenATableHasAddedTheMember() {
+        addressValidator.ask(PendingMember.of(Cluster.alive(2)), 0);
+        parts.membership.apply(Cluster.alive(2), false, 0);
+        parts.transport.take();
+
+        addressValidator.run(addressValidator.deadlineNs());
+
+        assertEquals(List.of(), parts.transport.take());
+        assertEquals(AddressValidator.NEVER, addressValidator.deadlineNs());
+    }
+
+    @Test
     void shouldNotAskAgainAtOnceForWhatIsNotSo() {
         ask(FORGED, 0);
         addressValidator.ask(PendingMember.of(Cluster.claim(MemberState.ALIVE, 2, FORGED)), 1);

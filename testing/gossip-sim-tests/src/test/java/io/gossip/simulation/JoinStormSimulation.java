@@ -19,6 +19,27 @@ class JoinStormSimulation {
 
     private static final Duration LIMIT = Duration.ofSeconds(6);
 
+    /** Each pair of nodes needs a ping and an ack to verify an address. All other packets together must stay below that. */
+    @Test
+    void shouldSendFewerThanFourPacketsPerPairWhenNodesStartInQuickSuccession() {
+        final Duration spacing = Duration.ofMillis(10);
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(NODES)
+                .startSpacing(spacing)
+                .seed(1)
+                .start();
+        cluster.run(spacing.multipliedBy(NODES));
+        cluster.await(
+                "all see all and hold the same",
+                () -> cluster.views().allSeeTheLive() && cluster.views().allHoldTheSame(),
+                LIMIT);
+
+        final long packets = cluster.totalTraffic(Lane.BEST_EFFORT)
+                .plus(cluster.totalTraffic(Lane.RELIABLE))
+                .packetsSent();
+        assertTrue(packets < 4 * (NODES * NODES / 2), () -> "packets=" + packets);
+    }
+
     @Test
     void shouldAgreeSoonAndCheaplyWhenAllStartAtOnce() {
         final VirtualCluster cluster =
