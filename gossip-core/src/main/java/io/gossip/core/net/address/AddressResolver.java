@@ -12,7 +12,11 @@ import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -23,11 +27,16 @@ import java.util.stream.Stream;
  *
  * <p>{@link #resolve} belongs to the driving thread, {@link #close} to any.
  */
-public final class AddressResolver implements Consumer<Resolution> {
+public final class AddressResolver {
     private static final float LOAD_FACTOR = 0.75f;
     private static final int INITIAL_CAPACITY = 64;
     /** Of one name; the nodes of a larger service are met through those. */
     private static final int MAX_ADDRESSES = 256;
+    /** Several, so that one name whose servers do not answer does not delay all others. */
+    private static final int MAX_THREADS = 4;
+
+    private static final int MAX_QUEUED_LOOKUPS = 256;
+    private static final long THREAD_IDLE_MS = 10;
 
     /** Which addresses the sockets can reach. */
     public enum Family {
@@ -44,7 +53,7 @@ public final class AddressResolver implements Consumer<Resolution> {
     private final LinkLocalZones zones;
     private final ResolverTimes times;
     private final Runnable onFailure;
-    private final LookupThreads threads = new LookupThreads(this);
+    private final ThreadPoolExecutor lookups;
     private final Map<NodeAddress, Resolution> resolutions;
 
     /**
@@ -60,6 +69,24 @@ public final class AddressResolver implements Consumer<Resolution> {
             final LinkLocalZones zones,
             final ResolverTimes times,
             final Runnable onFailure) {
+        this(names, family, zones, times, onFailure, new DaemonThreads());
+    }
+
+    AddressResolver(
+            final NameService names,
+            final Family family,
+            final LinkLocalZones zones,
+            final ResolverTimes times,
+            final Runnable onFailure,
+            final ThreadFactory threads) {
+        this.lookups = new ThreadPoolExecutor(
+                MAX_THREADS,
+                MAX_THREADS,
+                THREAD_IDLE_MS,
+                TimeUnit.MILLISECONDS,
+                new ArrayBlockingQueue<>(MAX_QUEUED_LOOKUPS),
+                threads);
+        lookups.allowCoreThreadTimeOut(true);
         this.names = Arguments.notNull(names, "names");
         this.family = Arguments.notNull(family, "family");
         this.zones = Arguments.notNull(zones, "zones");
@@ -106,8 +133,16 @@ public final class AddressResolver implements Consumer<Resolution> {
     }
 
     private void lookUp(final Resolution name) {
+        if (lookups.getQueue().remainingCapacity() == 0) {
+            return;
+        }
+        final Runnable lookup = () -> query(name);
         name.begin();
-        if (!threads.tryAdd(name)) {
+        try {
+            lookups.execute(lookup);
+        } catch (final RejectedExecutionException | OutOfMemoryError e) {
+            // The resolver is closed, or the process can start no more threads. The next use tries again.
+            lookups.remove(lookup);
             name.giveUp();
         }
     }
@@ -178,8 +213,7 @@ public final class AddressResolver implements Consumer<Resolution> {
     }
 
     /** Looks a name up and says what came of it; on a lookup thread. */
-    @Override
-    public void accept(final Resolution name) {
+    private void query(final Resolution name) {
         List<InetSocketAddress> found = List.of();
         try {
             found = Stream.of(names.lookup(name.destination().host()))
@@ -209,6 +243,16 @@ public final class AddressResolver implements Consumer<Resolution> {
 
     /** Starts no lookup any more; any thread. */
     public void close() {
-        threads.close();
+        lookups.getQueue().clear();
+        lookups.shutdown();
+    }
+
+    private static final class DaemonThreads implements ThreadFactory {
+        @Override
+        public Thread newThread(final Runnable work) {
+            final Thread thread = new Thread(work, "gossip-lookup");
+            thread.setDaemon(true);
+            return thread;
+        }
     }
 }

@@ -398,4 +398,19 @@ class AddressResolverTest {
         zones.onHeard(linkLocal(1, 3));
         assertEquals(2, zoneOf(1));
     }
+
+    @Test
+    void shouldTryAgainWhenNoThreadCanBeStarted() {
+        final AtomicInteger starts = new AtomicInteger();
+        final ResolverTimes times = new ResolverTimes(nowNs::get, TTL, NEGATIVE_TTL, CAPACITY);
+        resolver = new AddressResolver(this::lookup, Family.IPV4, zones, times, failures::incrementAndGet, work -> {
+            if (starts.incrementAndGet() == 1) {
+                throw new OutOfMemoryError("unable to create native thread");
+            }
+            return new Thread(work);
+        });
+        assertFalse(resolver.resolve(HOST).isFailed());
+        until(() -> resolver.resolve(HOST).address() != null);
+        assertEquals(1, lookups.get());
+    }
 }
