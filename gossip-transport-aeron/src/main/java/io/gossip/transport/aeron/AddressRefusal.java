@@ -8,21 +8,21 @@ import java.net.InetSocketAddress;
 import java.net.SocketException;
 
 /**
- * Why a driver does not take an address. The driver has nothing but words for it, which differ between systems and languages; so this
- * process tries the address itself, for a moment. A driver of another process shares its network.
+ * The reason why a driver cannot bind an address. The driver reports it only as text that depends on the system and the locale, so this
+ * process briefly binds the address itself. An external driver runs in the same network namespace.
  */
 enum AddressRefusal {
-    /** No interface has it: that does not pass by itself. */
+    /** No interface has the address, so a retry is pointless. */
     NOT_LOCAL("not an address of this machine", "; " + BindAddress.FOR_ONE_ELSEWHERE),
-    /** Another socket has it. */
+    /** Another socket is bound to the address. */
     IN_USE("address in use", "; " + BindAddress.FOR_ONE_IN_USE),
-    /** One or the other: the JDK has the same exception for both. */
+    /** The address is in use, or the port is privileged. The JDK throws the same exception for both. */
     IN_USE_OR_PRIVILEGED("address in use, or a port that needs special rights", "; " + BindAddress.FOR_ONE_IN_USE),
-    /** Something else, which the cause may tell, or what was in the way has just gone. */
+    /** Any other reason, including a conflict that has just ended. */
     OTHER("cannot bind", "");
 
-    /** Below it, most systems let only privileged processes listen. */
-    private static final int FIRST_FREE_PORT = 1_024;
+    /** Most systems reserve lower ports for privileged processes. */
+    private static final int FIRST_UNPRIVILEGED_PORT = 1_024;
 
     private final String fact;
     private final String remedy;
@@ -32,12 +32,12 @@ enum AddressRefusal {
         this.remedy = remedy;
     }
 
-    /** In words, for people. */
+    /** Returns the start of the error message. */
     String fact() {
         return fact;
     }
 
-    /** What to do about it, to be put behind the cause; empty where that is all there is to say. */
+    /** Returns the end of the error message, which is empty if no remedy is known. */
     String remedy() {
         return remedy;
     }
@@ -54,15 +54,15 @@ enum AddressRefusal {
         if (canBind(address)) {
             return OTHER;
         }
-        return address.getPort() < FIRST_FREE_PORT ? IN_USE_OR_PRIVILEGED : IN_USE;
+        return address.getPort() < FIRST_UNPRIVILEGED_PORT ? IN_USE_OR_PRIVILEGED : IN_USE;
     }
 
-    /** Whether sockets can be there at all: any free port will do, so nobody is in the way. */
+    /** Returns whether a socket can be bound to any port of the address. */
     static boolean isLocal(final InetAddress host) {
         return canBind(new InetSocketAddress(host, 0));
     }
 
-    /** False when the address is the reason why not. */
+    /** Returns false only if the address itself causes the failure. */
     private static boolean canBind(final InetSocketAddress address) {
         try (DatagramSocket socket = new DatagramSocket(address)) {
             return socket.isBound();

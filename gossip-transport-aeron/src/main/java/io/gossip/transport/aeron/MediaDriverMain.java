@@ -86,7 +86,7 @@ public final class MediaDriverMain {
     private static void watch(final DriverFiles files, final Runnable onceGone) {
         final Thread thread = new Thread(
                 () -> {
-                    while (files.areThere()) {
+                    while (files.areIntact()) {
                         LockSupport.parkNanos(LOOK_NS);
                     }
                     onceGone.run();

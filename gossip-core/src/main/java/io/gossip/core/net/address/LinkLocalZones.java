@@ -8,16 +8,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * By which interface link-local addresses (RFC 4291, section 2.5.6) are reached. What an interface is called, or which number it has,
- * is a matter of each machine alone (RFC 4007, section 6), so nodes tell each other addresses without it. Here it is the
- * one that packets from that address came in by last; before there were any, that of the address this node listens on, or else
- * the one by which the last packet of all came. Bounded: the address not heard for longest gives way. One thread.
+ * Chooses the zone, that is the network interface, for link-local IPv6 addresses (RFC 4291, section 2.5.6). Zones are local to a machine
+ * (RFC 4007, section 6), so nodes exchange addresses without them. If the bind address has a zone, that zone is always used. Otherwise an
+ * address gets the zone of its last packet, or else that of the last link-local packet from any address. The least recently used addresses
+ * are forgotten. Not thread-safe.
  */
 public final class LinkLocalZones {
     private static final int CAPACITY = 4_096;
     private static final float LOAD_FACTOR = 0.75f;
 
-    private final Map<InetAddress, Inet6Address> heard = new LinkedHashMap<>(0, LOAD_FACTOR, true) {
+    private final Map<InetAddress, Inet6Address> zonedSources = new LinkedHashMap<>(0, LOAD_FACTOR, true) {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -29,7 +29,7 @@ public final class LinkLocalZones {
     private final boolean isFixed;
     private Inet6Address latest;
 
-    /** @param bound what this node listens on; one with a zone is reached by that alone */
+    /** @param bound the address that this node listens on */
     public LinkLocalZones(final InetAddress bound) {
         isFixed = isZoned(Arguments.notNull(bound, "bound"));
         latest = isFixed ? (Inet6Address) bound : null;
@@ -39,31 +39,31 @@ public final class LinkLocalZones {
         return address.isLinkLocalAddress() && address instanceof final Inet6Address ipv6 && ipv6.getScopeId() != 0;
     }
 
-    /** A packet came from there; allocates nothing when it came by the same way as the last one. */
-    public void onHeard(final InetAddress source) {
+    /** Records the zone of a received packet. Does not allocate if the zone is unchanged. */
+    public void onPacketFrom(final InetAddress source) {
         if (isFixed || !isZoned(source)) {
             return;
         }
         final Inet6Address zoned = (Inet6Address) source;
-        final Inet6Address known = heard.get(source);
+        final Inet6Address known = zonedSources.get(source);
         if (known == null || known.getScopeId() != zoned.getScopeId()) {
-            heard.put(source, zoned);
+            zonedSources.put(source, zoned);
         }
         latest = zoned;
     }
 
-    /** @return whether it has to be said by which interface the address is reached, and the address does not say it */
+    /** Returns whether the address needs a zone and has none. */
     static boolean isMissing(final InetAddress address) {
         return address instanceof Inet6Address && address.isLinkLocalAddress() && !isZoned(address);
     }
 
-    /** @return the number of the interface by which the address is reached, 0 when it is not known */
+    /** Returns the scope id for the address, or 0 if it is unknown. */
     int of(final InetAddress address) {
-        final Inet6Address known = heard.getOrDefault(address, latest);
+        final Inet6Address known = zonedSources.getOrDefault(address, latest);
         return known == null ? 0 : known.getScopeId();
     }
 
-    /** @return the address as this machine reaches it by that interface */
+    /** Returns the address with the given scope id. */
     static InetAddress with(final InetAddress address, final int zone) {
         try {
             return Inet6Address.getByAddress(null, address.getAddress(), zone);
@@ -72,7 +72,7 @@ public final class LinkLocalZones {
         }
     }
 
-    /** @return an IP literal or a name without the zone that may stand behind {@code %} in it */
+    /** {@return the host without the {@code %zone} suffix of an IPv6 literal} */
     public static String strip(final String host) {
         final int zone = Arguments.notNull(host, "host").indexOf('%');
         return zone < 0 || host.indexOf(':') < 0 ? host : host.substring(0, zone);

@@ -44,7 +44,7 @@ public final class SourceAddresses {
     public NodeAddress nameOf(final SocketAddress source) {
         // The JDK hands out the same object while the sender stays the same.
         if (source != lastSeen) {
-            zones.onHeard(((InetSocketAddress) source).getAddress());
+            zones.onPacketFrom(((InetSocketAddress) source).getAddress());
             NodeAddress name = known.get(source);
             if (name == null) {
                 name = toNodeAddress((InetSocketAddress) source);

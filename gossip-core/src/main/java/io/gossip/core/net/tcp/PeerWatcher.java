@@ -44,7 +44,7 @@ public final class PeerWatcher {
     /** There are few, so they are searched linearly. */
     private final List<ProbeConnection> connections = new ArrayList<>();
 
-    private final ArrayDeque<Sign> signs = new ArrayDeque<>();
+    private final ArrayDeque<ConnectionEvent> events = new ArrayDeque<>();
     private long earliestNs = Long.MAX_VALUE;
 
     /** Finds the TCP ports of peers. By default a peer listens on the port of its address. */
@@ -75,7 +75,7 @@ public final class PeerWatcher {
     }
 
     /** An event for the handler. Only accepted connections have a round-trip time. */
-    private record Sign(Kind kind, NodeAddress destination, long roundTripNs) {}
+    private record ConnectionEvent(Kind kind, NodeAddress destination, long roundTripNs) {}
 
     /**
      * Creates a watcher without connections.
@@ -204,14 +204,14 @@ public final class PeerWatcher {
     }
 
     void onAccepted(final ProbeConnection connection, final long roundTripNs) {
-        signs.add(new Sign(Kind.ACCEPTED, connection.destination(), roundTripNs));
+        events.add(new ConnectionEvent(Kind.ACCEPTED, connection.destination(), roundTripNs));
         if (!connection.isHeld()) {
             close(connection);
         }
     }
 
     void onEnded(final ProbeConnection connection, final long nowNs) {
-        signs.add(new Sign(Kind.ENDED, connection.destination(), 0));
+        events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
         close(connection);
         pause(connection, nowNs);
     }
@@ -219,7 +219,7 @@ public final class PeerWatcher {
     void onFailed(final ProbeConnection connection, final boolean isRefusal, final long nowNs) {
         if (isRefusal) {
             ports.onRefused(connection.destination(), nowNs);
-            signs.add(new Sign(Kind.REFUSED, connection.destination(), 0));
+            events.add(new ConnectionEvent(Kind.REFUSED, connection.destination(), 0));
         }
         close(connection);
         pause(connection, nowNs);
@@ -235,7 +235,7 @@ public final class PeerWatcher {
 
     /** {@return whether {@link #poll} has an event to deliver} */
     public boolean hasEvents() {
-        return !signs.isEmpty();
+        return !events.isEmpty();
     }
 
     /**
@@ -244,12 +244,12 @@ public final class PeerWatcher {
      * @param handler receives the events
      */
     public void poll(final SignHandler handler) {
-        while (!signs.isEmpty()) {
-            final Sign sign = signs.remove();
-            switch (sign.kind()) {
-                case ACCEPTED -> handler.onAccepted(sign.destination(), sign.roundTripNs());
-                case ENDED -> handler.onEnded(sign.destination());
-                case REFUSED -> handler.onRefused(sign.destination());
+        while (!events.isEmpty()) {
+            final ConnectionEvent event = events.remove();
+            switch (event.kind()) {
+                case ACCEPTED -> handler.onAccepted(event.destination(), event.roundTripNs());
+                case ENDED -> handler.onEnded(event.destination());
+                case REFUSED -> handler.onRefused(event.destination());
             }
         }
     }

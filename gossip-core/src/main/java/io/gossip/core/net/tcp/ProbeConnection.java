@@ -10,7 +10,8 @@ import java.nio.channels.SocketChannel;
 final class ProbeConnection implements ReadyListener {
     /**
      * The JDK throws the same exception for a refusal and for a timeout. A timeout takes at least one retransmit, which is a second
-     * (RFC 6298, section 2), so only a faster failure counts as a refusal.
+     * (RFC 6298, section 2), so only a faster failure counts as a refusal. Windows retries a refused connect for about two seconds, so a
+     * node there detects the exit of a remote peer by its silence.
      */
     private static final long REFUSAL_NS = 1_000_000_000L;
 

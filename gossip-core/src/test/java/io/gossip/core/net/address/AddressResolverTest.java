@@ -378,14 +378,14 @@ class AddressResolverTest {
     void shouldReachALinkLocalAddressByTheInterfaceThatItsPacketsCameInBy() throws UnknownHostException {
         resolver = resolver(Family.DUAL);
         assertEquals(0, zoneOf(1));
-        zones.onHeard(linkLocal(1, 3));
-        zones.onHeard(linkLocal(2, 4));
+        zones.onPacketFrom(linkLocal(1, 3));
+        zones.onPacketFrom(linkLocal(2, 4));
         assertEquals(3, zoneOf(1));
         assertEquals(4, zoneOf(2));
         // Nothing came from it so far: there is no better guess than the last one.
         assertEquals(4, zoneOf(3));
         // Plugged in elsewhere.
-        zones.onHeard(linkLocal(1, 5));
+        zones.onPacketFrom(linkLocal(1, 5));
         assertEquals(5, zoneOf(1));
         final NodeAddress known = new NodeAddress("fe80::1", 7);
         assertSame(resolver.resolve(known).address(), resolver.resolve(known).address());
@@ -395,7 +395,7 @@ class AddressResolverTest {
     void shouldReachLinkLocalAddressesByTheOneInterfaceItIsBoundTo() throws UnknownHostException {
         zones = new LinkLocalZones(linkLocal(9, 2));
         resolver = resolver(Family.IPV6);
-        zones.onHeard(linkLocal(1, 3));
+        zones.onPacketFrom(linkLocal(1, 3));
         assertEquals(2, zoneOf(1));
     }
 

@@ -11,22 +11,21 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What a running driver has in its directory. Others may remove it under the driver: systemd the shared memory of a user who has
- * logged out, cleaners what looks old. All go on with what they have mapped, so the driver still shows signs of life, but it can open
- * nothing new, and nobody new finds it: it is as good as dead. Immutable; any thread.
+ * Detects that a running driver's files have been deleted, for example by systemd at logout or by a cleaner of temporary files. Existing
+ * mappings and the heartbeat survive that, but the driver can accept no new stream or client, so it counts as dead. Immutable.
  */
 public final class DriverFiles {
-    /** A driver makes a file in one of them for whatever it opens. */
+    /** The directories of the log buffers. */
     private static final String[] FOLDERS = {"publications", "images"};
 
-    private final Path commands;
+    private final Path cncFile;
     private final Object identity;
     private final List<Path> folders = new ArrayList<>(FOLDERS.length);
 
-    /** @param directory of a driver that runs */
+    /** @param directory the directory of a running driver */
     public DriverFiles(final Path directory) {
-        commands = directory.resolve(CncFileDescriptor.CNC_FILE);
-        identity = identityOrNull(commands);
+        cncFile = directory.resolve(CncFileDescriptor.CNC_FILE);
+        identity = identityOrNull(cncFile);
         for (final String name : FOLDERS) {
             final Path folder = directory.resolve(name);
             if (Files.isDirectory(folder)) {
@@ -35,7 +34,7 @@ public final class DriverFiles {
         }
     }
 
-    /** What is the same for as long as a file is this one; null when it is not there, or the system has nothing like that. */
+    /** Returns the file key, or null if the file is missing or the file system has no keys. */
     static Object identityOrNull(final Path file) {
         try {
             return identity(file);
@@ -48,16 +47,16 @@ public final class DriverFiles {
         return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
     }
 
-    /** Whether all is there still: false once something is missing, or another driver's is in its place. */
-    public boolean areThere() {
+    /** {@return false if a file is missing, or has been replaced by another driver} */
+    public boolean areIntact() {
         try {
-            if (!Objects.equals(identity, identity(commands))) {
+            if (!Objects.equals(identity, identity(cncFile))) {
                 return false;
             }
         } catch (final NoSuchFileException e) {
             return false;
         } catch (final IOException e) {
-            // Nobody can tell at present.
+            // The error may be temporary.
             return true;
         }
         for (final Path folder : folders) {

@@ -134,10 +134,10 @@ final class EmbeddedDriver {
     boolean isActive() {
         if (invokerOrNull != null) {
             // Its heartbeat only shows when a node last invoked it.
-            return !invokerOrNull.isStopped() && files.areThere();
+            return !invokerOrNull.isStopped() && files.areIntact();
         }
         try {
-            return files.areThere()
+            return files.areIntact()
                     && Uninterrupted.call(() -> CommonContext.isDriverActive(
                             directory.path().toFile(), settings.timeoutMs(), message -> {}));
         } catch (final IOException | RuntimeException e) {

@@ -162,7 +162,7 @@ public final class OwnedClient implements DriverConnection {
         }
         if (nowNs >= filesCheckNs) {
             filesCheckNs = nowNs + FILES_CHECK_INTERVAL_NS;
-            isWithoutFiles = !files.areThere();
+            isWithoutFiles = !files.areIntact();
         }
         return isDriverBusy || notifications == MAX_NOTIFICATIONS;
     }

@@ -36,15 +36,15 @@ class FilesWatchTest {
         Files.createDirectory(folder.resolve("images"));
         Files.setLastModifiedTime(folder, FileTime.from(Instant.now().minus(LONG)));
         watch = new FilesWatch(folder, new DriverFiles(folder));
-        assertTrue(watch.areThere());
+        assertTrue(watch.areIntact());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {CncFileDescriptor.CNC_FILE, "publications", "images"})
     void shouldNoticeWhatIsGone(final String name) throws IOException {
         Files.delete(folder.resolve(name));
-        assertFalse(watch.areThere());
-        assertFalse(watch.areThere());
+        assertFalse(watch.areIntact());
+        assertFalse(watch.areIntact());
     }
 
     /** The compiler itself may allocate in some rounds, the code would in all. */
@@ -55,7 +55,7 @@ class FilesWatchTest {
         for (int round = 0; allocated != 0 && round < ROUNDS; round++) {
             final long before = threads.getCurrentThreadAllocatedBytes();
             for (int i = 0; i < LOOKS; i++) {
-                watch.areThere();
+                watch.areIntact();
             }
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
         }
