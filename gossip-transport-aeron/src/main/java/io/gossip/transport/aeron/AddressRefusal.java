@@ -17,7 +17,7 @@ enum AddressRefusal {
     /** Another socket is bound to the address. */
     IN_USE("address in use", "; " + BindAddress.FOR_ONE_IN_USE),
     /** The address is in use, or the port is privileged. The JDK throws the same exception for both. */
-    IN_USE_OR_PRIVILEGED("address in use, or a port that needs special rights", "; " + BindAddress.FOR_ONE_IN_USE),
+    IN_USE_OR_PRIVILEGED("address in use, or the port requires privileges", "; " + BindAddress.FOR_ONE_IN_USE),
     /** Any other reason, including a conflict that has just ended. */
     OTHER("cannot bind", "");
 

@@ -91,9 +91,10 @@ enum AeronOption {
         try {
             setter.accept(builder, value);
         } catch (final NumberFormatException | ArithmeticException e) {
-            throw new InvalidValueException("not a whole number of its range, " + key + "='" + value + "'", e);
+            throw new InvalidValueException(
+                    "the value is not an integer or is out of range, " + key + "='" + value + "'", e);
         } catch (final InvalidPathException e) {
-            throw new InvalidValueException("not a path, " + key + "='" + value + "'", e);
+            throw new InvalidValueException("invalid path, " + key + "='" + value + "'", e);
         }
     }
 }

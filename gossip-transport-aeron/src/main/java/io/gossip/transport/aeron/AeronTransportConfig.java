@@ -54,8 +54,8 @@ public record AeronTransportConfig(
         Arguments.notNull(streams, "streams");
         Arguments.notNull(driver, "driver");
         if (streams.queueLength() < maxReliableLength) {
-            throw new InvalidValueException("shorter than the longest message, queueLength=" + streams.queueLength()
-                    + " maxReliableLength=" + maxReliableLength);
+            throw new InvalidValueException("queueLength must be at least maxReliableLength, queueLength="
+                    + streams.queueLength() + " maxReliableLength=" + maxReliableLength);
         }
     }
 

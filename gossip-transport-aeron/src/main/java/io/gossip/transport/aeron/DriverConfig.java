@@ -34,9 +34,8 @@ public record DriverConfig(
         Arguments.notNull(aeronDirectory, "aeronDirectory");
         Arguments.notNull(embeddedDirectory, "embeddedDirectory");
         if (aeronDirectory.isPresent() && embeddedDirectory.isPresent()) {
-            throw new InvalidValueException(
-                    "with the driver of another process there is no embedded one, aeronDirectory="
-                            + aeronDirectory.get() + " embeddedDirectory=" + embeddedDirectory.get());
+            throw new InvalidValueException("set only one of aeronDirectory and embeddedDirectory, aeronDirectory="
+                    + aeronDirectory.get() + " embeddedDirectory=" + embeddedDirectory.get());
         }
         Arguments.inRange(timeout, MIN_TIMEOUT, MAX_TIMEOUT, "driverTimeout");
         Arguments.inRange(maxPark, MIN_PARK, MAX_PARK, "maxPark");

@@ -108,8 +108,8 @@ public final class MediaDriverMain {
                 if (System.nanoTime() - beginNs > patienceNs) {
                     throw e;
                 }
-                System.out.println(
-                        "media driver waits, aeronDirectory=" + context.aeronDirectoryName() + " cause=" + e);
+                System.out.println("media driver waits for its directory and will retry, aeronDirectory="
+                        + context.aeronDirectoryName() + " cause=" + e);
                 LockSupport.parkNanos(TRY_AGAIN_NS);
             }
         }

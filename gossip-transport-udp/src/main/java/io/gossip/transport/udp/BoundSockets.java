@@ -120,7 +120,10 @@ record BoundSockets(DatagramChannel packets, ServerSocketChannel server, InetAdd
             final NodeAddress bind, final Lane lane, final InetAddress host, final Exception cause) {
         final String where = ", bind=" + bind + " lane=" + lane + " cause=" + cause.getMessage();
         if (cause instanceof UnsupportedOperationException) {
-            return new TransportException("no addresses of this family on this machine" + where, cause);
+            return new TransportException(
+                    "this machine does not support the IP version of the address" + where
+                            + "; bind to an address of the other version",
+                    cause);
         }
         if (!(cause instanceof BindException)) {
             return new TransportException("cannot bind" + where, cause);
@@ -131,7 +134,7 @@ record BoundSockets(DatagramChannel packets, ServerSocketChannel server, InetAdd
         }
         // The JDK has one exception for both.
         final int port = bind.port();
-        final String doubt = port > 0 && port < FIRST_FREE_PORT ? ", or a port that needs special rights" : "";
+        final String doubt = port > 0 && port < FIRST_FREE_PORT ? ", or the port requires privileges" : "";
         final String fact = "address in use" + doubt + where + "; " + BindAddress.FOR_ONE_IN_USE;
         return lane == Lane.RELIABLE ? new PortTakenByTcpException(fact, cause) : new TransportException(fact, cause);
     }

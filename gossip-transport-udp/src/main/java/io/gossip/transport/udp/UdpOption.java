@@ -62,7 +62,8 @@ enum UdpOption {
         try {
             setter.accept(builder, Long.parseLong(value));
         } catch (final NumberFormatException | ArithmeticException e) {
-            throw new InvalidValueException("not a whole number of its range, " + key + "='" + value + "'", e);
+            throw new InvalidValueException(
+                    "the value is not an integer or is out of range, " + key + "='" + value + "'", e);
         }
     }
 }

@@ -68,7 +68,7 @@ public final class LinkLocalZones {
         try {
             return Inet6Address.getByAddress(null, address.getAddress(), zone);
         } catch (final UnknownHostException e) {
-            throw new IllegalArgumentException("no IPv6 address, address=" + address, e);
+            throw new IllegalArgumentException("not an IPv6 address, address=" + address, e);
         }
     }
 

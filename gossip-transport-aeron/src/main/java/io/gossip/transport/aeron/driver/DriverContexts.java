@@ -86,7 +86,7 @@ final class DriverContexts {
         } catch (final NoSuchMethodException e) {
             return false;
         } catch (final ReflectiveOperationException e) {
-            throw new IllegalStateException("Aeron refuses a setting, " + name + "=" + value, e);
+            throw new IllegalStateException("Aeron rejected a setting, " + name + "=" + value, e);
         }
     }
 

@@ -89,7 +89,8 @@ final class EmbeddedDriver {
             throw DriverStorage.outOfSpace(settings.parent(), e);
         } catch (final IOException | RuntimeException e) {
             throw new TransportException(
-                    "the media driver does not start, embeddedDirectory=" + settings.parent() + " cause=" + e, e);
+                    "cannot start the embedded media driver, embeddedDirectory=" + settings.parent() + " cause=" + e,
+                    e);
         } finally {
             if (launched == null && directory != null) {
                 directory.remove();

@@ -104,7 +104,7 @@ public final class OwnedClient implements DriverConnection {
             // Aeron also throws IOExceptions without declaring them.
             throw new TransportException(
                     "no media driver answers, aeronDirectory=" + directory + " driverTimeoutMs=" + settings.timeoutMs()
-                            + " cause=" + e,
+                            + " cause=" + e + (embedded == null ? "; start the driver, or correct aeronDirectory" : ""),
                     e);
         } finally {
             if (opened == null && embedded != null) {
