@@ -3,6 +3,7 @@ package io.gossip.cli.control;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.AclEntryFlag;
@@ -98,5 +99,18 @@ public final class OwnerOnly {
 
     private static boolean isPosix(final Path path) {
         return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /** {@return the permissions of a file or the principals that its ACL admits, for an error message} */
+    static String describeAccess(final Path path) throws IOException {
+        if (isPosix(path)) {
+            return "permissions="
+                    + PosixFilePermissions.toString(Files.getPosixFilePermissions(path, LinkOption.NOFOLLOW_LINKS));
+        }
+        return "acl="
+                + aclOf(path).getAcl().stream()
+                        .filter(entry -> entry.type() == AclEntryType.ALLOW)
+                        .map(entry -> entry.principal().getName())
+                        .toList();
     }
 }

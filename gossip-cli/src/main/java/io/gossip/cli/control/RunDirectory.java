@@ -72,8 +72,8 @@ public final class RunDirectory {
     private void check() {
         try {
             if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) || !OwnerOnly.isPrivate(path)) {
-                throw new ControlException(
-                        "not a directory that only its owner can enter (0700), directory='" + path + "'");
+                throw new ControlException("not a directory that only its owner can enter (0700), directory='" + path
+                        + "' " + OwnerOnly.describeAccess(path) + "; restrict it to its owner, or remove it");
             }
             final Path own = Files.createTempFile(path, ".owner", "");
             final boolean isOurs = Files.getOwner(own).equals(Files.getOwner(path));

@@ -85,12 +85,16 @@ final class ShellCommand {
         try {
             // Writing to a pipe would block if the command does not read its input.
             final Path file = Files.createTempFile("gossip-", ".in");
+            Process process = null;
             try {
                 Files.write(file, input);
-                return builder.redirectInput(file.toFile()).start();
+                process = builder.redirectInput(file.toFile()).start();
+                return process;
             } finally {
-                // The command has it open by now.
-                Files.deleteIfExists(file);
+                // The command has the file open by now. Windows therefore deletes it only after the command has ended.
+                if (!file.toFile().delete() && process != null) {
+                    final var unused = process.onExit().thenRun(file.toFile()::delete);
+                }
             }
         } catch (final IOException e) {
             throw new HookException("the command cannot be started, cause=" + e, e);

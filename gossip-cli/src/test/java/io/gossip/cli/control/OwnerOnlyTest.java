@@ -63,7 +63,9 @@ class OwnerOnlyTest {
                     .setPermissions(AclEntryPermission.READ_DATA)
                     .build());
             aclOf(path).setAcl(acl);
-            assertThrows(ControlException.class, () -> RunDirectory.open(path));
+            assertTrue(assertThrows(ControlException.class, () -> RunDirectory.open(path))
+                    .getMessage()
+                    .contains("guest"));
 
             aclOf(path).setAcl(List.of());
             assertThrows(ControlException.class, () -> RunDirectory.open(path));
