@@ -63,7 +63,7 @@ record Image(Path root) {
         return Manifest.text("Dockerfile").replace("\\\n", " ");
     }
 
-    private static void pack(final Path folder, final Path target) throws IOException {
+    static void pack(final Path folder, final Path target) throws IOException {
         try (ZipOutputStream jar = new ZipOutputStream(Files.newOutputStream(target));
                 Stream<Path> files = Files.walk(folder)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {

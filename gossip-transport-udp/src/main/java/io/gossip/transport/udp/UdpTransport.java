@@ -78,7 +78,7 @@ public final class UdpTransport extends TransportLayer {
             return new UdpTransport(new UdpLanes(config, bound, counters, outside), counters);
         } catch (final IOException e) {
             bound.close(e);
-            throw new TransportException("cannot watch sockets, bind=" + config.bind(), e);
+            throw new TransportException("cannot open a selector, bind=" + config.bind() + " cause=" + e, e);
         } catch (final RuntimeException | Error e) {
             bound.close(e);
             throw e;

@@ -91,7 +91,8 @@ public final class CountersFile implements AutoCloseable {
                 Files.deleteIfExists(draft);
             }
         } catch (final IOException e) {
-            throw new CountersFileException("counters file cannot be made, countersFile='" + path + "' cause=" + e, e);
+            throw new CountersFileException(
+                    "cannot create the counters file, countersFile='" + path + "' cause=" + e, e);
         }
     }
 

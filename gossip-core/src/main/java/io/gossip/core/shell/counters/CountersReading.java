@@ -60,7 +60,8 @@ public record CountersReading(NodeId node, FileOwner process, long startMs, long
         } catch (final IOException e) {
             throw new CountersFileException("counters file cannot be read, path='" + path + "' cause=" + e, e);
         } catch (final InternalError e) {
-            throw new CountersFileException("counters file was cut off while it was read, path='" + path + "'", e);
+            throw new CountersFileException(
+                    "counters file was truncated while it was being read, path='" + path + "'", e);
         }
     }
 
@@ -128,7 +129,7 @@ public record CountersReading(NodeId node, FileOwner process, long startMs, long
                 bytes(file, CountersFileDescriptor.NODE_OFFSET, file.getInt(CountersFileDescriptor.NODE_LENGTH_OFFSET));
         final NodeId node = NodeId.fromUtf8OrNull(id);
         if (node == null) {
-            throw new CountersFileException("damaged counters file, its node id is none, path='" + path + "' position="
+            throw new CountersFileException("the counters file has an invalid node id, path='" + path + "' position="
                     + CountersFileDescriptor.NODE_OFFSET);
         }
         return new CountersReading(
