@@ -691,6 +691,43 @@
   </build>
 
   <profiles>
+    <!-- For modules that build an executable jar. The licence files of the bundled libraries have equal names, so each gets a directory. -->
+    <profile>
+      <id>bundled-licences</id>
+      <activation>
+        <file>
+          <exists>src/main/resources/META-INF/THIRD-PARTY.txt</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>bundled-licences</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>unpack-dependencies</goal>
+                </goals>
+                <configuration>
+                  <includeScope>runtime</includeScope>
+                  <includes>LICENSE*,NOTICE*,THIRD-PARTY*,META-INF/*LICENSE*,META-INF/*NOTICE*</includes>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF/licenses</outputDirectory>
+                  <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                  <stripVersion>true</stripVersion>
+                  <overWriteReleases>true</overWriteReleases>
+                  <fileMappers>
+                    <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+                  </fileMappers>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!--
       -Dlint turns on the compiler's warnings, Error Prone and the format check, as CI does. Error Prone and the formatter use
       the internals of javac, and each JDK adds warnings, so the profile is limited to the JDKs that they are known to work on.
