@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gossip.GossipException;
 import io.gossip.GossipKeys;
@@ -41,6 +42,7 @@ import javax.management.ObjectName;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes with keys, over real sockets. */
@@ -133,6 +135,7 @@ class SealedNodesTest {
         assertFalse(message.contains(KEY.substring(10, 14)), message);
         final Path empty = file("# none yet");
         assertThrows(InvalidValueException.class, () -> node("a").keyFile(empty).build());
+        assumeFalse(OS.WINDOWS.isCurrentOs(), "a key contains a colon, so it is not a valid path");
         assertThrows(InvalidValueException.class, () -> node("a").keyFile(Path.of(KEY)));
     }
 
