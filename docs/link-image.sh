@@ -33,7 +33,8 @@ add_descriptor() {
 
 add_descriptor agrona org.agrona "requires jdk.unsupported;"
 add_descriptor HdrHistogram HdrHistogram ""
-add_descriptor chronicle-core chronicle.core "requires java.logging; requires java.management; requires jdk.unsupported; requires org.slf4j;
+add_descriptor chronicle-core chronicle.core "requires java.logging; requires java.management; requires java.naming;
+    requires jdk.unsupported; requires org.slf4j;
     uses net.openhft.chronicle.core.ChronicleInitRunnable; uses net.openhft.chronicle.core.cleaner.spi.ByteBufferCleanerService;"
 add_descriptor chronicle-bytes chronicle.bytes "requires transitive chronicle.core; requires jdk.unsupported; requires org.slf4j;"
 

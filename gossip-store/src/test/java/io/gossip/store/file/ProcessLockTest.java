@@ -19,6 +19,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class ProcessLockTest {
@@ -119,6 +121,7 @@ class ProcessLockTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "symbolic links need a privilege")
     void shouldKnowTheFileByEachWayToItsFolder() throws IOException {
         final Path folderTwo =
                 Files.createSymbolicLink(folder.resolve("link"), Files.createDirectory(folder.resolve("real")));
