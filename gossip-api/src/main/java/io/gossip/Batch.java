@@ -52,7 +52,7 @@ public interface Batch {
      * @throws LimitExceededException when the value is too long
      */
     default <T> Batch publish(final Topic<T> topic, final T value) {
-        throw new UnsupportedOperationException("this implementation publishes nothing, topic=" + topic + " class="
-                + getClass().getName());
+        throw new UnsupportedOperationException("this implementation does not support events, topic=" + topic
+                + " class=" + getClass().getName());
     }
 }

@@ -33,7 +33,7 @@ public record ClusterView(
             final NodeId id = entry.getValue().id();
             if (!id.equals(entry.getKey())) {
                 throw new InvalidValueException(
-                        "member under another id, key='" + entry.getKey() + "' id='" + id + "'");
+                        "a member is listed under another id, key='" + entry.getKey() + "' id='" + id + "'");
             }
         }
         if (!members.containsKey(self)) {

@@ -35,8 +35,7 @@ public record GossipStartConfiguration(
         for (final NodeAddress seed : seeds) {
             if (seed.port() == 0) {
                 throw new InvalidValueException(
-                        "nobody can be reached at port 0: a node has its port from its start on, so start that one first, seed="
-                                + seed);
+                        "a seed cannot have port 0: start the seed node first, then read its address, seed=" + seed);
             }
         }
     }

@@ -172,7 +172,8 @@ public interface GossipStore {
      * @throws InvalidValueException when the map, a key or a value is null, or a domain is over-long or holds control characters
      */
     default boolean updateClusterDomainsActiveMap(final Map<String, ClusterDomainState> activeMap) {
-        throw new UnsupportedOperationException("this implementation knows no failure domains, activeMap=" + activeMap);
+        throw new UnsupportedOperationException(
+                "this implementation does not support failure domains, activeMap=" + activeMap);
     }
 
     /**

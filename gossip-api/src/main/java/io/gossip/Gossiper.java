@@ -252,8 +252,8 @@ public interface Gossiper extends GossipStore, AutoCloseable {
 
     /** {@return events, messages and questions; the same object each time} */
     default Messenger messenger() {
-        throw new UnsupportedOperationException(
-                "this implementation sends no messages, class=" + getClass().getName());
+        throw new UnsupportedOperationException("this implementation does not support messaging, class="
+                + getClass().getName());
     }
 
     /**
@@ -373,7 +373,7 @@ public interface Gossiper extends GossipStore, AutoCloseable {
 
     /** Returns the keys that encrypt packets; the names of values are in {@link #storeKeys}. */
     default GossipKeys keys() {
-        throw new GossipException("this kind of gossiper has no keys, nodeId=" + nodeId());
+        throw new GossipException("this implementation has no keys, nodeId=" + nodeId());
     }
 
     /** {@return what is fixed for this node} */

@@ -263,7 +263,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder keys(final String... lines) {
         if (Arguments.notNull(lines, "keys").length == 0) {
-            throw new InvalidValueException("no key: name at least one, or leave keys(…) out, keys=[]");
+            throw new InvalidValueException("no key was given: pass at least one, or omit keys(…), keys=[]");
         }
         operations = operations.withAccess(access().withKeys(List.of(lines)));
         return this;
@@ -278,7 +278,7 @@ public final class GossiperBuilder {
         if (Arguments.notNull(value, "keyFile").toString().contains("gossip1:")) {
             // Not shown: it is one.
             throw new InvalidValueException(
-                    "a key in place of the file that it is in: put it there, and name the file");
+                    "a key was given instead of a path: store it in a file, and pass the path of that file");
         }
         operations = operations.withAccess(access().withKeyFile(value));
         return this;
@@ -303,7 +303,7 @@ public final class GossiperBuilder {
     public GossiperBuilder allowedNetworks(final String... networks) {
         if (Arguments.notNull(networks, "networks").length == 0) {
             throw new InvalidValueException(
-                    "all packets would be dropped: name a network, or leave this out, networks=[]");
+                    "all packets would be dropped: specify a network, or omit this setting, networks=[]");
         }
         for (final String network : networks) {
             IpNetwork.parse(network);
@@ -714,8 +714,9 @@ public final class GossiperBuilder {
         SettingConflicts.refuse(config, operations, MemberNames.hasComma(memberNames));
         SettingConflicts.refuseTransport(transport, agentMode, operations());
         if (areKeysRequired && !hasKeys()) {
-            throw new InvalidValueException("keys are required and none is set, requireKeys=true: name a key file by"
-                    + " keyFile(…), GOSSIP_KEYS or gossip.keys, and check that the value is not empty");
+            throw new InvalidValueException(
+                    "keys are required and none is set, requireKeys=true: specify a key file with"
+                            + " keyFile(…), GOSSIP_KEYS or gossip.keys, and check that the value is not empty");
         }
         return new GossiperConfiguration(
                 config,

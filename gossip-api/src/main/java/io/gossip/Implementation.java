@@ -20,7 +20,7 @@ final class Implementation {
     }
 
     static GossipException missing() {
-        return new GossipException(
-                "no implementation found, add the module io.gossip:gossip-core, or a transport that brings it");
+        return new GossipException("no implementation found, add the module io.gossip:gossip-core, or a transport that"
+                + " depends on it");
     }
 }

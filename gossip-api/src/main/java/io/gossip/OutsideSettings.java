@@ -88,9 +88,10 @@ final class OutsideSettings {
             } catch (final InvalidValueException e) {
                 if (told.value().contains(KEY)) {
                     // The cause is omitted, because its message may contain the key.
-                    throw new InvalidValueException("a key has no place here: put it into a file, and name that by "
-                            + OutsideSetting.KEYS.property() + ", "
-                            + shown(setting.getKey().property(), told.value(), told.origin()));
+                    throw new InvalidValueException(
+                            "a setting must not contain a key: store it in a file, and set the file's path in "
+                                    + OutsideSetting.KEYS.property() + ", "
+                                    + shown(setting.getKey().property(), told.value(), told.origin()));
                 }
                 throw new InvalidValueException(
                         "cannot be used, " + shown(setting.getKey().property(), told.value(), told.origin()) + " cause="
@@ -117,7 +118,7 @@ final class OutsideSettings {
                         entry.name(),
                         before.value(),
                         "file " + name + " line " + before.line(),
-                        "line " + entry.line() + " sets it again, and counts: remove one of them");
+                        "line " + entry.line() + " sets it again and takes precedence: remove one of them");
             }
         }
         for (final PropertyEntry entry : last.values()) {
@@ -128,7 +129,7 @@ final class OutsideSettings {
                 throw new InvalidValueException("not in UTF-8, save the file as UTF-8, " + shown(key, value, origin));
             }
             if (entry.losesBackslash()) {
-                doubt(key, value, origin, "a single backslash is no part of the value: write two, or /");
+                doubt(key, value, origin, "a single backslash is dropped from the value: write two, or use /");
             }
             addProperty(key, value, origin);
         }
@@ -146,7 +147,7 @@ final class OutsideSettings {
                 return;
             }
             if (setting.variable().equalsIgnoreCase(name)) {
-                doubt(name, value, "environment", "it is not read: write the name in capitals");
+                doubt(name, value, "environment", "it is ignored: write the name in capitals");
             }
         }
         if (!isOurs || isOfAService(name, value)) {

@@ -40,8 +40,9 @@ public record PeerLink(State state, Optional<Duration> roundTrip, Optional<Durat
         Arguments.notNull(roundTrip, "roundTrip");
         Arguments.notNull(probeTimeout, "probeTimeout");
         if (roundTrip.isPresent() != probeTimeout.isPresent()) {
-            throw new InvalidValueException("round trip and probe timeout belong together, roundTrip=" + roundTrip
-                    + " probeTimeout=" + probeTimeout);
+            throw new InvalidValueException(
+                    "round trip and probe timeout must both be present or both be empty, roundTrip=" + roundTrip
+                            + " probeTimeout=" + probeTimeout);
         }
         if (roundTrip.isPresent()) {
             positive(roundTrip.get(), "roundTrip");

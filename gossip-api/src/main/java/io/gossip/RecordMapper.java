@@ -36,7 +36,7 @@ final class RecordMapper {
     static Map<String, Object> ofRecord(final Object data) {
         final RecordComponent[] components = data.getClass().getRecordComponents();
         if (components == null) {
-            throw new GossipException("only records have a map of their own, class="
+            throw new GossipException("only records can be converted to a map, class="
                     + data.getClass().getName() + ": override toMap()");
         }
         final Map<String, Object> map = new LinkedHashMap<>();

@@ -60,7 +60,7 @@ final class SeedParser {
             }
             addFrom(own, byScheme);
         } catch (final ServiceConfigurationError e) {
-            throw new GossipException("a kind of seeds cannot be loaded, cause=" + e.getMessage(), e);
+            throw new GossipException("a seed source provider cannot be loaded, cause=" + e.getMessage(), e);
         }
         if (!byScheme.containsKey(DNS)) {
             throw Implementation.missing();

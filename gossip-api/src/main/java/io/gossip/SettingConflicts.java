@@ -24,18 +24,18 @@ final class SettingConflicts {
         final Set<NodeId> members = operations.members();
         if (isCounted && !operations.seedSources().isEmpty() && members.isEmpty() && config.expectedMembers() == 0) {
             throw new InvalidValueException(
-                    "a node that starts alone would be a majority by itself: with seeds, also set members(…) or"
-                            + " expectedMembers(…) (from outside: GOSSIP_MEMBERS, GOSSIP_EXPECTED_MEMBERS), members=[]"
-                            + " expectedMembers=0");
+                    "a node that starts alone would be a majority by itself: with seeds, also set"
+                            + " members(…) or expectedMembers(…) (environment: GOSSIP_MEMBERS,"
+                            + " GOSSIP_EXPECTED_MEMBERS), members=[] expectedMembers=0");
         }
         if (!members.isEmpty() && config.membershipMode() == MembershipMode.OPEN) {
             throw new InvalidValueException(
-                    "members are declared, and the membership is open to all: leave one out, members=" + members
-                            + " membershipMode=" + config.membershipMode());
+                    "members are declared although the membership is open to all: remove one of the"
+                            + " settings, members=" + members + " membershipMode=" + config.membershipMode());
         }
         if (!members.isEmpty() && !members.contains(config.nodeId()) && !operations.isOnlooker()) {
             throw new InvalidValueException(
-                    "this node is none of the members: name it among them, give it one of their ids, or make it an"
+                    "this node is not among the members: add it, give it one of their ids, or make it an"
                             + " onlooker(), nodeId="
                             + config.nodeId() + " members=" + members
                             + (hasCommaInMembers
@@ -55,32 +55,34 @@ final class SettingConflicts {
             throw new InvalidValueException(
                     "two different transports are chosen, transport='" + Checks.shown(name.get())
                             + "' transportProvider='" + provider.get().name()
-                            + "': remove one of them (from outside: GOSSIP_TRANSPORT)");
+                            + "': remove one of them (environment: GOSSIP_TRANSPORT)");
         }
         if (mode == AgentMode.INVOKER && operations.idleStrategy().isPresent()) {
             throw new InvalidValueException(
                     "an idle strategy needs the node's own thread, agentMode=INVOKER idleStrategy="
                             + operations.idleStrategy().get().getClass().getSimpleName()
-                            + ": remove it (from outside: GOSSIP_IDLE_STRATEGY), and idle in the loop that calls doWork()");
+                            + ": remove it (environment: GOSSIP_IDLE_STRATEGY), and idle in the loop that calls"
+                            + " doWork()");
         }
     }
 
     private static void refuseOnlooker(final NodeConfig config, final NodeOperations operations) {
         if (config.membershipMode() == MembershipMode.OPEN) {
             throw new InvalidValueException(
-                    "an onlooker needs declared members: where all that join are members, older nodes would count it,"
-                            + " and two halves of the cluster could both have a quorum. Name the others by members(…)"
-                            + " (from outside: GOSSIP_MEMBERS), here and on themselves, onlooker=true"
-                            + " membershipMode=OPEN");
+                    "an onlooker needs declared members: in open membership, older nodes would count it,"
+                            + " and both sides of a partition could have a quorum. Declare them with members(…)"
+                            + " (environment: GOSSIP_MEMBERS) on every node, onlooker=true membershipMode=OPEN");
         }
         if (operations.members().contains(config.nodeId())) {
             throw new InvalidValueException(
-                    "an onlooker is none of the members: name the others only, or leave onlooker() out (from outside:"
-                            + " GOSSIP_ONLOOKER), nodeId=" + config.nodeId() + " members=" + operations.members());
+                    "an onlooker cannot be a member: remove it from the members, or omit onlooker()"
+                            + " (environment: GOSSIP_ONLOOKER), nodeId=" + config.nodeId() + " members="
+                            + operations.members());
         }
         if (operations.voters().contains(config.nodeId())) {
-            throw new InvalidValueException("an onlooker confirms no duties: name members as voters, nodeId="
-                    + config.nodeId() + " voters=" + operations.voters());
+            throw new InvalidValueException(
+                    "an onlooker cannot be a voter: choose the voters among the members, nodeId=" + config.nodeId()
+                            + " voters=" + operations.voters());
         }
     }
 }

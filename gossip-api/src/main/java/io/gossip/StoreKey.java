@@ -125,7 +125,7 @@ public final class StoreKey<T> {
             throw undecodable(owner, length, e.getMessage() == null ? e.toString() : e.getMessage(), e);
         }
         if (value == null) {
-            throw undecodable(owner, length, "the codec gave null", null);
+            throw undecodable(owner, length, "the codec returned null", null);
         }
         return value;
     }
@@ -134,7 +134,7 @@ public final class StoreKey<T> {
             final NodeId owner, final int length, final String reason, final Throwable cause) {
         return new CodecException(
                 "value does not decode, key=" + name + " nodeId=" + owner + " length=" + length + " reason='"
-                        + Checks.shown(reason) + "': read this key by the codec that its owner writes it with",
+                        + Checks.shown(reason) + "': read this key with the codec that its owner uses",
                 cause);
     }
 

@@ -30,10 +30,10 @@ final class TextCodec<T> implements ValueCodec<T> {
         try {
             text = write.convert(value);
         } catch (final Exception e) {
-            throw new InvalidValueException("does not turn into text, type=" + type, e);
+            throw new InvalidValueException("the value cannot be converted to text, type=" + type, e);
         }
         if (text == null) {
-            throw new InvalidValueException("does not turn into text, type=" + type + " text=null");
+            throw new InvalidValueException("the value cannot be converted to text, type=" + type + " text=null");
         }
         return text;
     }
@@ -45,7 +45,7 @@ final class TextCodec<T> implements ValueCodec<T> {
         try {
             value = read.convert(text);
         } catch (final Exception | StackOverflowError e) { // A peer can send arbitrarily nested text.
-            throw new CodecException("text is no such value, text='" + Checks.shown(text) + "'", e);
+            throw new CodecException("the text cannot be parsed, text='" + Checks.shown(text) + "'", e);
         }
         if (value == null) {
             throw new CodecException("text was read as null, text='" + Checks.shown(text) + "'");

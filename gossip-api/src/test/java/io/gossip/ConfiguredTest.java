@@ -275,7 +275,7 @@ class ConfiguredTest {
         environment.put("GOSSIP_CLUSTER_ID", value);
         assertEquals(value, configured().configuration().node().clusterId());
         assertEquals(1, doubts().size());
-        assertTrue(doubts().get(0).endsWith("the quotes are part of the value: take them off"), doubts()::toString);
+        assertTrue(doubts().get(0).endsWith("the quotes are part of the value: remove them"), doubts()::toString);
         environment.put("GOSSIP_CLUSTER_ID", "shop");
         environment.put("GOSSIP_MEMBERS", "a, " + value);
         assertEquals(1, doubts().size(), "each of a list");
@@ -290,11 +290,11 @@ class ConfiguredTest {
 
     @ParameterizedTest
     @CsvSource({
-        "GOSSIP_VOTERS, a;b;c, that is one name: put commas between several",
-        "GOSSIP_VOTERS, a b c, that is one name: put commas between several",
+        "GOSSIP_VOTERS, a;b;c, the value is read as one name: separate names with commas",
+        "GOSSIP_VOTERS, a b c, the value is read as one name: separate names with commas",
         "GOSSIP_LEAVE_TIMEOUT, 5, without a unit these are milliseconds: write 5s for seconds",
         "GOSSIP_TOLERATED_PAUSE, 10, without a unit these are milliseconds: write 10s for seconds",
-        "gossip_members, a, it is not read: write the name in capitals"
+        "gossip_members, a, it is ignored: write the name in capitals"
     })
     void shouldWarnOfWhatIsReadOtherwiseThanItWasMeant(final String name, final String value, final String reason) {
         environment.put(name, value);
@@ -328,7 +328,7 @@ class ConfiguredTest {
         assertEquals(
                 Optional.of(Path.of("C:gossipkeys")),
                 configured().operations().access().orElseThrow().keyFile());
-        assertTrue(doubts().get(0).contains("write two, or /"), doubts()::toString);
+        assertTrue(doubts().get(0).contains("write two, or use /"), doubts()::toString);
         write("gossip.keys=C\\:\\\\gossip\\\\keys".getBytes(StandardCharsets.UTF_8));
         assertEquals(List.of(), doubts());
     }

@@ -78,7 +78,7 @@ class GossiperBuilderTest {
     @Test
     void shouldRefuseSeedsThatCannotBeReached() {
         final NodeAddress portless = new NodeAddress("127.0.0.1", 0);
-        assertNames("start that one first, seed=", () -> GossipStartConfiguration.seeds(portless));
+        assertNames("then read its address, seed=", () -> GossipStartConfiguration.seeds(portless));
         assertThrows(UnsupportedOperationException.class, () -> new GossipStartConfiguration(
                         Map.of(), List.of(Samples.ADDRESS))
                 .seeds()

@@ -34,7 +34,7 @@ class OnlookerSettingsTest {
         assertEquals(MembershipMode.MANAGED, builder.configuration().node().membershipMode());
         assertTrue(builder.operations().isOnlooker());
         assertEquals(3, builder.operations().members().size());
-        assertRefused(outside("false"), "none of the members", "onlooker()", "nodeId=gateway");
+        assertRefused(outside("false"), "not among the members", "onlooker()", "nodeId=gateway");
         final String words =
                 assertThrows(InvalidValueException.class, () -> outside("yes")).getMessage();
         assertTrue(words.contains("must be true or false") && words.contains("gossip.onlooker='yes'"), words);
@@ -44,7 +44,7 @@ class OnlookerSettingsTest {
     void shouldBeRefusedAmongTheMembersAndTheVoters() {
         assertRefused(
                 Gossiper.builder().nodeId("shop-1").members("shop-[0-2]").onlooker(),
-                "an onlooker is none of the members",
+                "an onlooker cannot be a member",
                 "nodeId=shop-1 members=[shop-0, shop-1, shop-2]");
         assertRefused(
                 Gossiper.builder()
@@ -52,13 +52,15 @@ class OnlookerSettingsTest {
                         .members("shop-[0-2]")
                         .voters("shop-0", "shop-1", "gateway")
                         .onlooker(),
-                "confirms no duties",
+                "cannot be a voter",
                 "nodeId=gateway");
     }
 
     @Test
     void shouldBeRefusedInOpenMembershipWithTheReason() {
-        final String[] reason = {"older nodes would count it", "both have a quorum", "GOSSIP_MEMBERS", "OPEN"};
+        final String[] reason = {
+            "older nodes would count it", "both sides of a partition could have a quorum", "GOSSIP_MEMBERS", "OPEN"
+        };
         assertRefused(
                 Gossiper.builder().configured(Map.of("GOSSIP_NODE_ID", "gateway", "GOSSIP_ONLOOKER", "true"), Map.of()),
                 reason);

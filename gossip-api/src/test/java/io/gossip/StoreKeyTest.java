@@ -96,8 +96,8 @@ class StoreKeyTest {
         final CodecException error =
                 assertThrows(CodecException.class, () -> key.decode(Samples.B, NioBuffer.allocate(8), 1, 3));
         assertEquals(
-                "value does not decode, key=load nodeId=b length=3 reason='a 64-bit integer has 8 bytes, length=3': read this"
-                        + " key by the codec that its owner writes it with",
+                "value does not decode, key=load nodeId=b length=3 reason='a 64-bit integer has 8"
+                        + " bytes, length=3': read this key with the codec that its owner uses",
                 error.getMessage());
         assertThrows(InvalidValueException.class, () -> key.decode(Samples.B, NioBuffer.allocate(8), 1, 8));
     }

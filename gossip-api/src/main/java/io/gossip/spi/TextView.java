@@ -221,7 +221,7 @@ abstract class TextView implements MutableDirectBuffer {
         final int available = value == null ? 0 : value.length();
         if (value != null && (valueOffset < 0 || valueOffset > available)) {
             throw new IndexOutOfBoundsException(
-                    "out of the string, valueOffset=" + valueOffset + " valueLength=" + available);
+                    "offset is outside the string, valueOffset=" + valueOffset + " valueLength=" + available);
         }
         final int count = value == null ? 0 : Math.min(available - valueOffset, length);
         boundsCheck(index, count);

@@ -17,7 +17,7 @@ public final class UserCode {
     public static RuntimeException failure(final Throwable thrown) {
         return Arguments.notNull(thrown, "thrown") instanceof final RuntimeException expected
                 ? expected
-                : new GossipException("failed by an error, cause=" + thrown, thrown);
+                : new GossipException("application code threw an error, cause=" + thrown, thrown);
     }
 
     /** A sequence of steps that may call application code. */

@@ -63,7 +63,8 @@ public final class GossipTargets extends NameResolverProvider implements AutoClo
         }
         final String path = target.getPath();
         if (path == null || path.length() < 2) {
-            throw new InvalidValueException("names no service, write gossip:///billing, target=" + target);
+            throw new InvalidValueException(
+                    "the target names no service, use the form gossip:///billing, target=" + target);
         }
         final String service = path.substring(1);
         // Rejects an invalid name now instead of at the first call.

@@ -49,12 +49,12 @@ final class NodeServer implements HttpProvider.Server {
         try {
             final InetSocketAddress resolved = new InetSocketAddress(bind.host(), bind.port());
             if (resolved.isUnresolved()) {
-                throw new GossipException("cannot answer over HTTP, no such host, http=" + bind);
+                throw new GossipException("cannot start the HTTP server, no such host, http=" + bind);
             }
             return HttpServer.create(resolved, 0);
         } catch (final IOException e) {
             throw new GossipException(
-                    "cannot answer over HTTP, choose a free port of this machine, http=" + bind + " cause="
+                    "cannot start the HTTP server, choose a free port of this machine, http=" + bind + " cause="
                             + e.getMessage(),
                     e);
         }

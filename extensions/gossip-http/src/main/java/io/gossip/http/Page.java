@@ -42,7 +42,7 @@ final class Page {
             final byte[] digest = MessageDigest.getInstance("SHA-256").digest(content);
             return "'sha256-" + Base64.getEncoder().encodeToString(digest) + '\'';
         } catch (final NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has it", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

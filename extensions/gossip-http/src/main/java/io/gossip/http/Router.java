@@ -31,10 +31,10 @@ final class Router {
 
     Response to(final Request request) {
         if (!request.isAllowed()) {
-            return Response.plain(FORBIDDEN, "only for this machine: ask for localhost, not for another name");
+            return Response.plain(FORBIDDEN, "this server accepts only local requests: use localhost as the host name");
         }
         if (!METHODS.contains(request.method())) {
-            return Response.plain(WRONG_METHOD, "only to be read, by GET").with("Allow", "GET, HEAD");
+            return Response.plain(WRONG_METHOD, "method not allowed: use GET").with("Allow", "GET, HEAD");
         }
         try {
             return read(request);
@@ -52,7 +52,10 @@ final class Router {
             case "/live" -> probe(NodeHealth::live);
             case "/ready" -> probe(NodeHealth::ready);
             case "/metrics" -> Response.of(Response.OK, MetricsText.TYPE, metrics.text());
-            default -> Response.plain(NOT_FOUND, "there are /, /cluster.json, /live, /metrics, /ready and /views.json");
+            default ->
+                Response.plain(
+                        NOT_FOUND,
+                        "not found: the paths are /, /cluster.json, /live, /metrics, /ready and /views.json");
         };
     }
 

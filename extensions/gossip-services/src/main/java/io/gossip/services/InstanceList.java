@@ -121,7 +121,7 @@ record InstanceList(List<Instance> live, List<Instance> listed, List<Instance> c
                     ? member.address().map(NodeAddress::host).orElse("")
                     : record.host();
             if (!Names.isHost(host)) {
-                throw new InvalidValueException("no host for a URI");
+                throw new InvalidValueException("the host is not valid in a URI");
             }
             return new NodeAddress(host, record.port());
         }

@@ -88,7 +88,7 @@ final class BoundSettings {
         if (found.stream().noneMatch(property -> property.getName().equals(name))) {
             throw new InvalidValueException("no such setting, " + name + " from='"
                     + place(source.getConfigurationProperty(name)) + "' known=" + GossipProperties.names()
-                    + "; a GossiperCustomizer sets all others");
+                    + "; use a GossiperCustomizer for other settings");
         }
     }
 
@@ -149,7 +149,8 @@ final class BoundSettings {
             final String setting = property.getName() + " from='" + place(property) + "'";
             if (value.contains(KEY)) {
                 throw new InvalidValueException(
-                        "a key has no place here: put it into a file, and name that by gossip.keys, " + setting);
+                        "a setting must not contain a key: store it in a file, and set the file's path in"
+                                + " gossip.keys, " + setting);
             }
             final String doubt = doubtOrNull(property.getName(), value);
             if (doubt != null) {

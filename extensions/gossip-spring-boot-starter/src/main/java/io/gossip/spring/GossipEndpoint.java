@@ -36,7 +36,7 @@ final class GossipEndpoint {
     WebEndpointResponse<Map<String, Object>> forget(@Selector final String member) {
         return nodes.size() == 1
                 ? forget(nodes.values().iterator().next(), member)
-                : refused("this application has several nodes, put one of them before the member, as in "
+                : refused("this application has several nodes, put a node's bean name before the member, as in "
                         + nodes.keySet().iterator().next() + "/" + member + ", nodes=" + nodes.keySet());
     }
 

@@ -10,7 +10,7 @@ final class GossipFailureAnalyzer extends AbstractFailureAnalyzer<GossipExceptio
     protected FailureAnalysis analyze(final Throwable rootFailure, final GossipException cause) {
         return new FailureAnalysis(
                 "gossip cannot start: " + cause.getMessage(),
-                "Correct the setting that is named: a property, an environment variable, or what a GossiperCustomizer sets.",
+                "Correct the setting named above in the properties, the environment or a" + " GossiperCustomizer.",
                 cause);
     }
 }

@@ -67,7 +67,8 @@ record GossipProperties(
         set(forgetFailedAfter, builder::forgetFailedAfter);
         if (isSet(keys) && isSet(keyFile)) {
             throw new InvalidValueException(
-                    "two names of one setting: remove gossip.keys, keys=" + keys + " key-file=" + keyFile);
+                    "gossip.keys and gossip.key-file are the same setting: remove gossip.keys, keys=" + keys
+                            + " key-file=" + keyFile);
         }
         Stream.of(keys, keyFile).filter(GossipProperties::isSet).forEach(builder::keyFile);
         set(toleratedPause, builder::toleratedPause);

@@ -166,7 +166,8 @@ class GossipAutoConfigurationTest {
         }
         final Throwable error = assertThrows(
                 RuntimeException.class, () -> run(Plain.class, "gossip.keys=" + file, "gossip.key-file=" + file));
-        assertTrue(rootOf(error).getMessage().startsWith("two names of one setting"), error::toString);
+        assertTrue(
+                rootOf(error).getMessage().startsWith("gossip.keys and gossip.key-file are the same"), error::toString);
     }
 
     @Test

@@ -17,7 +17,8 @@ import java.util.Optional;
 /** Resolves and validates the address to which a node binds. */
 public final class BindAddress {
     /** The remedy if the node is bound to one address family and its peers use the other. */
-    public static final String FOR_BOTH_FAMILIES = "set bind to [::] and the same port, which is for IPv4 and IPv6";
+    public static final String FOR_BOTH_FAMILIES =
+            "set bind to [::] and the same port, which accepts both IPv4 and IPv6";
 
     /** The remedy if the address is in use. */
     public static final String FOR_ONE_IN_USE = "end the process that listens there, or choose another port";
@@ -137,11 +138,11 @@ public final class BindAddress {
     public static void checkAdvertised(final NodeAddress bind, final Optional<NodeAddress> advertise) {
         if (Arguments.notNull(advertise, "advertise").isPresent()) {
             if (isWildcard(advertise.get())) {
-                throw new InvalidValueException("nobody can send to all addresses, advertise=" + advertise.get());
+                throw new InvalidValueException(
+                        "a wildcard address cannot be advertised, advertise=" + advertise.get());
             }
         } else if (isWildcard(Arguments.notNull(bind, "bind"))) {
-            throw new InvalidValueException(
-                    "bound to all addresses, an advertise address is needed to tell others one of them, bind=" + bind);
+            throw new InvalidValueException("bound to all addresses, so an advertise address is needed, bind=" + bind);
         }
     }
 

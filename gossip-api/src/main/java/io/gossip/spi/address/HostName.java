@@ -24,8 +24,8 @@ public final class HostName {
             return InetAddress.getLocalHost().getHostName();
         } catch (final UnknownHostException e) {
             throw new InvalidValueException(
-                    "no node id is set, and the host name, which would take its place, cannot be found: set GOSSIP_NODE_ID,"
-                            + " nodeId=null",
+                    "no node id is set, and the host name, which is the default, cannot be found: set"
+                            + " GOSSIP_NODE_ID, nodeId=null",
                     e);
         }
     }

@@ -17,7 +17,7 @@ public final class WrittenValue {
         for (final String part : value.split(",", -1)) {
             final String bare = TextFile.strip(part);
             if (!bare.isEmpty() && (isQuote(bare.charAt(0)) || isQuote(bare.charAt(bare.length() - 1)))) {
-                return "the quotes are part of the value: take them off";
+                return "the quotes are part of the value: remove them";
             }
         }
         return null;
@@ -28,7 +28,7 @@ public final class WrittenValue {
         final String doubt = doubtOrNull(value);
         final boolean isOne = value.indexOf(',') < 0;
         return doubt == null && isOne && value.chars().anyMatch(c -> c == ';' || Character.isWhitespace(c))
-                ? "that is one name: put commas between several"
+                ? "the value is read as one name: separate names with commas"
                 : doubt;
     }
 

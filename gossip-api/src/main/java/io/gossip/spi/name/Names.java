@@ -29,10 +29,10 @@ public final class Names {
      */
     public static String checked(final String value, final String name) {
         if (!isValid(Arguments.notNull(value, name))) {
-            throw new InvalidValueException(
-                    "must have at most " + MAX_LENGTH + " characters, all of them visible and none a blank, " + name
-                            + "='" + PlainText.of(value.substring(0, Math.min(SHOWN, value.length()))) + "' length="
-                            + value.length());
+            throw new InvalidValueException("must have at most " + MAX_LENGTH
+                    + " characters, with no whitespace or invisible characters, " + name
+                    + "='" + PlainText.of(value.substring(0, Math.min(SHOWN, value.length()))) + "' length="
+                    + value.length());
         }
         return value;
     }

@@ -38,7 +38,7 @@ public record ServiceRecord(
     public ServiceRecord {
         Arguments.inRange(port, 1, NodeAddress.MAX_PORT, "port");
         if (!Names.isHost(Names.checked(host, "host"))) {
-            throw new InvalidValueException("no name or address of a machine, host='" + host + "'");
+            throw new InvalidValueException("not a host name or IP address, host='" + host + "'");
         }
         Names.checked(zone, "zone");
         Names.checked(version, "version");
