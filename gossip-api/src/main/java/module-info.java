@@ -21,10 +21,15 @@ module io.gossip.api {
             io.gossip.core,
             io.gossip.http,
             io.gossip.services;
+    exports io.gossip.spi.service to
+            io.gossip.services;
 
     uses io.gossip.spi.GossiperProvider;
     uses io.gossip.spi.ModuleReporter;
     uses io.gossip.spi.SeedSourceProvider;
+
+    provides io.gossip.spi.ModuleReporter with
+            io.gossip.spi.service.ServiceReporter;
 
     // Says how records are written as JSON. The JVM passes over annotations that are not there.
     requires static com.fasterxml.jackson.annotation;

@@ -4,7 +4,4 @@ module io.gossip.services {
     requires static org.jspecify;
 
     exports io.gossip.services;
-
-    provides io.gossip.spi.ModuleReporter with
-            io.gossip.services.record.ServiceReporter;
 }

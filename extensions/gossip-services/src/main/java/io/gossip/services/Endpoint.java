@@ -1,8 +1,8 @@
 package io.gossip.services;
 
 import io.gossip.InvalidValueException;
-import io.gossip.services.record.ServiceOffer;
-import io.gossip.services.record.ServiceRecord;
+import io.gossip.spi.service.ServiceOffer;
+import io.gossip.spi.service.ServiceRecord;
 import java.util.HashMap;
 import java.util.Map;
 

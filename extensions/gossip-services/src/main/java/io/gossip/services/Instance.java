@@ -2,7 +2,7 @@ package io.gossip.services;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
-import io.gossip.services.record.ServiceOffer;
+import io.gossip.spi.service.ServiceOffer;
 import java.net.URI;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.gossip.services;
 
 import io.gossip.NodeId;
-import io.gossip.services.record.PlaceRecord;
+import io.gossip.spi.service.PlaceRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

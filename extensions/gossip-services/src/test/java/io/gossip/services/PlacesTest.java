@@ -8,7 +8,7 @@ import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
-import io.gossip.services.record.PlaceRecord;
+import io.gossip.spi.service.PlaceRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

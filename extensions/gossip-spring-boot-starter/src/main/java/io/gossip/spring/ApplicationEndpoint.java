@@ -3,7 +3,7 @@ package io.gossip.spring;
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.services.Endpoint;
-import io.gossip.services.record.ServiceRecord;
+import io.gossip.spi.service.ServiceRecord;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;

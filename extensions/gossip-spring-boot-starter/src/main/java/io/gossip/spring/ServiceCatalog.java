@@ -9,7 +9,7 @@ import io.gossip.QuorumStatus;
 import io.gossip.Subscription;
 import io.gossip.services.Instance;
 import io.gossip.services.Services;
-import io.gossip.services.record.ServiceRecord;
+import io.gossip.spi.service.ServiceRecord;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.gossip.services.record;
+package io.gossip.spi.service;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

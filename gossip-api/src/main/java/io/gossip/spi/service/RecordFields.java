@@ -1,4 +1,4 @@
-package io.gossip.services.record;
+package io.gossip.spi.service;
 
 import io.gossip.spi.name.Names;
 import java.util.Arrays;
