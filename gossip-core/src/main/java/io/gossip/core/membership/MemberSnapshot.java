@@ -58,13 +58,8 @@ public final class MemberSnapshot {
         return this;
     }
 
-    /** @return the same, with what it says of its own status */
-    public MemberSnapshot reporting(final NodeStatus status) {
-        return reporting(status, schemaVersion());
-    }
-
     /** @return the same, with what it says of its own status in messages of that schema version */
-    MemberSnapshot reporting(final NodeStatus status, final int schemaVersion) {
+    public MemberSnapshot reporting(final NodeStatus status, final int schemaVersion) {
         return standing(
                 Standing.of(state(), status, schemaVersion, standing.isWrittenOff(), isFailureUnconfirmed(), link()));
     }

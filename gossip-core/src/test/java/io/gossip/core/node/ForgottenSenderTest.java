@@ -100,7 +100,7 @@ class ForgottenSenderTest {
         }
         assertEquals(0, removals());
         say(1, packet -> {
-            packet.tryPing(5, Cluster.hash(0), TRUE, 0, 0, NodeStatus.UP);
+            packet.tryPing(5, Cluster.hash(0), TRUE, 0, 0, NodeStatus.UP.code());
             ack(packet, 1);
         });
         assertEquals(1, removals());
@@ -118,7 +118,7 @@ class ForgottenSenderTest {
         say(1, packet -> {
             ack(packet, 1);
             packet.tryMember(Cluster.claim(MemberState.ALIVE, 1, TRUE));
-            packet.tryPing(5, Cluster.hash(0), Cluster.inc(Cluster.FIRST_COUNTER, 3), 0, 0, NodeStatus.UP);
+            packet.tryPing(5, Cluster.hash(0), Cluster.inc(Cluster.FIRST_COUNTER, 3), 0, 0, NodeStatus.UP.code());
         });
         assertEquals(
                 Cluster.inc(Cluster.FIRST_COUNTER, 3),

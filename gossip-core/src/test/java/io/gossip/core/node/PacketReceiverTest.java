@@ -64,7 +64,7 @@ class PacketReceiverTest {
     }
 
     private List<Sent> ping(final Incarnation incarnation, final NodeStatus status) {
-        other.outbox.packet().tryPing(5, Cluster.hash(0), incarnation, 0, 0, status);
+        other.outbox.packet().tryPing(5, Cluster.hash(0), incarnation, 0, 0, status.code());
         return say(Lane.BEST_EFFORT);
     }
 
@@ -97,7 +97,7 @@ class PacketReceiverTest {
         final Incarnation accused =
                 Packets.all(ping(FIRST), Heard.Ack.class).get(0).own();
         other.outbox.packet().tryMember(Cluster.claim(MemberState.SUSPECT, 0, accused, Cluster.hash(1), false));
-        other.outbox.current().tryPing(6, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP);
+        other.outbox.current().tryPing(6, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP.code());
         final Heard.Ack ack = Packets.all(say(Lane.BEST_EFFORT), Heard.Ack.class).stream()
                 .filter(answer -> answer.sequence() == 6)
                 .findFirst()
@@ -280,7 +280,7 @@ class PacketReceiverTest {
         join(FIRST);
         final NodeAddress next = NodeAddress.parse("10.9.9.9:7946");
         final Incarnation moved = Cluster.inc(Cluster.FIRST_COUNTER, 1);
-        other.outbox.packet().tryPing(5, Cluster.hash(0), moved, 0, 0, NodeStatus.UP);
+        other.outbox.packet().tryPing(5, Cluster.hash(0), moved, 0, 0, NodeStatus.UP.code());
         other.outbox.send(Lane.BEST_EFFORT, Cluster.address(0));
         final Sent ping = other.transport.take().get(0);
         own.transport.arrive(new Sent(ping.lane(), next, ping.destination(), ping.bytes()));
@@ -299,7 +299,7 @@ class PacketReceiverTest {
         join(FIRST);
         claim(MemberState.DEAD, 1, FIRST);
         for (int i = 0; i < 100; i++) {
-            other.outbox.packet().tryPing(i, 99, FIRST, 0, 0, NodeStatus.UP);
+            other.outbox.packet().tryPing(i, 99, FIRST, 0, 0, NodeStatus.UP.code());
             other.outbox.send(Lane.BEST_EFFORT, Cluster.address(0));
         }
         other.transport.take().forEach(own.transport::arrive);
@@ -352,7 +352,7 @@ class PacketReceiverTest {
     /** A ping in a packet of at least two parts. */
     private List<Sent> pingInParts() {
         final PacketEncoder packet = other.outbox.bulk(other.outbox.maxFragmentedLength());
-        packet.tryPing(9, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP);
+        packet.tryPing(9, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP.code());
         packet.limit(2_000);
         while (packet.tryMember(Cluster.claim(MemberState.ALIVE, 1, FIRST, 0, false))) {}
         other.outbox.sendFragments(1, Cluster.address(0), packet.buffer(), packet.end());
@@ -387,7 +387,7 @@ class PacketReceiverTest {
     @Test
     void shouldPassOverPartsThatComeInParts() {
         join(FIRST);
-        other.outbox.packet().tryPing(9, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP);
+        other.outbox.packet().tryPing(9, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP.code());
         other.outbox.send(Lane.BEST_EFFORT, Cluster.address(0));
         final Sent once = wrapped(other.transport.take().get(0));
         assertEquals(

@@ -81,7 +81,7 @@ class RepeatedItemsTest {
     static Stream<Arguments> items() {
         final JoinRequest join = new JoinRequest(1, Cluster.id(1), Cluster.address(1), FIRST, 0, "orders", "v1");
         return Stream.of(
-                item("ping", (packet, i) -> packet.tryPing(i, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP)),
+                item("ping", (packet, i) -> packet.tryPing(i, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP.code())),
                 item("ping request", (packet, i) -> packet.tryPingRequest(i, Cluster.hash(2), 1_000)),
                 item("join", (packet, i) -> packet.tryJoin(join)),
                 item("table request", (packet, i) -> packet.trySync(true, 0)),

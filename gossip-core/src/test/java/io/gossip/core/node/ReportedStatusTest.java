@@ -46,7 +46,7 @@ class ReportedStatusTest {
     }
 
     private List<Sent> ping(final Incarnation incarnation, final NodeStatus status) {
-        other.outbox.packet().tryPing(5, Cluster.hash(0), incarnation, 0, 0, status);
+        other.outbox.packet().tryPing(5, Cluster.hash(0), incarnation, 0, 0, status.code());
         return say(other);
     }
 
@@ -171,9 +171,9 @@ class ReportedStatusTest {
         join(1, FIRST);
         join(2, FIRST);
         claim(MemberState.DEAD, FIRST);
-        other.outbox.packet().tryPing(5, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP);
+        other.outbox.packet().tryPing(5, Cluster.hash(0), FIRST, 0, 0, NodeStatus.UP.code());
         other.outbox.current().tryMember(Cluster.claim(MemberState.GONE, 1, FIRST));
-        other.outbox.current().tryPing(6, Cluster.hash(0), FIRST, 0, 0, NodeStatus.NOT_IN_QUORUM);
+        other.outbox.current().tryPing(6, Cluster.hash(0), FIRST, 0, 0, NodeStatus.NOT_IN_QUORUM.code());
         say(other);
         assertEquals(
                 List.of(Cluster.id(0), Cluster.id(2)),

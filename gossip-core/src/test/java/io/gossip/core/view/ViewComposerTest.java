@@ -49,7 +49,7 @@ class ViewComposerTest {
         final MemberClaim claim = new MemberClaim(
                 state, Cluster.id(n), Cluster.hash(n), Cluster.address(n + 100), Cluster.inc(5, 1), 0, false);
         final MemberSnapshot member = MemberSnapshot.first(claim, state, n)
-                .reporting(NodeStatus.NOT_IN_QUORUM)
+                .reporting(NodeStatus.NOT_IN_QUORUM, 0)
                 .linkedBy(LINK);
         member.begin(GONE.toEpochMilli());
         known.put(member.id(), member);

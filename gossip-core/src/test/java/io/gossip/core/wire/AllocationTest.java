@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /** What an idle or busy cluster sends all the time costs no garbage, as measured by the JVM itself. */
 class AllocationTest {
+    private static final int[] TOKENS = {7};
     private static final int WARM_UP = 5_000;
     private static final int MEASURED = 10_000;
     private static final int MAX_ROUNDS = 12;
@@ -74,7 +75,7 @@ class AllocationTest {
 
     private int encode(final int sequence) {
         encoder.begin(Samples.LIMIT);
-        encoder.tryPing(sequence, 1, Samples.LIFE, 2, 3, NodeStatus.UP);
+        encoder.tryPing(sequence, 1, Samples.LIFE, 2, 3, NodeStatus.UP.code());
         encoder.tryAck(sequence, Samples.LIFE, 2, 3, NodeStatus.UP);
         encoder.tryPingRequest(sequence, 1, 2);
         encoder.tryNack(sequence);
@@ -92,7 +93,7 @@ class AllocationTest {
         encoder.tryRumorId(1, 2, 3);
         encoder.endRumorIds();
         encoder.tryShare(0, -1, 7);
-        encoder.tryTaken(7);
+        encoder.tryTaken(TOKENS, 1);
         return encoder.end();
     }
 

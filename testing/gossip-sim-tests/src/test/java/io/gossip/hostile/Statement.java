@@ -79,7 +79,7 @@ record Statement(Kind kind, NodeId about, Life life, MemberState state, int time
         switch (kind) {
             case CLAIM -> packet.tryMember(new MemberClaim(state, about, hash, address, inc, 0, false));
             case ACK -> packet.tryAck(time, inc, 1, time, NodeStatus.UP);
-            case PING -> packet.tryPing(time, HASH.of(Wiretap.VICTIM), inc, 1, time, NodeStatus.UP);
+            case PING -> packet.tryPing(time, HASH.of(Wiretap.VICTIM), inc, 1, time, NodeStatus.UP.code());
             case PING_REQUEST -> packet.tryPingRequest(time, hash, 1_000);
             case NACK -> packet.tryNack(time);
             case JOIN -> packet.tryJoin(new JoinRequest(time, about, address, inc, 1, "default", "v1"));

@@ -88,7 +88,7 @@ class HostilePacketSimulation {
                             new Incarnation(cluster.node("n0").node().generation(), 0),
                             0,
                             0,
-                            NodeStatus.UP));
+                            NodeStatus.UP.code()));
         }
         cluster.run(Duration.ofMillis(3));
         final int acks = socket.poll(

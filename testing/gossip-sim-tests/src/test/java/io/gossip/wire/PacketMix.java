@@ -64,7 +64,8 @@ final class PacketMix {
     private void add(final int kind) {
         switch (kind) {
             case 1 ->
-                encoder.tryPing(random.nextInt(), random.nextLong(), life(), version(), random.nextLong(), status());
+                encoder.tryPing(
+                        random.nextInt(), random.nextLong(), life(), version(), random.nextLong(), status().code());
             case 2 -> encoder.tryAck(random.nextInt(), life(), version(), random.nextLong(), status());
             case 3 -> encoder.tryPingRequest(random.nextInt(), random.nextLong(), random.nextInt(1_000_000));
             case 4 -> encoder.tryNack(random.nextInt());
@@ -80,7 +81,7 @@ final class PacketMix {
             case 11 -> addRumorIds();
             case 12 -> addSketch();
             case 13 -> encoder.tryShare(random.nextLong(), random.nextLong(), random.nextInt());
-            case 14 -> encoder.tryTaken(random.nextInt());
+            case 14 -> encoder.tryTaken(new int[] {random.nextInt()}, 1);
             // Template 16: the one between is reserved.
             case 15 -> encoder.tryPart(random.nextInt(), 2, 3, encoder.buffer(), 0, random.nextInt(20));
             default -> throw new AssertionError("no such kind=" + kind);
