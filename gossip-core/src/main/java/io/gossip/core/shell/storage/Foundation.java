@@ -121,8 +121,8 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
             return wanted;
         }
         if (last == Long.MAX_VALUE) {
-            throw new JournalException(
-                    "no counter is left after the journal's, counter=" + last + " durableDirectory=" + directory);
+            throw new JournalException("the journal's generation counter is exhausted, counter=" + last
+                    + " durableDirectory=" + directory);
         }
         return last == 0 ? surroundings.generationCounterNow() : last + 1;
     }
