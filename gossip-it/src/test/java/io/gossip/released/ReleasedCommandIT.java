@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -37,6 +37,11 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /** The command of each release and this one on one machine: each talks to the others' agents, and all agents are one cluster. */
 @Timeout(600)
 class ReleasedCommandIT {
+    private static final ConditionFactory WAIT = Awaitility.await()
+            .pollInSameThread()
+            .pollInterval(5, TimeUnit.MILLISECONDS)
+            .atMost(10, TimeUnit.MINUTES);
+
     /** Have keys, events and questions. */
     private static final Set<Release> SINCE_SECOND = EnumSet.complementOf(EnumSet.of(Release.FIRST));
 
@@ -105,9 +110,9 @@ class ReleasedCommandIT {
             }
             agents.values().forEach(agent -> agent.await("\"started\""));
             final BuiltCommand command = BuiltCommand.present(folder);
-            await(() -> isComplete(command, PresentAgent.ID));
+            WAIT.until(() -> isComplete(command, PresentAgent.ID));
             for (final Release release : Release.values()) {
-                await(() -> isComplete(command, release.commit()));
+                WAIT.until(() -> isComplete(command, release.commit()));
             }
             for (final Release release : Release.values()) {
                 final BuiltCommand released = BuiltCommand.of(ReleasedBuild.findOrSkip(release), folder);
@@ -119,10 +124,10 @@ class ReleasedCommandIT {
                             SINCE_SECOND.stream().map(Release::commit), Stream.of(PresentAgent.ID))
                     .sorted()
                     .toList();
-            await(() -> talking.stream().allMatch(to -> talking.stream().allMatch(from -> hasHeard(to, from))));
+            WAIT.until(() -> talking.stream().allMatch(to -> talking.stream().allMatch(from -> hasHeard(to, from))));
             // They seal what they send each other.
             final String holders = "\"holders\":[\"" + String.join("\",\"", talking) + "\"]";
-            await(() -> command.run("keys --json --agent present").out().contains(holders));
+            WAIT.until(() -> command.run("keys --json --agent present").out().contains(holders));
             knowsWhatTheFirstCannot(command);
             forgets(command, agents.get(Release.FIRST));
         }
@@ -162,7 +167,7 @@ class ReleasedCommandIT {
         assertEquals(
                 refused.err().replace("FORGET", "PUBLISH"),
                 command.run("publish news hello" + toFirst).err());
-        await(() -> members(command, PresentAgent.ID).stream()
+        WAIT.until(() -> members(command, PresentAgent.ID).stream()
                 .anyMatch(member -> member.get("node").textValue().equals(Release.FIRST.commit())
                         && member.get("wireVersion").asInt(-1) == 0));
     }
@@ -173,7 +178,7 @@ class ReleasedCommandIT {
         assertEquals(1, early.exitCode());
         assertTrue(early.err().contains("nodeId=" + Release.FIRST + " status=UP"), early::err);
         first.kill();
-        await(() -> command.run(forget).exitCode() == 0);
+        WAIT.until(() -> command.run(forget).exitCode() == 0);
         assertTrue(command.run("members --agent present").out().contains("DOWN (left)"));
         assertEquals(1, command.run("forget nobody --agent present").exitCode());
     }
@@ -194,12 +199,5 @@ class ReleasedCommandIT {
         return members.size() == 1 + Release.values().length
                 && members.stream()
                         .allMatch(member -> member.get("status").textValue().equals("UP"));
-    }
-
-    private static void await(final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertFalse(Thread.interrupted(), "not in time");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
     }
 }

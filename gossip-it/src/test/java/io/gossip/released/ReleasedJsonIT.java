@@ -1,7 +1,6 @@
 package io.gossip.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.gossip.ClusterView;
@@ -31,8 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +39,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** What commands print with {@code --json} has all fields that it had in each release. */
 @Timeout(600)
 class ReleasedJsonIT {
+    private static final ConditionFactory WAIT = Awaitility.await()
+            .pollInSameThread()
+            .pollInterval(5, TimeUnit.MILLISECONDS)
+            .atMost(10, TimeUnit.MINUTES);
+
     private static final String LIST = "json-fields.txt";
     private static final NodeId PEER = NodeId.of("peer");
     private static final String TO_AGENT = " --json --agent " + PresentAgent.ID;
@@ -56,7 +60,7 @@ class ReleasedJsonIT {
         try (PresentAgent agent = new PresentAgent(folder, keys, 9, "exit 3")) {
             final Thread listener = new Thread(() -> command().run("listen" + TO_AGENT, heard));
             listener.start();
-            await(() -> heard.toString().contains("listening"));
+            WAIT.until(() -> heard.toString().contains("listening"));
             try (Gossiper peer = Gossiper.builder()
                     .nodeId(PEER)
                     .clusterId(StoredData.CLUSTER)
@@ -71,10 +75,10 @@ class ReleasedJsonIT {
             }
             listener.join();
             fields.add("listen", heard.toString());
-            await(() -> command().run("members" + TO_AGENT).out().contains("\"DOWN\""));
+            WAIT.until(() -> command().run("members" + TO_AGENT).out().contains("\"DOWN\""));
             add("forget " + PEER);
             // Of a quorum that is missing from the start on: it is told when it was seen twice, a second apart.
-            await(() -> agent.printed().contains("\"health\""));
+            WAIT.until(() -> agent.printed().contains("\"health\""));
             add("leave");
             fields.add("agent", agent.end());
         }
@@ -125,8 +129,8 @@ class ReleasedJsonIT {
 
     private void addCommands() throws JsonProcessingException {
         // What was not heard of yet is null.
-        await(() -> !command().run("members" + TO_AGENT).out().contains("\"wireVersion\":null"));
-        await(() -> !command().run("keys" + TO_AGENT).out().contains("null"));
+        WAIT.until(() -> !command().run("members" + TO_AGENT).out().contains("\"wireVersion\":null"));
+        WAIT.until(() -> !command().run("keys" + TO_AGENT).out().contains("null"));
         for (final String line : List.of(
                 "members",
                 "keys",
@@ -175,12 +179,5 @@ class ReleasedJsonIT {
         final BuiltCommand.Result result = command().run("sim --scenario write,crash --nodes 5 --duration 5s --json");
         assertEquals(0, result.exitCode(), result::toString);
         fields.add("sim", result.out());
-    }
-
-    private static void await(final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertTrue(!Thread.interrupted(), "not in time");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
     }
 }

@@ -1,7 +1,6 @@
 package io.gossip.cli.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
@@ -35,8 +34,8 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -47,6 +46,11 @@ import picocli.CommandLine;
 /** The commands about messages, with agents in this process: real ones, or ones that say what the test wants. */
 @Timeout(60)
 class MessageCommandsTest {
+    private static final ConditionFactory WAIT = Awaitility.await()
+            .pollInSameThread()
+            .pollInterval(5, TimeUnit.MILLISECONDS)
+            .atMost(1, TimeUnit.MINUTES);
+
     private static final NodeId B = NodeId.of("b");
 
     @TempDir
@@ -85,16 +89,9 @@ class MessageCommandsTest {
         return new AgentProxy(directory.socketOf(NodeId.of(id)));
     }
 
-    private void await(final BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertFalse(Thread.interrupted(), () -> "not in time, printed=" + printed);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
-    }
-
     private void awaitBoth(final AgentProxy... agents) {
         for (final AgentProxy agent : agents) {
-            await(() -> agent.get("role").size() == 2);
+            WAIT.until(() -> agent.get("role").size() == 2);
         }
     }
 
@@ -133,7 +130,7 @@ class MessageCommandsTest {
         a.publish("t", "one".getBytes(StandardCharsets.UTF_8));
         a.publish("u", "$(two)".getBytes(StandardCharsets.UTF_8));
         final String failure = "\"topic\":\"u\",\"fact\":\"the command failed, exitCode=7 said='too bad'\"";
-        await(() -> printed.toString(StandardCharsets.UTF_8).contains(failure));
+        WAIT.until(() -> printed.toString(StandardCharsets.UTF_8).contains(failure));
         assertEquals("one t a 1\n$(two) u a 2\n", Files.readString(file));
         final String first =
                 printed.toString(StandardCharsets.UTF_8).lines().findFirst().orElseThrow();
@@ -174,7 +171,7 @@ class MessageCommandsTest {
         final String line = "touch " + file + "; sleep 1000";
         final AgentProxy a = start("a", new HookSettings(Optional.empty(), Map.of("t", line)));
         a.ask("t", new byte[0], Duration.ofHours(1), List.of(), answer -> !Files.exists(file));
-        await(() -> printed.toString(StandardCharsets.UTF_8).contains("the command took too long and was killed"));
+        WAIT.until(() -> printed.toString(StandardCharsets.UTF_8).contains("the command took too long and was killed"));
     }
 
     /** An agent that says that, and ends. */

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import org.awaitility.Awaitility;
 import picocli.CommandLine;
 
 /** Runs the executable jar on plain java, and ends what it started. Runs have a run-time directory of their own. */
@@ -109,11 +109,11 @@ final class Cli implements AutoCloseable {
 
     /** Waits until something holds, looked at every few milliseconds, however busy the machine is. */
     static void await(final BooleanSupplier condition) {
-        final long startNs = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(PATIENCE_S), "never came about");
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
-        }
+        Awaitility.await()
+                .pollInSameThread()
+                .pollInterval(5, TimeUnit.MILLISECONDS)
+                .atMost(PATIENCE_S, TimeUnit.SECONDS)
+                .until(condition::getAsBoolean);
     }
 
     @Override
