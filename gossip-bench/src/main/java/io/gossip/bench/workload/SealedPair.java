@@ -23,7 +23,7 @@ import org.agrona.DirectBuffer;
 public final class SealedPair {
     private static final int MAX_PACKET = 1_400;
     /** The number of round trips that completes the handshake. */
-    private static final int MEETING = 4;
+    private static final int HANDSHAKE_ROUNDS = 4;
 
     private final Wire here = new Wire(new NodeAddress("10.0.0.1", 1));
     private final Wire there = new Wire(new NodeAddress("10.0.0.2", 1));
@@ -103,7 +103,7 @@ public final class SealedPair {
         sender = open(here, keys, 1);
         receiver = open(there, keys, 2);
         seal();
-        for (int i = 0; i < MEETING; i++) {
+        for (int i = 0; i < HANDSHAKE_ROUNDS; i++) {
             carry(here, receiver);
             carry(there, sender);
         }

@@ -2,7 +2,7 @@ package io.gossip.core.finding;
 
 import java.util.concurrent.TimeUnit;
 
-/** What can be found, the worst first: a cause stands before what comes of it. A code stays from version to version. */
+/** The kinds of problem, ordered by severity and with causes before their effects. The codes are stable across releases. */
 public enum FindingCode {
     ID_IN_USE("id-in-use", "another process has this node's id", "give each process its own nodeId"),
     TOO_MANY_FILES(
@@ -37,12 +37,12 @@ public enum FindingCode {
             "nobody-answers",
             "no seed answers",
             "start a node at a seed's address, open its port for UDP and TCP, or correct the seeds"),
-    /** {@code health()} adds it, and nobody reports it. */
+    /** Derived by {@code health()}, and never stored in {@link Findings}. */
     DOMAIN_INACTIVE(
             "domain-inactive",
             "the failure domain of this node is not active",
             "activate it by updateClusterDomainsActiveMap, unless it is a standby"),
-    /** Follows from the view: {@code health()} adds it, and nobody reports it. */
+    /** Derived from the view by {@code health()}, and never stored in {@link Findings}. */
     NO_QUORUM("no-quorum", "too few members are up for a quorum", "start the missing members, or replace them"),
     ONLOOKER_COUNTS(
             "onlooker-counts",
@@ -123,7 +123,7 @@ public enum FindingCode {
             "the values of a member on this node are more than ten seconds behind their owner",
             "resolve the other problems of both nodes; otherwise check the bandwidth between them, or make the record smaller");
 
-    /** Long enough that a condition looked at now and then stays found in between. */
+    /** Long enough that a periodically checked problem stays active between checks. */
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final String text;
@@ -136,22 +136,22 @@ public enum FindingCode {
         this.remedy = remedy;
     }
 
-    /** {@return how it is written} */
+    /** {@return the code as it appears in health reports and metrics} */
     public String text() {
         return text;
     }
 
-    /** {@return what is so, without the names and numbers that a {@link Finding} has} */
+    /** {@return a general description, without the names and numbers of a {@link Finding}} */
     public String meaning() {
         return meaning;
     }
 
-    /** {@return what to do about it, where a finding knows no more} */
+    /** {@return the default remedy} */
     public String remedy() {
         return remedy;
     }
 
-    /** @return how long it stands after it was found last */
+    /** Returns how long a finding stays active after it was last reported. */
     long lastsNs() {
         return LASTS_NS;
     }

@@ -21,7 +21,7 @@ final class WriteReceiver {
     /** The length of the packet if it came on the reliable lane or in fragments, otherwise 0. */
     private int bulkLength;
 
-    /** Of the message that is being read. */
+    /** The sender of the current message. */
     private long senderHash;
 
     WriteReceiver(final NodeParts parts) {
@@ -59,7 +59,7 @@ final class WriteReceiver {
 
     private void take(final ChunkSource chunk, final boolean isBroadcast) {
         parts.reactions.way(isBroadcast ? Way.BROADCAST : chunk.isRumor() ? Way.RUMOR : Way.OTHER);
-        // Of an owner whose record was changed often enough the sender is asked for all that is left at once.
+        // Once the merge limit is reached, pull the rest of the record in one piece.
         final MergeOutcome outcome = merged.contains(chunk.ownerHash()) ? MergeOutcome.PULL : merge(chunk);
         if (bulkLength > 0 && (outcome == MergeOutcome.IGNORED || outcome == MergeOutcome.PULL) && isFromMember()) {
             parts.pulls.downloads().onDuplicate(chunk.ownerHash(), senderHash, bulkLength, nowNs);
@@ -134,7 +134,8 @@ final class WriteReceiver {
                 parts.broadcastReceiver.onWrite(
                         id.owner(), (int) id.generationTag(), (int) id.versionLow(), true, senderHash, nowNs);
             }
-            // About this node itself, too: who knows of a write that it does not will answer with it, and is outbid.
+            // This includes the local record: a peer with an unknown write of it replies with that write, which this
+            // node then outbids.
             if (parts.store.replica().visible(id.owner(), visible)
                     && isNews((int) id.generationTag(), (int) id.versionLow())) {
                 final boolean isSeen = visible.lifeTag() != KeyedHash.NO_LIFE;
@@ -149,12 +150,12 @@ final class WriteReceiver {
         }
     }
 
-    /** Of another life nobody can tell from a tag whether it is a newer one: the pull lets its receiver decide. */
+    /** Generation tags are not ordered, so the receiver of the pull decides which generation is newer. */
     private boolean isNews(final int generationTag, final int versionLow) {
         return generationTag != visible.lifeTag() || versionLow - (int) visible.frontier() > 0;
     }
 
-    /** A stranger's word, or one about this node itself, is no reason to go on asking. */
+    /** Schedules repeated pulls, unless the sender is not a member or the record is this node's own. */
     private void onNews(final long owner) {
         if (isFromMember() && owner != parts.self.hash()) {
             parts.pulls.onNews(owner, nowNs);

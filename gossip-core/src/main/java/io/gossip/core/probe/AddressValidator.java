@@ -14,52 +14,52 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Nobody becomes present before it has answered at the address it gives: a false address, or a recorded word of a node that is gone,
- * brings nobody in. Each question is a ping with a number that nobody can guess, repeated for about a second, then over the
- * reliable lane, too, and by other members. What came of it is told once, and remembered for a while. Bounded: the oldest
- * question gives way. Protocol thread only.
+ * Admits a member only after it has answered a ping at its advertised address, so that a false address or a replayed update adds no
+ * member. The ping has a random sequence number. It is retried for about a second, in the end also over the reliable lane and
+ * through other members. Failures are cached with backoff. When the table is full, the oldest entry is evicted. Protocol thread
+ * only.
  */
 public final class AddressValidator implements TimedTask {
-    /** Of two pings with otherwise the same number the one that goes to where somebody is seen, and not to where its name leads. */
+    /** Set in the sequence number of the ping that goes to the observed source rather than to the advertised host name. */
     private static final int SEEN_BIT = 1;
 
-    private static final int MAX_QUESTIONS = 1_024;
+    private static final int MAX_VALIDATIONS = 1_024;
     /** The pause after the first ping is a quarter of a probe timeout, and each is twice as long as the last. */
     private static final int FIRST_PAUSES_PER_TIMEOUT = 4;
 
     private static final int ATTEMPTS = 5;
-    /** From then on it is tried in other ways, too. */
-    private static final int FIRST_DETOUR = 3;
-    /** For so many probe timeouts nobody is asked again who was asked in vain, unless it comes itself; twice as long each time. */
-    private static final int FIRST_SILENCE_TIMEOUTS = 40;
+    /** The first attempt that also uses the reliable lane and indirect pings. */
+    private static final int FIRST_INDIRECT_ATTEMPT = 3;
+    /** The initial backoff after a failure, in probe timeouts. It doubles each time, and a join request bypasses it. */
+    private static final int FIRST_BACKOFF_TIMEOUTS = 40;
 
-    private static final int MAX_SILENCES = 5;
-    /** Probe timeouts between two pings of one that has to prove that it stays. */
+    private static final int MAX_BACKOFF_DOUBLINGS = 5;
+    /** Probe timeouts between the pings to a member on probation. */
     private static final int STEADY_TIMEOUTS = 4;
 
-    /** Hears what came of it, on the protocol thread. */
+    /** Receives the results on the protocol thread. */
     public interface Listener {
-        /** @return for how long it must go on answering before it is believed; 0 for not at all */
-        long patienceNs(PendingMember arrival, long nowNs);
+        /** Returns how long the member must keep answering before it is admitted, or 0 if one ack is enough. */
+        long patienceNs(PendingMember pending, long nowNs);
 
-        /** It lives, and answers there. */
-        void onReached(PendingMember arrival, boolean isOwnWord, long nowNs);
+        /** Called when the member has answered, directly or through another member. */
+        void onReached(PendingMember pending, boolean isDirect, long nowNs);
 
-        /** Nobody answers there; again, if it was so the last time it came. */
-        void onNotReached(PendingMember arrival, boolean isAgain, long nowNs);
+        /** Called when the member has not answered. {@code isAgain} is true if an earlier validation failed too. */
+        void onNotReached(PendingMember pending, boolean isAgain, long nowNs);
     }
 
-    private static final class Question {
-        private PendingMember arrival;
+    private static final class Validation {
+        private PendingMember pending;
         private int sequence;
         private int attempts;
-        /** How often nobody has answered so far. */
+        /** Number of failed validations. */
         private int failures;
-        /** Of the next ping; while {@link #isOver} when it may be asked again. */
+        /** The time of the next ping or, if {@link #isOver}, the end of the backoff. */
         private long nextNs;
 
         private boolean isOver;
-        /** Since when it has answered each time; {@link TimedTask#NEVER} when it has not. */
+        /** The start of the current series of acks, or {@link TimedTask#NEVER}. */
         private long steadyFromNs = NEVER;
     }
 
@@ -67,22 +67,22 @@ public final class AddressValidator implements TimedTask {
     private final RandomGenerator random;
     private final long timeoutNs;
     private final int relays;
-    private final int maxQuestions;
+    private final int capacity;
     private final Listener listener;
     private final PortTracker ports;
-    private final Map<Long, Question> questions = new LinkedHashMap<>();
-    /** When the next ping is due, unless a question has changed since: each duty cycle asks for it. */
+    private final Map<Long, Validation> validations = new LinkedHashMap<>();
+    /** Caches the deadline, which every duty cycle reads. */
     private long earliestNs = NEVER;
 
     private boolean isEarliestKnown = true;
 
     /**
-     * @param parts the rest of the node this works with
-     * @param random draws the numbers
-     * @param intervals longest probe timeout, and how many members are asked for help
-     * @param ports probes the port of each node that is verified
-     * @param maxMembers how many there may be, and so be asked at once at the most
-     * @param listener hears what came of it
+     * Creates a validator.
+     *
+     * @param random generates the sequence numbers
+     * @param intervals supplies the probe timeout and the number of indirect pings
+     * @param ports probes the port of each validated node
+     * @param maxMembers bounds the number of concurrent validations
      */
     public AddressValidator(
             final ProbeParts parts,
@@ -96,15 +96,11 @@ public final class AddressValidator implements TimedTask {
         this.timeoutNs = intervals.probeTimeoutNs();
         this.relays = intervals.indirectProbes();
         this.ports = ports;
-        this.maxQuestions = Math.min(MAX_QUESTIONS, maxMembers);
+        this.capacity = Math.min(MAX_VALIDATIONS, maxMembers);
         this.listener = listener;
     }
 
-    /**
-     * Asks whether somebody is where it was, once.
-     *
-     * @return the number of the ping
-     */
+    /** Sends one ping to a member's former address and returns its sequence number. */
     public int seek(final long hash, final NodeAddress address) {
         final int sequence = nextSequence();
         parts.ownWord().tryPing(parts.outbox().packet(), sequence, hash);
@@ -116,149 +112,149 @@ public final class AddressValidator implements TimedTask {
         return PingKind.ARRIVAL.number(random.nextInt()) & ~SEEN_BIT;
     }
 
-    /** Asks at the address given, unless that is under way, or was in vain a moment ago. */
-    public void ask(final PendingMember arrival, final long nowNs) {
-        final long hash = arrival.claim().idHash();
-        Question question = questions.get(hash);
-        if (question != null && !question.arrival.isSameAs(arrival)) {
-            // What was asked in vain may have been said by anybody: it shuts out nobody who is really there.
-            if (!question.isOver
-                    && arrival.claim()
+    /** Starts a validation, unless the same one is in progress or has recently failed. */
+    public void ask(final PendingMember pending, final long nowNs) {
+        final long hash = pending.claim().idHash();
+        Validation validation = validations.get(hash);
+        if (validation != null && !validation.pending.isSameAs(pending)) {
+            // A failed claim may have been forged, so only one in progress takes precedence over an older incarnation.
+            if (!validation.isOver
+                    && pending.claim()
                                     .incarnation()
-                                    .compareTo(question.arrival.claim().incarnation())
+                                    .compareTo(validation.pending.claim().incarnation())
                             < 0) {
                 return;
             }
-            // Another life, or another place: what was asked before does not matter any more.
-            questions.remove(hash);
+            // A different generation or address supersedes the earlier validation.
+            validations.remove(hash);
             isEarliestKnown = false;
-            question = null;
+            validation = null;
         }
-        if (question == null) {
+        if (validation == null) {
             makeRoom();
-            question = new Question();
-            question.arrival = arrival;
-            questions.put(hash, question);
-            begin(question, nowNs);
+            validation = new Validation();
+            validation.pending = pending;
+            validations.put(hash, validation);
+            begin(validation, nowNs);
         } else {
-            question.arrival = question.arrival.with(arrival);
-            if (question.isOver && (arrival.join().isPresent() || question.nextNs <= nowNs)) {
-                begin(question, nowNs);
+            validation.pending = validation.pending.with(pending);
+            if (validation.isOver && (pending.join().isPresent() || validation.nextNs <= nowNs)) {
+                begin(validation, nowNs);
             }
         }
     }
 
     private void makeRoom() {
-        if (questions.size() == maxQuestions) {
-            questions.remove(questions.keySet().iterator().next());
+        if (validations.size() == capacity) {
+            validations.remove(validations.keySet().iterator().next());
             isEarliestKnown = false;
         }
     }
 
-    private void begin(final Question question, final long nowNs) {
-        question.isOver = false;
-        question.attempts = 0;
-        question.sequence = nextSequence();
-        ports.onArrival(question.arrival.claim().address());
-        ping(question, nowNs);
+    private void begin(final Validation validation, final long nowNs) {
+        validation.isOver = false;
+        validation.attempts = 0;
+        validation.sequence = nextSequence();
+        ports.onArrival(validation.pending.claim().address());
+        ping(validation, nowNs);
     }
 
-    private void ping(final Question question, final long nowNs) {
+    private void ping(final Validation validation, final long nowNs) {
         isEarliestKnown = false;
         final long pauseNs = timeoutNs / FIRST_PAUSES_PER_TIMEOUT;
-        if (!isAllowed(question)) {
-            // All that wait are due at the same moment: in a crowd each would have the others looked through.
-            question.nextNs = nowNs + pauseNs - Math.floorMod(nowNs, pauseNs);
+        if (!isAllowed(validation)) {
+            // Align the retries, so that one scan of the table serves all of them.
+            validation.nextNs = nowNs + pauseNs - Math.floorMod(nowNs, pauseNs);
             return;
         }
-        question.nextNs = nowNs + (pauseNs << question.attempts);
-        question.attempts++;
-        final long target = question.arrival.claim().idHash();
-        final NodeAddress address = question.arrival.claim().address();
-        parts.ownWord().tryPing(parts.outbox().packet(), question.sequence, target);
-        send(question, address);
-        final NodeAddress seenAt = question.arrival.seenAt();
+        validation.nextNs = nowNs + (pauseNs << validation.attempts);
+        validation.attempts++;
+        final long target = validation.pending.claim().idHash();
+        final NodeAddress address = validation.pending.claim().address();
+        parts.ownWord().tryPing(parts.outbox().packet(), validation.sequence, target);
+        send(validation, address);
+        final NodeAddress seenAt = validation.pending.seenAt();
         if (!seenAt.equals(address) && parts.outbox().destinations().isElsewhere(address, seenAt)) {
-            parts.ownWord().tryPing(parts.outbox().packet(), question.sequence | SEEN_BIT, target);
-            send(question, seenAt);
+            parts.ownWord().tryPing(parts.outbox().packet(), validation.sequence | SEEN_BIT, target);
+            send(validation, seenAt);
         }
-        if (question.attempts >= FIRST_DETOUR) {
-            pingReliably(question, address);
-            askOthers(question);
+        if (validation.attempts >= FIRST_INDIRECT_ATTEMPT) {
+            pingReliably(validation, address);
+            pingIndirectly(validation);
         }
     }
 
-    /** Who comes itself is asked at the strangers' expense. Those of whom others speak can wait while there is more to say. */
-    private boolean isAllowed(final Question question) {
-        return question.arrival.join().isPresent()
+    /** Pings to a joiner use the budget for unknown peers. Gossiped members have the lower priority of repair traffic. */
+    private boolean isAllowed(final Validation validation) {
+        return validation.pending.join().isPresent()
                 ? parts.outbox().flow().allows(TrafficClass.UNKNOWN_PEER)
                 : parts.outbox().flow().allows(TrafficClass.REPAIR);
     }
 
-    private void send(final Question question, final NodeAddress address) {
-        if (question.arrival.join().isPresent()) {
+    private void send(final Validation validation, final NodeAddress address) {
+        if (validation.pending.join().isPresent()) {
             parts.outbox().sendToStranger(address);
         } else {
             parts.outbox().send(Lane.BEST_EFFORT, address);
         }
     }
 
-    /** Where no datagram gets through. Who is asked must know where to answer. */
-    private void pingReliably(final Question question, final NodeAddress address) {
+    /** Pings over the reliable lane in case UDP is blocked, and includes this node's address for the ack. */
+    private void pingReliably(final Validation validation, final NodeAddress address) {
         if (parts.outbox().flow().allows(TrafficClass.RELIABLE)) {
             parts.outbox().bulk().tryMember(parts.self().toClaim());
             parts.ownWord()
                     .tryPing(
                             parts.outbox().currentBulk(),
-                            question.sequence,
-                            question.arrival.claim().idHash());
+                            validation.sequence,
+                            validation.pending.claim().idHash());
             parts.outbox().send(Lane.RELIABLE, address);
         }
     }
 
-    /** Whoever holds it as a member can ask it in the stead of this node. Of one that comes by itself they are told, once. */
-    private void askOthers(final Question question) {
-        final long target = question.arrival.claim().idHash();
-        final boolean isNews = question.arrival.join().isPresent() && question.attempts == FIRST_DETOUR;
+    /** Requests indirect pings. The first request for a joiner includes its claim, because the relays may not know it. */
+    private void pingIndirectly(final Validation validation) {
+        final long target = validation.pending.claim().idHash();
+        final boolean includesClaim =
+                validation.pending.join().isPresent() && validation.attempts == FIRST_INDIRECT_ATTEMPT;
         for (final Member member : parts.sampler().draw(relays, target)) {
-            if (member.state() == MemberState.ALIVE && isAllowed(question)) {
-                parts.outbox().packet().tryPingRequest(question.sequence, target, timeoutNs / 1_000);
-                if (isNews && member.knowsSchema(1)) {
-                    parts.outbox().current().tryMember(question.arrival.claim());
+            if (member.state() == MemberState.ALIVE && isAllowed(validation)) {
+                parts.outbox().packet().tryPingRequest(validation.sequence, target, timeoutNs / 1_000);
+                if (includesClaim && member.knowsSchema(1)) {
+                    parts.outbox().current().tryMember(validation.pending.claim());
                 }
-                send(question, member.address());
+                send(validation, member.address());
             }
         }
     }
 
     /**
-     * An ack to a {@link PingKind#ARRIVAL} came in.
+     * Handles the ack of a {@link PingKind#ARRIVAL} ping.
      *
-     * @param from who answers
-     * @param counter of the life it says it lives
-     * @param nonce of that life
-     * @param sequence of the ping
-     * @param nowNs the present
+     * @param counter the counter of the sender's generation
+     * @param nonce the nonce of that generation
      */
     public void onAck(
             final PacketOrigin from, final long counter, final long nonce, final int sequence, final long nowNs) {
-        final Question own = questions.get(from.senderHash());
+        final Validation own = validations.get(from.senderHash());
         if (own != null && own.sequence == (sequence & ~SEEN_BIT) && !own.isOver) {
-            if (isOf(own.arrival.claim().incarnation().generation(), counter, nonce)) {
+            if (isOf(own.pending.claim().incarnation().generation(), counter, nonce)) {
                 if ((sequence & SEEN_BIT) != 0) {
-                    parts.outbox().destinations().redirect(own.arrival.claim().address(), own.arrival.seenAt());
+                    parts.outbox().destinations().redirect(own.pending.claim().address(), own.pending.seenAt());
                 }
                 end(own, true, nowNs);
             } else {
-                // It is there, in another life than was said.
-                rest(own, nowNs);
+                // The node is reachable, but its generation is not the claimed one.
+                backOff(own, nowNs);
             }
             return;
         }
         if (parts.table().findPresent(from.senderHash()) != null) {
-            for (final Question question : questions.values()) {
-                if (question.sequence == sequence && !question.isOver && question.attempts >= FIRST_DETOUR) {
-                    end(question, false, nowNs);
+            for (final Validation validation : validations.values()) {
+                if (validation.sequence == sequence
+                        && !validation.isOver
+                        && validation.attempts >= FIRST_INDIRECT_ATTEMPT) {
+                    end(validation, false, nowNs);
                     return;
                 }
             }
@@ -266,58 +262,58 @@ public final class AddressValidator implements TimedTask {
     }
 
     /** Returns whether the member has been added in the meantime, from a member table, so that an ack would change nothing. */
-    private boolean isAlreadyPresent(final PendingMember arrival) {
-        final Member held = parts.table().findPresent(arrival.claim().idHash());
+    private boolean isAlreadyPresent(final PendingMember pending) {
+        final Member held = parts.table().findPresent(pending.claim().idHash());
         return held != null
-                && arrival.join().isEmpty()
-                && arrival.claim().state() == MemberState.ALIVE
-                && held.incarnation().equals(arrival.claim().incarnation())
-                && held.address().equals(arrival.seenAt());
+                && pending.join().isEmpty()
+                && pending.claim().state() == MemberState.ALIVE
+                && held.incarnation().equals(pending.claim().incarnation())
+                && held.address().equals(pending.seenAt());
     }
 
-    /** In vain: the same is not asked again for a while. */
-    private void rest(final Question question, final long nowNs) {
+    /** Ends a failed validation and starts its backoff. */
+    private void backOff(final Validation validation, final long nowNs) {
         isEarliestKnown = false;
-        question.isOver = true;
-        question.steadyFromNs = NEVER;
-        question.nextNs = nowNs + ((FIRST_SILENCE_TIMEOUTS * timeoutNs) << question.failures);
-        question.failures = Math.min(question.failures + 1, MAX_SILENCES);
+        validation.isOver = true;
+        validation.steadyFromNs = NEVER;
+        validation.nextNs = nowNs + ((FIRST_BACKOFF_TIMEOUTS * timeoutNs) << validation.failures);
+        validation.failures = Math.min(validation.failures + 1, MAX_BACKOFF_DOUBLINGS);
     }
 
-    private static boolean isOf(final Generation life, final long counter, final long nonce) {
-        return life.counter() == counter && life.nonce() == nonce;
+    private static boolean isOf(final Generation generation, final long counter, final long nonce) {
+        return generation.counter() == counter && generation.nonce() == nonce;
     }
 
-    private void end(final Question question, final boolean isOwnWord, final long nowNs) {
+    private void end(final Validation validation, final boolean isDirect, final long nowNs) {
         isEarliestKnown = false;
-        if (question.steadyFromNs == NEVER) {
-            question.steadyFromNs = nowNs;
+        if (validation.steadyFromNs == NEVER) {
+            validation.steadyFromNs = nowNs;
         }
-        if (nowNs - question.steadyFromNs < listener.patienceNs(question.arrival, nowNs)) {
-            question.sequence = nextSequence();
-            question.attempts = 0;
-            question.nextNs = nowNs + STEADY_TIMEOUTS * timeoutNs;
+        if (nowNs - validation.steadyFromNs < listener.patienceNs(validation.pending, nowNs)) {
+            validation.sequence = nextSequence();
+            validation.attempts = 0;
+            validation.nextNs = nowNs + STEADY_TIMEOUTS * timeoutNs;
             return;
         }
-        questions.remove(question.arrival.claim().idHash());
-        listener.onReached(question.arrival, isOwnWord, nowNs);
+        validations.remove(validation.pending.claim().idHash());
+        listener.onReached(validation.pending, isDirect, nowNs);
     }
 
-    /** @return where somebody says it is who is being asked, or null */
+    /** Returns the advertised address of a node in the table, or null. */
     public NodeAddress addressOrNull(final long hash) {
-        final Question question = questions.get(hash);
-        return question == null ? null : question.arrival.claim().address();
+        final Validation validation = validations.get(hash);
+        return validation == null ? null : validation.pending.claim().address();
     }
 
-    /** @return whether somebody answers where it says it is, and must go on for a while before it is believed */
+    /** Returns whether the node answers but is still on probation. */
     public boolean isWaiting(final long hash) {
-        final Question question = questions.get(hash);
-        return question != null && question.steadyFromNs != NEVER;
+        final Validation validation = validations.get(hash);
+        return validation != null && validation.steadyFromNs != NEVER;
     }
 
-    /** Forgets all questions, for a node that starts over. */
+    /** Discards all validations when this node resets its membership. */
     public void clear() {
-        questions.clear();
+        validations.clear();
         isEarliestKnown = false;
     }
 
@@ -326,9 +322,9 @@ public final class AddressValidator implements TimedTask {
         if (!isEarliestKnown) {
             isEarliestKnown = true;
             earliestNs = NEVER;
-            for (final Question question : questions.values()) {
-                if (!question.isOver) {
-                    earliestNs = Math.min(earliestNs, question.nextNs);
+            for (final Validation validation : validations.values()) {
+                if (!validation.isOver) {
+                    earliestNs = Math.min(earliestNs, validation.nextNs);
                 }
             }
         }
@@ -337,18 +333,18 @@ public final class AddressValidator implements TimedTask {
 
     @Override
     public void run(final long nowNs) {
-        for (final Question question : questions.values().toArray(new Question[0])) {
-            if (question.isOver || question.nextNs > nowNs) {
+        for (final Validation validation : validations.values().toArray(new Validation[0])) {
+            if (validation.isOver || validation.nextNs > nowNs) {
                 continue;
             }
-            if (isAlreadyPresent(question.arrival)) {
-                questions.remove(question.arrival.claim().idHash());
+            if (isAlreadyPresent(validation.pending)) {
+                validations.remove(validation.pending.claim().idHash());
                 isEarliestKnown = false;
-            } else if (question.attempts < ATTEMPTS) {
-                ping(question, nowNs);
+            } else if (validation.attempts < ATTEMPTS) {
+                ping(validation, nowNs);
             } else {
-                rest(question, nowNs);
-                listener.onNotReached(question.arrival, question.failures > 1, nowNs);
+                backOff(validation, nowNs);
+                listener.onNotReached(validation.pending, validation.failures > 1, nowNs);
             }
         }
     }
