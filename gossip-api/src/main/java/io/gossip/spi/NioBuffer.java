@@ -15,8 +15,8 @@ import org.agrona.MutableDirectBuffer;
  * <ul>
  *   <li>every access is checked, always: outside of the buffer (and outside of the limit of a ByteBuffer that is copied
  *       from or to) is an {@link IndexOutOfBoundsException}, also for negative lengths and for ranges to wrap;
- *   <li>there is no raw memory: {@link #addressOffset} and {@link #wrap(long, int)} are not supported, so code that
- *       copies by address ({@code UnsafeBuffer.putBytes} from this) must take {@link #byteBuffer} instead;
+ *   <li>{@link #wrap(long, int)} is not supported, and {@link #addressOffset}, by which Agrona's own buffers wrap this one or
+ *       copy from it, needs the same JVM flag as they do;
  *   <li>writing over a read-only ByteBuffer is a {@link ReadOnlyBufferException}.
  * </ul>
  *
@@ -173,10 +173,15 @@ public final class NioBuffer extends TextView {
         throw new UnsupportedOperationException("cannot wrap raw memory, address=" + address + " length=" + length);
     }
 
-    /** Not supported: there is no raw memory here. */
+    /**
+     * {@inheritDoc}
+     *
+     * @throws UnsupportedOperationException for read-only memory on the heap, or if the JVM does not open {@code
+     *     java.base/jdk.internal.misc} to Agrona
+     */
     @Override
     public long addressOffset() {
-        throw new UnsupportedOperationException("has no address: use byteArray() or byteBuffer(), buffer=" + this);
+        return AgronaAddress.of(memory) + base;
     }
 
     /** {@inheritDoc} Null for memory outside the heap and for read-only memory. */
