@@ -72,12 +72,20 @@ final class ConsoleTest {
                 classes.contains(PeerViewReport.class.getPackageName()), "nobody has asked how this node sees others");
     }
 
-    /** Chronicle, which these values write themselves to, has something to say about texts. */
+    /** Chronicle prints a notice when it first handles text, and the JVM warns about its use of Unsafe. */
     @Test
-    void shouldSayNothingWhenAValueWithTextsWritesItself() throws Exception {
-        final ChildProcess.Said said = run(ChildProcess.onClassPath(), MarshallableChild.class);
-        System.out.print("first marshallable value, " + said.out());
-        assertQuiet(said);
-        assertQuiet(run(ChildProcess.onModulePath(), MarshallableChild.class));
+    void shouldNotHideWhatChronicleAndTheJvmPrint() throws Exception {
+        for (final List<String> path : List.of(ChildProcess.onClassPath(), ChildProcess.onModulePath())) {
+            final ChildProcess.Said said = run(path, MarshallableChild.class);
+            assertTrue(said.out().matches("built in ms \\d+\\R"), said.out());
+            assertEquals(0, said.exit());
+            assertTrue(said.err().contains("Unable to determine max direct memory"), said.err());
+            assertEquals(Runtime.version().feature() >= 24, said.err().contains("sun.misc.Unsafe::"), said.err());
+            assertTrue(
+                    said.err()
+                            .lines()
+                            .allMatch(line -> line.matches(".*(net.openhft|sun.misc.Unsafe|CleanerService).*")),
+                    said.err());
+        }
     }
 }

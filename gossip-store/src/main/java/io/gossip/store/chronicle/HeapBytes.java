@@ -13,7 +13,7 @@ import net.openhft.chronicle.bytes.OnHeapBytes;
  */
 public final class HeapBytes {
     /** Why Chronicle did not start, or null: kept, because a class that fails to initialise says so only once. */
-    private static final String FAULT = ChronicleStart.quietly();
+    private static final String FAULT = ChronicleStart.tryInitialise();
 
     private HeapBytes() {}
 
