@@ -57,7 +57,7 @@ final class LocalStore implements GossipStore, LifePredicate {
     private record ShownLife(NodeMemory memory) implements LifePredicate {
         @Override
         public boolean test(final NodeId owner, final long counter, final long nonce) {
-            return memory.snapshots.isShownIn(owner, counter, nonce);
+            return memory.snapshots.isRecordShown(owner, counter, nonce);
         }
     }
 
@@ -220,9 +220,6 @@ final class LocalStore implements GossipStore, LifePredicate {
     public <T> Optional<T> value(final NodeId node, final StoreKey<T> key) {
         Arguments.notNull(node, "nodeId");
         Arguments.notNull(key, "key");
-        if (!memory.isShown(node)) {
-            return Optional.empty();
-        }
         final KeyLookup<T> found = new KeyLookup<>(key, node, memory.counters);
         reader.read(node, key, isShownLife, found);
         return found.valueOrThrow();
@@ -238,7 +235,7 @@ final class LocalStore implements GossipStore, LifePredicate {
         Arguments.notNull(node, "nodeId");
         Arguments.notNull(key, "key");
         Arguments.notNull(visitor, "visitor");
-        return memory.isShown(node) && reader.read(node, key, isShownLife, visitor);
+        return reader.read(node, key, isShownLife, visitor);
     }
 
     @Override

@@ -108,7 +108,17 @@ public final class Snapshots implements Supplier<ClusterView> {
         return member == null || isShownIn(id, member.incarnation().generation(), counter, nonce);
     }
 
-    /** @return the same for the status in a view */
+    /** {@return whether a node is shown now, and in that generation; looks the member up once; any thread} */
+    public boolean isRecordShown(final NodeId id, final long counter, final long nonce) {
+        if (id.equals(composer.self)) {
+            return true;
+        }
+        final MemberSnapshot member = table.members().find(id);
+        return composer.isShown(id, member, declaration())
+                && (member == null || isShownIn(id, member.incarnation().generation(), counter, nonce));
+    }
+
+    /** @return whether a record of that generation goes with the status in a view */
     public boolean isShownIn(final ClusterView.Member member, final Generation life) {
         final Generation shown = member.incarnation().generation();
         // There is nothing to compare where it never came.
