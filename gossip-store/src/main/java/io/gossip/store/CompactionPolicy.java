@@ -4,12 +4,17 @@ import static io.gossip.store.ViewDescriptor.HEADER_LENGTH;
 import static io.gossip.store.ViewDescriptor.INDEX_SLOT_LENGTH;
 import static io.gossip.store.ViewDescriptor.ROW_LENGTH;
 
+import io.gossip.store.memory.Memory;
+
 /**
  * Decides how much free space a block gets, and when it is too large for its record.
  *
  * <p>A compacted block gets half its content again as free space. Filling that space pays for the next compaction, which
  * copies at most three bytes for each byte appended. A block is also compacted when deletions have left it more than
  * twice as large as its record.
+ *
+ * <p>Large blocks come in {@linkplain Memory#roundUp size classes}. Such a block gets at least a fifth of its content as free
+ * space, and the rest of its class, so that the two blocks of a compaction take at most 3.5 times the content.
  */
 final class CompactionPolicy {
     /** Copying fewer bytes than this costs no more than appending to them. */
@@ -25,6 +30,11 @@ final class CompactionPolicy {
     /** The index is at most half full. */
     private static final int INDEX_SLOTS_PER_KEY = 2;
 
+    private static final int LARGE_SPARE_DIVISOR = 5;
+
+    /** A small record that takes folds gets this much free space. */
+    private static final int MIN_FOLD_SPARE_LENGTH = 1 << 10;
+
     private CompactionPolicy() {}
 
     /** Returns the free space of the block that results from a change, at least {@code minSpareLength} bytes. */
@@ -32,7 +42,38 @@ final class CompactionPolicy {
         final long half = contentLength(change) / 2;
         // If the next change is like this one and cannot be appended, free space would be wasted.
         final boolean isUseful = half >= Math.max(MIN_SPARE_LENGTH, appendedLength(change));
-        return Math.max(minSpareLength, isUseful ? half : 0);
+        final long spareLength = Math.max(minSpareLength, isUseful ? half : 0);
+        if (spareLength == 0 || blockLength(change, spareLength) < Memory.MIN_LARGE_LENGTH) {
+            return spareLength;
+        }
+        final long least = Math.max(minSpareLength, contentLength(change) / LARGE_SPARE_DIVISOR);
+        return spareLengthWithin(Memory.roundUp(blockLength(change, least)), change);
+    }
+
+    /** Returns the most free space that a block of that length has after the change. The index grows with that space. */
+    static long spareLengthWithin(final int blockLength, final ViewChange change) {
+        int low = 0;
+        int high = blockLength;
+        while (low < high) {
+            final int middle = (low + high + 1) >>> 1;
+            if (blockLength(change, middle) <= blockLength) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return low;
+    }
+
+    /** Returns the least free space of a new block that takes folds, which cannot enlarge it. */
+    static int foldSpareLength(final ViewChange change) {
+        return (int) Math.max(
+                MIN_FOLD_SPARE_LENGTH, Math.min(contentLength(change), Memory.MAX_LENGTH) / LARGE_SPARE_DIVISOR);
+    }
+
+    /** Returns whether compacting into a block of that length leaves enough free space to pay for the compaction. */
+    static boolean suitsFolds(final int blockLength, final ViewChange change) {
+        return blockLength(change, foldSpareLength(change) / 2) <= blockLength;
     }
 
     /** Returns the free bytes that appending the change takes. */

@@ -37,6 +37,13 @@ final class CopyBuffer {
         return index - begin;
     }
 
+    /** Stores a value of up to 8 bytes, given little endian, and returns where it starts in {@link #buffer}. */
+    int copyValue(final long bits) {
+        length = 0;
+        buffer().putLong(0, bits, EntryDescriptor.ORDER);
+        return 0;
+    }
+
     void clear() {
         length = 0;
     }
@@ -71,15 +78,28 @@ final class CopyBuffer {
         }
     }
 
+    /** Adds overwrites as entries, by rising version. */
+    void addEntries(final OverwriteList overwrites) {
+        final int count = overwrites.encode();
+        reserve(count);
+        overwrites.entries().getBytes(0, memory.bytes().array(), length, count);
+        length += count;
+    }
+
     private void add(final ByteBuffer bytes, final int index, final int count) {
+        reserve(count);
+        bytes.get(index, memory.bytes().array(), length, count);
+        length += count;
+    }
+
+    /** Makes room for that many more bytes. */
+    void reserve(final int count) {
         if (count > memory.capacity() - length) {
             final long capacity = Math.max((long) length + count, 2L * memory.capacity());
             final Segment larger = Segment.onHeap((int) Math.min(capacity, Integer.MAX_VALUE - Long.BYTES));
             larger.bytes().put(0, memory.bytes(), 0, length);
             memory = larger;
         }
-        bytes.get(index, memory.bytes().array(), length, count);
-        length += count;
     }
 
     /** Passes each added entry to a visitor. The copy must have been validated. */

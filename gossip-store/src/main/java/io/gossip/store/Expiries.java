@@ -18,11 +18,14 @@ import java.util.Map;
 final class Expiries {
     private static final int NOT_QUEUED = -1;
 
-    private final Map<StoreKey<?>, Expiry> byKey = new LinkedHashMap<>();
+    // By name: strings are comparable, which keeps the map fast if their hash codes collide.
+    private final Map<String, Expiry> byKey = new LinkedHashMap<>();
     // Those that have not started come first, then the others by deadline.
     private Expiry[] heap = {};
     private int size;
     private long nextSequence;
+    // The end of a list in the order of the writes.
+    private Expiry newest;
     private volatile long changes;
 
     /** The time to live of one key. It is outside the heap between {@link #makeRoom} and {@link #onWritten}. */
@@ -33,6 +36,10 @@ final class Expiries {
         long ttlNs;
         boolean isStarted;
         long deadlineNs;
+        // The version of the record after the write.
+        long version;
+        Expiry older;
+        Expiry newer;
 
         Expiry(final StoreKey<?> key, final long sequence) {
             this.key = key;
@@ -59,24 +66,25 @@ final class Expiries {
     }
 
     private Expiry makeRoomFor(final StoreKey<?> key) {
-        Expiry expiry = byKey.get(key);
+        Expiry expiry = byKey.get(key.name());
         if (expiry == null) {
             if (byKey.size() >= heap.length) {
                 heap = Arrays.copyOf(heap, 2 * byKey.size() + 1);
             }
             expiry = new Expiry(key, nextSequence++);
-            byKey.put(key, expiry);
+            byKey.put(key.name(), expiry);
         }
         return expiry;
     }
 
     /** Applies the writes of a publish, or undoes {@link #makeRoom} if it failed. Does not allocate. */
-    void onWritten(final List<SelfWrite> writes, final boolean isVisible) {
+    void onWritten(final List<SelfWrite> writes, final boolean isVisible, final long version) {
         for (int i = 0; i < writes.size() && !byKey.isEmpty(); i++) {
             final SelfWrite write = writes.get(i);
-            final Expiry expiry = byKey.get(write.key());
+            final Expiry expiry =
+                    write.key() == null ? null : byKey.get(write.key().name());
             if (isVisible && write.ttlNs() > 0) {
-                restart(expiry, write.ttlNs());
+                restart(expiry, write.ttlNs(), version);
             } else if (expiry != null && (isVisible || expiry.position == NOT_QUEUED)) {
                 cancel(expiry);
             }
@@ -84,16 +92,23 @@ final class Expiries {
     }
 
     boolean contains(final StoreKey<?> key) {
-        return size > 0 && byKey.containsKey(key);
+        return size > 0 && byKey.containsKey(key.name());
     }
 
     /** Gives a time to live to a value that exists already. */
-    void limit(final StoreKey<?> key, final long ttlNs) {
-        restart(makeRoomFor(key), ttlNs);
+    void limit(final StoreKey<?> key, final long ttlNs, final long version) {
+        restart(makeRoomFor(key), ttlNs, version);
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // written under the lock only
-    private void restart(final Expiry expiry, final long ttlNs) {
+    private void restart(final Expiry expiry, final long ttlNs, final long version) {
+        unlink(expiry);
+        expiry.older = newest;
+        if (newest != null) {
+            newest.newer = expiry;
+        }
+        newest = expiry;
+        expiry.version = version;
         expiry.ttlNs = ttlNs;
         expiry.isStarted = false;
         if (expiry.position == NOT_QUEUED) {
@@ -103,8 +118,23 @@ final class Expiries {
         changes++;
     }
 
+    @SuppressWarnings("ReferenceEquality")
+    private void unlink(final Expiry expiry) {
+        if (expiry.older != null) {
+            expiry.older.newer = expiry.newer;
+        }
+        if (expiry.newer != null) {
+            expiry.newer.older = expiry.older;
+        } else if (newest == expiry) {
+            newest = expiry.older;
+        }
+        expiry.older = null;
+        expiry.newer = null;
+    }
+
     private void cancel(final Expiry expiry) {
-        byKey.remove(expiry.key);
+        byKey.remove(expiry.key.name());
+        unlink(expiry);
         if (expiry.position != NOT_QUEUED) {
             final Expiry last = heap[--size];
             place(last, expiry.position);
@@ -147,12 +177,32 @@ final class Expiries {
 
     /** Returns the remaining time to live of a key, at least 1, or 0 if it has none. */
     long leftNs(final StoreKey<?> key, final long nowNs) {
-        final Expiry expiry = byKey.get(key);
+        final Expiry expiry = byKey.get(key.name());
         return expiry == null ? 0 : expiry.leftNs(nowNs);
     }
 
     void forEach(final long nowNs, final TimeLeftVisitor visitor) {
-        byKey.forEach((key, expiry) -> visitor.onTimeLeft(key.name(), expiry.leftNs(nowNs)));
+        byKey.forEach((key, expiry) -> visitor.onTimeLeft(key, expiry.leftNs(nowNs)));
+    }
+
+    /** Copies the times to live of the keys that were written after a version, and of some named keys. */
+    void copyTo(final RecordCopy copy, final long versionExclusive, final List<String> keys, final long nowNs) {
+        for (Expiry expiry = newest; expiry != null && expiry.version > versionExclusive; expiry = expiry.older) {
+            copy.addTimeLeft(expiry.key.name(), expiry.leftNs(nowNs));
+        }
+        for (final String key : keys) {
+            final Expiry expiry = byKey.get(key);
+            if (expiry != null) {
+                copy.addTimeLeft(key, expiry.leftNs(nowNs));
+            }
+        }
+    }
+
+    /** Marks all keys as written at a version, because a new generation numbers its writes anew. */
+    void renumber(final long version) {
+        for (Expiry expiry = newest; expiry != null; expiry = expiry.older) {
+            expiry.version = version;
+        }
     }
 
     /** Returns a count that rises with every write that has a time to live. Any thread. */

@@ -10,6 +10,7 @@ import org.agrona.DirectBuffer;
 /**
  * A {@link ValueCursor} that watches one number in the record's block instead of repeating the lookup. For a value that is
  * the retirement mark of its row, so writes of other keys leave the copy valid. For an absent key it is the commit word.
+ * For this node's record it also checks the key's cell in the {@link OverwriteTable}.
  */
 final class KeyCursor implements ValueCursor {
     private final OwnerTable owners;
@@ -17,6 +18,8 @@ final class KeyCursor implements ValueCursor {
     private final KnownKey key;
     private final View view = new View();
     private final CopyBuffer copy = new CopyBuffer();
+    // Null for a peer's record.
+    private final OverwriteList overwrite;
 
     // The copy is current while this block is visible and the watched word in it has not changed. The buffer is null
     // while nothing is watched.
@@ -37,10 +40,42 @@ final class KeyCursor implements ValueCursor {
         this.owners = owners;
         this.owner = owner;
         this.key = key;
+        this.record = owners.byId(owner);
+        this.overwrite = record instanceof SelfRecord ? new OverwriteList() : null;
     }
 
     @Override
     public boolean refresh() {
+        return overwrite == null ? refreshFromLog() : refreshOwn();
+    }
+
+    /** An overwrite above the folded version is the current value, because any other write folds first. */
+    private boolean refreshOwn() {
+        while (true) {
+            final OverwriteTable table = record.overwriteTable();
+            if (table == null) {
+                return refreshFromLog();
+            }
+            final long foldedVersion = table.foldedVersion();
+            final boolean isInLog = refreshFromLog();
+            final boolean isOverwritten = table.read(key.key(), foldedVersion, overwrite.clear());
+            if (table.foldedVersion() == foldedVersion) {
+                if (isOverwritten) {
+                    copyOverwrite();
+                }
+                return isOverwritten || isInLog;
+            }
+        }
+    }
+
+    /** Replaces the copy of the log's value. The fold of this overwrite, or of a later one, will cause a new lookup. */
+    private void copyOverwrite() {
+        bits = overwrite.firstBits();
+        length = overwrite.firstLength();
+        offset = copy.copyValue(bits);
+    }
+
+    private boolean refreshFromLog() {
         VarHandle.acquireFence(); // so that a caller that polls reads the word anew each time
         // The block is checked last: only then is the word known to have been read from it.
         final boolean isCurrent =
@@ -73,14 +108,14 @@ final class KeyCursor implements ValueCursor {
         hasValue = row != View.ABSENT && view.isValue(row);
         watchedIndex = view.base() + ViewDescriptor.COMMIT_OFFSET;
         watchedWord = ViewDescriptor.commit(view.rows(), view.liveCount());
+        counter = view.counter();
+        nonce = view.nonce();
         if (hasValue) {
             final ByteBuffer bytes = view.bytes();
             final int entry = view.entry(row);
             final int end = view.endOf(entry);
             length = Math.max(0, end - EntryDescriptor.valueIndex(entry, key.length()));
             offset = copy.copyValue(bytes, end - length, length);
-            counter = view.counter();
-            nonce = view.nonce();
             watchRow(bytes, row);
         }
         return record.isStill(publish);

@@ -95,6 +95,10 @@ final class KnownKey {
         return found;
     }
 
+    StoreKey<?> key() {
+        return key;
+    }
+
     int length() {
         return length;
     }

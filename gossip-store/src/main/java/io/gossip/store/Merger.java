@@ -165,20 +165,34 @@ final class Merger {
         if (entries == Memory.NONE) {
             return withoutMemory(owner);
         }
-        boolean isStaged = false;
+        boolean isHandedOver = false;
         try {
+            if (rules.isWhole(next) && isCompleteRecord(owner, entries)) {
+                isLastPublishDelta = false;
+                isHandedOver = true;
+                return publish(owner, entries, next.counter(), next.nonce(), frontier);
+            }
             if (rules.isWhole(next)) {
                 return publishStaged(owner, entries);
             }
             next.entries(entries);
             owner.stage(next, !isGoingOn || frontier > before);
-            isStaged = true;
+            isHandedOver = true;
             return MergeOutcome.STAGED;
         } finally {
-            if (!isStaged) {
+            if (!isHandedOver) {
                 owner.memory().free(entries);
             }
         }
+    }
+
+    /** Returns whether a whole stage can become visible as it is, which spares a joiner a third copy of the record. */
+    private boolean isCompleteRecord(final PeerRecord owner, final long entries) {
+        return !next.isOnVisible()
+                && change.keyCount() <= limits.maxKeysPerOwner()
+                && rules.isForward(owner, next.counter(), next.nonce(), next.frontier())
+                && stagedView.wrap(owner.memory(), entries)
+                && !stagedView.hasTombstoneBetween(0, stagedView.purgeFloor());
     }
 
     /** What was staged together with the chunk that makes it whole; only the view of both stays. */

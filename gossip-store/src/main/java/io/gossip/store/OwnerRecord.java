@@ -104,6 +104,11 @@ abstract class OwnerRecord extends ByHash.Entry {
         VarHandle.storeStoreFence(); // before the old memory is written to
     }
 
+    /** Returns the overwrites that may be ahead of the visible block, or null. Only this node's record has any. */
+    OverwriteTable overwriteTable() {
+        return null;
+    }
+
     /** Points a view at what is visible and may not change meanwhile; the merging thread. @return whether there is any */
     abstract boolean show(View view);
 }

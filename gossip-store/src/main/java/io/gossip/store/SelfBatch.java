@@ -14,7 +14,8 @@ import java.util.Map;
 /** Collects the writes of one batch, the last of each key. Confined to the thread that runs the batch. */
 final class SelfBatch implements Batch {
     private final StoreLimits limits;
-    private final Map<StoreKey<?>, SelfWrite> writes = new LinkedHashMap<>();
+    // By name: strings are comparable, which keeps the map fast if their hash codes collide.
+    private final Map<String, SelfWrite> writes = new LinkedHashMap<>();
     private final List<SelfWrite> events = new ArrayList<>();
     private boolean isOver;
 
@@ -51,8 +52,8 @@ final class SelfBatch implements Batch {
         if (isOver) {
             throw new InvalidValueException("batch is over, key=" + write.key());
         }
-        writes.remove(write.key()); // so that versions follow the order of the last writes
-        writes.put(write.key(), write);
+        writes.remove(write.key().name()); // so that versions follow the order of the last writes
+        writes.put(write.key().name(), write);
         return this;
     }
 

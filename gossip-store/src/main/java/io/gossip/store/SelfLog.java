@@ -7,12 +7,16 @@ import java.lang.invoke.VarHandle;
 
 /**
  * Publishes numbered writes to this node's own record. It enforces the limits, purges tombstones when their room is
- * needed, appends or compacts, and frees replaced blocks. Guarded by the writers' lock, except for {@link #pin}.
+ * needed, appends or compacts, and frees replaced blocks. Guarded by the writers' lock, except for the pin.
  *
  * <p><b>The pin</b> is a hazard pointer. The merging thread encodes chunks straight from the visible block while writers
  * continue. It stores the block's address and then checks that the block is still visible. A writer makes the next block
  * visible and then reads the pin; it keeps a pinned block and frees it later. Both have a full fence between their two
  * steps, so at least one of them sees the other. There is one pin, so at most one block is kept.
+ *
+ * <p><b>The reserve</b> is a second block, held while lock-free overwrites are accepted. Overwrites do not change the size of
+ * the record, so a fold that finds the log full compacts it into the reserve, and the old block becomes the next reserve. A
+ * fold by the merging thread, which gives up its pin first, therefore needs no new memory.
  */
 final class SelfLog {
     /** A small record that is written often gets this much free space, so that it is rarely compacted. */
@@ -33,9 +37,13 @@ final class SelfLog {
     private final ViewBuilder builder;
     private final SelfWrite purge = new SelfWrite();
 
-    private long kept = Memory.NONE;
+    // Volatile for hasKeptBlock.
+    private volatile long kept = Memory.NONE;
     private long replaced = Memory.NONE;
     private boolean isReplacing;
+    private long reserve = Memory.NONE;
+    // Both the reserve and the visible block can hold this many bytes.
+    private int reserveLength;
 
     // Written by the merging thread.
     private volatile long pinned = Memory.NONE;
@@ -69,11 +77,115 @@ final class SelfLog {
         }
         final long version = lastVersion();
         if (appender.canAppend(version, minSpareLength(version))) {
-            appender.append();
-            rules.beforePublish();
-            appender.commit();
+            if (!CompactionPolicy.suitsFolds(reserveLength, change)) {
+                releaseReserve();
+            }
+            append();
         } else {
             replace(writes.base().counter(), writes.base().nonce(), version);
+        }
+    }
+
+    private void append() {
+        appender.append();
+        rules.beforePublish();
+        appender.commit();
+    }
+
+    /**
+     * Publishes writes that each replace a value of the same length.
+     *
+     * @throws LimitExceededException if the reserve is pinned and there is no memory for another; nothing has changed
+     */
+    void publishOverwrites() {
+        change.plan(true);
+        if (appender.canAppend(lastVersion(), reserveLength)) {
+            append();
+            return;
+        }
+        beginReplacement();
+        try {
+            if (reserve == Memory.NONE || reserve == pinned) {
+                final long other = memory.allocate(reserveLength);
+                if (other == Memory.NONE) {
+                    isReplacing = false;
+                    throw outOfMemory();
+                }
+                freeReserve();
+                reserve = other;
+            }
+            compactInto(reserve, reserveLength, lastVersion());
+            reserve = replaced;
+            memory.trim();
+            isReplacing = false;
+        } finally {
+            repair();
+        }
+    }
+
+    /** Reserves the memory for folds unless that is done, and returns whether there was enough. */
+    boolean tryReserve() {
+        if (reserve != Memory.NONE && !isReplacing) {
+            return true;
+        }
+        writes.begin(memory, record.address());
+        change.plan(true);
+        beginReplacement();
+        try {
+            int length = writes.base().length();
+            if (!CompactionPolicy.suitsFolds(length, change)) {
+                length = tryEnlarge();
+            }
+            if (length > 0) {
+                reserveLength = length;
+                reserve = memory.allocateOptional(length);
+                memory.trim();
+            }
+            isReplacing = false;
+        } finally {
+            repair();
+        }
+        return reserve != Memory.NONE;
+    }
+
+    /** Moves the record to a block with enough free space for folds. Returns its length, or 0 if there is no memory. */
+    private int tryEnlarge() {
+        final long spareLength = CompactionPolicy.spareLength(change, CompactionPolicy.foldSpareLength(change));
+        final long length = CompactionPolicy.blockLength(change, spareLength);
+        final long next = length > Memory.MAX_LENGTH ? Memory.NONE : memory.allocateOptional((int) length);
+        if (next == Memory.NONE) {
+            return 0;
+        }
+        compactInto(next, (int) length, writes.base().version());
+        freeUnlessPinned(replaced);
+        return (int) length;
+    }
+
+    private void compactInto(final long block, final int length, final long version) {
+        final View base = writes.base();
+        final long spareLength = CompactionPolicy.spareLengthWithin(length, change);
+        builder.buildAt(memory, block, base.counter(), base.nonce(), version, spareLength);
+        makeVisible(block);
+    }
+
+    private void makeVisible(final long block) {
+        record.makeVisible(block);
+        VarHandle.fullFence(); // the pin is read after the publish
+    }
+
+    /** Frees the reserve. All overwrites must have been folded. */
+    void releaseReserve() {
+        if (reserve != Memory.NONE) {
+            beginReplacement();
+            freeReserve();
+            isReplacing = false;
+        }
+    }
+
+    private void freeReserve() {
+        if (reserve != Memory.NONE) {
+            freeUnlessPinned(reserve);
+            reserve = Memory.NONE;
         }
     }
 
@@ -99,9 +211,10 @@ final class SelfLog {
         return writes.version(writes.end() - 1);
     }
 
-    private static int minSpareLength(final long version) {
-        return EXTRA_SPARE_LENGTH_PER_WRITE
+    private int minSpareLength(final long version) {
+        final int extra = EXTRA_SPARE_LENGTH_PER_WRITE
                 * (int) Math.min(version, MAX_EXTRA_SPARE_LENGTH / EXTRA_SPARE_LENGTH_PER_WRITE);
+        return reserve == Memory.NONE ? extra : Math.max(extra, CompactionPolicy.foldSpareLength(change));
     }
 
     /**
@@ -143,20 +256,40 @@ final class SelfLog {
                 + ": remove keys, or raise the limit on all nodes");
     }
 
-    private void replace(final long counter, final long nonce, final long version) {
+    private LimitExceededException outOfMemory() {
+        final long length = CompactionPolicy.blockLength(change, 0);
+        if (length > Memory.MAX_LENGTH) {
+            return new LimitExceededException("the record would exceed the largest possible size, length=" + length
+                    + " maxLength=" + Memory.MAX_LENGTH + ": remove keys");
+        }
+        return new LimitExceededException(
+                memory.isAtLimit()
+                        ? "the record needs too much memory, length=" + length + " maxMemory=" + limits.maxMemory()
+                                + ": remove keys, or raise maxMemory"
+                        : "the JVM has no direct memory left for the record, length=" + length
+                                + ": remove keys, or raise -XX:MaxDirectMemorySize");
+    }
+
+    /** Must precede any use of the allocator, so that {@link #repair} notices an interruption. */
+    private void beginReplacement() {
         repair();
         replaced = record.address();
         isReplacing = true;
+        freeKeptUnless(pinned);
+    }
+
+    private void replace(final long counter, final long nonce, final long version) {
+        final int minSpareLength = minSpareLength(version);
+        beginReplacement();
         try {
-            final long next = builder.build(memory, counter, nonce, version, minSpareLength(version));
+            freeReserve();
+            final long next = builder.build(memory, counter, nonce, version, minSpareLength);
             if (next == Memory.NONE) {
                 isReplacing = false;
-                throw new LimitExceededException("too much memory, length=" + CompactionPolicy.blockLength(change, 0)
-                        + " maxMemory=" + limits.maxMemory());
+                throw outOfMemory();
             }
             rules.beforePublish();
-            record.makeVisible(next);
-            VarHandle.fullFence(); // the pin is read after the publish
+            makeVisible(next);
             if (replaced != Memory.NONE) {
                 freeUnlessPinned(replaced);
             }
@@ -174,19 +307,24 @@ final class SelfLog {
         if (isReplacing) {
             VarHandle.fullFence(); // as in a replacement
             final long pin = pinned;
-            final boolean isKept = pin != record.address() && (pin == replaced || pin == kept);
+            final boolean isKept = pin != record.address() && (pin == replaced || pin == kept || pin == reserve);
             kept = isKept ? pin : Memory.NONE;
+            reserve = Memory.NONE;
             memory.keepOnly(record.address(), kept);
             isReplacing = false;
         }
     }
 
-    private void freeUnlessPinned(final long block) {
-        final long pin = pinned;
+    private void freeKeptUnless(final long pin) {
         if (kept != Memory.NONE && kept != pin) {
             memory.free(kept);
             kept = Memory.NONE;
         }
+    }
+
+    private void freeUnlessPinned(final long block) {
+        final long pin = pinned;
+        freeKeptUnless(pin);
         if (block == pin) {
             kept = block;
         } else {
@@ -194,7 +332,28 @@ final class SelfLog {
         }
     }
 
-    /** Returns the address of the visible block, which is not freed before the next call. For the merging thread. */
+    /** Returns whether a replaced block was kept for the pin. Any thread. */
+    boolean hasKeptBlock() {
+        return kept != Memory.NONE;
+    }
+
+    /** Frees that block if the pin has moved. */
+    void releaseKeptBlock() {
+        beginReplacement();
+        if (reserve != Memory.NONE) {
+            memory.trim();
+        }
+        isReplacing = false;
+    }
+
+    /** Gives up the pin. For the merging thread. */
+    void unpin() {
+        if (pinned != Memory.NONE) {
+            pinned = Memory.NONE;
+        }
+    }
+
+    /** Returns the address of the visible block, which is not reused while the pin stays. For the merging thread. */
     long pin() {
         while (true) {
             final long publish = record.lastPublish();

@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
- * This node's own record. A writer encodes its values first and then takes a lock, under which it gives them versions and
- * has {@link SelfLog} publish them. No code of the application runs under the lock. Readers never take it, and the merging
- * thread only tries it.
+ * This node's own record. Overwrites of small values go to an {@link OverwriteTable} without locking. Any other writer
+ * encodes its values first and then takes a lock, under which it gives them versions and has {@link SelfLog} publish them. No
+ * code of the application runs under the lock. Neither readers nor the merging thread wait for it.
  */
 final class SelfRecord extends OwnerRecord implements SelfWriter {
     /** The merging thread tries again after this time if a writer holds the lock. */
@@ -31,8 +31,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     /** The merging thread tries again after this time if there is no memory for its write. */
     private static final long NO_ROOM_RETRY_NS = 10_000_000_000L;
 
-    // Bounds of one backoff, in spin-wait hints. All backoffs together take some tens of microseconds.
-    private static final int MIN_SPINS = 64;
+    // The longest backoff, in spin-wait hints. All backoffs together take some tens of microseconds.
     private static final int MAX_SPINS = 1 << 10;
 
     private final StoreLimits limits;
@@ -43,12 +42,14 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     private final Writes writes;
     private final View present;
     private final SelfLog log;
+    private final Overwrites overwrites;
     private final Expiries expiries = new Expiries();
     private final EventLog events;
     private final SelfWrite primitive = new SelfWrite();
 
     // Used by the merging thread.
     private final View pinnedView = new View();
+    private boolean foldsExplicitly;
 
     // Why writes are refused, null while they are accepted.
     private volatile String refusal;
@@ -67,6 +68,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         this.writes = new Writes(slotHash);
         this.present = writes.base();
         this.log = new SelfLog(this, limits, rules, writes);
+        this.overwrites = new Overwrites(this, log, writes);
         this.events = new EventLog(id, image.nonce(), rules);
         if (!ChunkEntries.read(image, limits, writes)) {
             throw new InvalidValueException("no sound image of this node's record, image=" + image);
@@ -94,14 +96,20 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         }
     }
 
-    /** No code of the application encodes a primitive, so that happens under the lock and needs no buffer of the thread. */
     @Override
     public void putLong(final StoreKey<?> key, final long bits) {
+        if (!tryOverwrite(Arguments.notNull(key, "key"), Long.BYTES, bits)) {
+            putLongLocking(key, bits);
+        }
+    }
+
+    /** No code of the application encodes a primitive, so that happens under the lock and needs no buffer of the thread. */
+    private void putLongLocking(final StoreKey<?> key, final long bits) {
         lockForWrite();
         try {
             writeValueLocked(primitive.putLong(key, bits, limits));
         } finally {
-            lock.unlock();
+            unlock();
         }
     }
 
@@ -146,38 +154,63 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             writeLocked(event);
             return events.last();
         } finally {
-            lock.unlock();
+            unlock();
         }
     }
 
-    /**
-     * Spins with exponential backoff before it parks. Waking a parked thread costs the lock's holder as much as many writes,
-     * and the backoff lets it write several times while the log is in its cache.
-     */
+    /** Spins with exponential backoff before it parks, because waking a parked thread costs as much as many writes. */
     private void lockForWrite() {
-        for (int spins = MIN_SPINS; !lock.tryLock(); spins *= 2) {
+        for (int spins = Backoff.MIN_SPINS; !lock.tryLock(); spins *= 2) {
             if (spins > MAX_SPINS) {
                 lock.lock();
                 return;
             }
-            for (int i = 0; i < spins; i++) {
-                Thread.onSpinWait();
-            }
+            Backoff.spin(spins);
         }
     }
 
-    private void writeValue(final SelfWrite value) {
-        lockForWrite();
+    private void unlock() {
         try {
-            writeValueLocked(value);
+            if (lock.getHoldCount() == 1) {
+                overwrites.reopen();
+            }
         } finally {
             lock.unlock();
         }
     }
 
+    private boolean tryOverwrite(final StoreKey<?> key, final int length, final long bits) {
+        final OverwriteTable table = overwrites.table();
+        return table != null && refusal == null && table.tryWrite(key, length, bits);
+    }
+
+    private boolean tryOverwrite(final SelfWrite value) {
+        return value.fitsCell() && tryOverwrite(value.key(), value.valueLength(), value.bits());
+    }
+
+    private void writeValue(final SelfWrite value) {
+        if (tryOverwrite(value)) {
+            return;
+        }
+        lockForWrite();
+        try {
+            writeValueLocked(value);
+        } finally {
+            unlock();
+        }
+    }
+
     private void writeValueLocked(final SelfWrite value) {
+        // The table may have reopened. Closing it again would send the other overwriters to the lock in turn.
+        if (tryOverwrite(value)) {
+            return;
+        }
+        overwrites.close();
+        overwrites.fold();
         final boolean isPlain = value.ttlNs() == 0 && refusal == null && !expiries.contains(value.key());
-        if (!isPlain || !log.tryOverwrite(value)) {
+        if (isPlain && log.tryOverwrite(value)) {
+            overwrites.onPublished(value.asBatch());
+        } else {
             writeLocked(value.asBatch());
         }
     }
@@ -187,13 +220,14 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         try {
             return writeLocked(batch);
         } finally {
-            lock.unlock();
+            unlock();
         }
     }
 
     /** Returns whether anything was written. */
     private boolean writeLocked(final List<SelfWrite> batch) {
         boolean isVisible = false;
+        long version = 0;
         try {
             assignVersions(batch);
             if (writes.end() == 0) {
@@ -201,14 +235,16 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             }
             requireWritable();
             expiries.makeRoom(batch); // before the publish, or a failure would leave a value that never expires
+            version = writes.version(writes.end() - 1);
             log.publish();
             isVisible = true;
             events.commit();
-            return true;
         } finally {
-            expiries.onWritten(batch, isVisible);
+            expiries.onWritten(batch, isVisible, version);
             writes.letGo();
         }
+        overwrites.onPublished(batch);
+        return true;
     }
 
     /** Deleting a key that has no value is not a write. */
@@ -232,7 +268,10 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         events.makeRoom(writes, version);
     }
 
+    /** Stops overwrites until the lock is released, and bases the following writes on all earlier ones. */
     private void begin() {
+        overwrites.close();
+        overwrites.fold();
         writes.begin(memory(), address());
     }
 
@@ -270,6 +309,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             if (events.cleanAll(writes, present.version()) > present.version()) {
                 log.publish();
                 events.commit();
+                overwrites.onPublished(List.of());
             }
             return true;
         } catch (final LimitExceededException e) {
@@ -309,12 +349,13 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             new SelfWrite().remove(key, limits).addTo(writes, 1); // only looks the key up
             final boolean hasValue = replacesValue();
             if (hasValue) {
-                expiries.limit(key, ttlNs);
+                overwrites.exclude(key);
+                expiries.limit(key, ttlNs, present.version());
             }
             return hasValue;
         } finally {
             writes.letGo();
-            lock.unlock();
+            unlock();
         }
     }
 
@@ -325,7 +366,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         try {
             expiries.forEach(nowNs, visitor);
         } finally {
-            lock.unlock();
+            unlock();
         }
     }
 
@@ -336,7 +377,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         try {
             return expiries.leftNs(key, nowNs);
         } finally {
-            lock.unlock();
+            unlock();
         }
     }
 
@@ -345,9 +386,25 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         Arguments.notNull(look, "look");
         lock.lock();
         try {
+            overwrites.close();
             return look.get();
         } finally {
-            lock.unlock();
+            unlock();
+        }
+    }
+
+    @Override
+    public RecordCopy copyAfter(final long versionExclusive, final List<String> expiringKeys, final long nowNs) {
+        Arguments.notNull(expiringKeys, "expiringKeys");
+        lock.lock();
+        try {
+            overwrites.fold();
+            present.wrap(memory(), address());
+            final RecordCopy copy = new RecordCopy(present, versionExclusive);
+            expiries.copyTo(copy, versionExclusive, expiringKeys, nowNs);
+            return copy;
+        } finally {
+            unlock();
         }
     }
 
@@ -368,11 +425,65 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     private void endTry() {
         writes.letGo();
         memory().mayWait(true);
-        lock.unlock();
+        unlock();
+    }
+
+    @Override
+    OverwriteTable overwriteTable() {
+        return overwrites.table();
+    }
+
+    @Override
+    public boolean tryFold() {
+        log.unpin(); // the fold may need that block
+        return tryFoldForReader();
+    }
+
+    /** Does the same as {@link #tryFold} on any thread. */
+    boolean tryFoldForReader() {
+        if (!hasUnfoldedWrites()) {
+            return true;
+        }
+        if (!tryLock()) {
+            return false;
+        }
+        try {
+            overwrites.fold();
+            return true;
+        } catch (final LimitExceededException e) {
+            return false;
+        } finally {
+            endTry();
+        }
+    }
+
+    private boolean hasUnfoldedWrites() {
+        final OverwriteTable table = overwrites.table();
+        return table != null && table.version() > table.foldedVersion();
+    }
+
+    @Override
+    public void foldExplicitly(final boolean isExplicit) {
+        foldsExplicitly = isExplicit;
+    }
+
+    @Override
+    public void unpin() {
+        log.unpin();
+        if (log.hasKeptBlock() && tryLock()) {
+            try {
+                log.releaseKeptBlock();
+            } finally {
+                endTry();
+            }
+        }
     }
 
     @Override
     boolean show(final View view) {
+        if (!foldsExplicitly && hasUnfoldedWrites()) {
+            tryFold();
+        }
         return view.wrap(memory(), log.pin());
     }
 
@@ -391,7 +502,19 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public long version() {
+        while (true) {
+            final OverwriteTable table = overwrites.table();
+            final long version = Math.max(table == null ? 0 : table.version(), foldedVersion());
+            if (overwrites.table() == table) {
+                return version;
+            }
+        }
+    }
+
+    @Override
+    public long foldedVersion() {
         while (true) {
             final long publish = lastPublish();
             final Segment segment = memory().segment(address(publish));
@@ -406,16 +529,8 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public boolean hasTombstoneUpTo(final long version) {
-        final View view = pinnedView;
-        show(view);
-        for (int row = view.firstAfter(view.purgeFloor());
-                row < view.rows() && view.rowVersion(row) <= version;
-                row = view.currentFrom(row + 1)) {
-            if (view.isTombstone(row)) {
-                return true;
-            }
-        }
-        return false;
+        show(pinnedView);
+        return pinnedView.hasTombstoneBetween(pinnedView.purgeFloor(), version);
     }
 
     @Override
@@ -431,6 +546,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             }
             log.addPurge(upToVersion, present.version() + 1);
             log.publish();
+            overwrites.onPublished(List.of());
             return true;
         } catch (final LimitExceededException e) {
             return false;
@@ -447,7 +563,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             beginGeneration(next);
         } finally {
             writes.letGo();
-            lock.unlock();
+            unlock();
         }
     }
 
@@ -475,7 +591,8 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         }
         writes.clear(); // the new generation has no base, and the flyweight keeps showing the old one
         rules.republish(present, writes);
-        log.publishGeneration(next.counter(), next.nonce(), writes.end());
+        overwrites.publishGeneration(next.counter(), next.nonce(), writes.end());
+        expiries.renumber(writes.end());
     }
 
     @Override
@@ -485,6 +602,6 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             return false;
         }
         return rules.isHigherLife(pinnedView, counter, nonce)
-                || rules.isHigherVersion(pinnedView, counter, nonce, version);
+                || (rules.isHigherVersion(pinnedView, counter, nonce, version) && version > version());
     }
 }

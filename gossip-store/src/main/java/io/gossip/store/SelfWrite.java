@@ -231,6 +231,17 @@ final class SelfWrite {
         return valueLength;
     }
 
+    /** Returns whether this is a value that an {@link OverwriteTable} can hold. */
+    boolean fitsCell() {
+        return kind == EntryKind.SET && ttlNs == 0 && valueLength <= OverwriteTable.MAX_VALUE_LENGTH;
+    }
+
+    /** Returns a value that {@linkplain #fitsCell fits a cell}, little endian. */
+    long bits() {
+        final long lastWord = (long) LONGS.get(array, valueIndex() + valueLength - Long.BYTES);
+        return valueLength == 0 ? 0 : lastWord >>> (Long.SIZE - Byte.SIZE * valueLength);
+    }
+
     boolean isEvent() {
         return kind == EntryKind.EVENT;
     }

@@ -7,13 +7,15 @@ import io.gossip.Topic;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
  * Writes this node's own record. Any thread, where nothing else is said; a write is visible to every reader at return.
- * Writers are serialised by a lock, which neither readers nor the merging thread wait for.
+ * Overwriting a value of up to 8 bytes with one of the same length is lock-free, if neither has a time to live. Other writes
+ * are serialised by a lock, which neither readers nor the merging thread wait for.
  * Validation comes first: a call that throws has changed nothing.
  */
 public interface SelfWriter {
@@ -108,6 +110,19 @@ public interface SelfWriter {
      * @return what the look returned
      */
     <T> T inTurn(Supplier<T> look);
+
+    /**
+     * Copies the entries above a version together with their times to live. Holds the writers' lock while it copies, but does
+     * not delay lock-free overwrites.
+     *
+     * @param versionExclusive 0 for the whole record
+     * @param expiringKeys further keys whose times to live are wanted
+     * @param nowNs the current time, by the clock of {@link #expire}
+     * @return the copy, which includes every write that returned before this call
+     */
+    default RecordCopy copyAfter(final long versionExclusive, final List<String> expiringKeys, final long nowNs) {
+        throw new UnsupportedOperationException("this implementation cannot copy its record");
+    }
 
     /** {@return rises with every write that has a time to live: then {@link #expire} is to be called} */
     long expiryChanges();

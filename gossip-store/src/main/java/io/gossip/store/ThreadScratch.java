@@ -23,6 +23,8 @@ final class ThreadScratch implements ValueVisitor {
     private final KnownKey[] keys = new KnownKey[KEYS];
     private final CopyBuffer copy = new CopyBuffer();
     private final SelfWrite write = new SelfWrite();
+    private final OverwriteList overwrites = new OverwriteList();
+    private final VersionReader versionReader = new VersionReader(view, copy, overwrites);
     private NodeId visitedOwner;
     private NodeValueVisitor ownerVisitor;
     private ThreadScratch inner;
@@ -78,6 +80,14 @@ final class ThreadScratch implements ValueVisitor {
 
     CopyBuffer copy() {
         return copy;
+    }
+
+    OverwriteList overwrites() {
+        return overwrites;
+    }
+
+    VersionReader versionReader() {
+        return versionReader;
     }
 
     SelfWrite write() {

@@ -235,6 +235,17 @@ final class View {
         return kind(row) == EntryKind.TOMBSTONE;
     }
 
+    boolean hasTombstoneBetween(final long fromVersionExclusive, final long toVersion) {
+        for (int row = firstAfter(fromVersionExclusive);
+                row < rows && rowVersion(row) <= toVersion;
+                row = currentFrom(row + 1)) {
+            if (isTombstone(row)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     int keyIndex(final int row) {
         return EntryDescriptor.keyIndex(entry(row));
     }

@@ -61,12 +61,7 @@ final class ViewBuilder {
         }
         boolean isBuilt = false;
         try {
-            final Segment segment = memory.segment(address);
-            begin = segment.offset(address);
-            segment.bytes().putLong(begin + COUNTER_OFFSET, counter);
-            segment.bytes().putLong(begin + NONCE_OFFSET, nonce);
-            segment.bytes().putLong(begin + BUILT_VERSION_OFFSET, version);
-            fill(segment, (int) spareLength);
+            buildAt(memory, address, counter, nonce, version, spareLength);
             isBuilt = true;
             return address;
         } finally {
@@ -76,9 +71,28 @@ final class ViewBuilder {
         }
     }
 
+    /** Builds the planned change in a block that has room for it and for that much free space. */
+    void buildAt(
+            final Memory memory,
+            final long address,
+            final long counter,
+            final long nonce,
+            final long version,
+            final long spareLength) {
+        final Segment segment = memory.segment(address);
+        begin = segment.offset(address);
+        segment.bytes().putLong(begin + COUNTER_OFFSET, counter);
+        segment.bytes().putLong(begin + NONCE_OFFSET, nonce);
+        segment.bytes().putLong(begin + BUILT_VERSION_OFFSET, version);
+        fill(segment, (int) spareLength);
+    }
+
     private long allocate(final Memory memory, final long spareLength) {
         final long length = CompactionPolicy.blockLength(change, spareLength);
-        return length > Memory.MAX_LENGTH ? Memory.NONE : memory.allocate((int) length);
+        if (length > Memory.MAX_LENGTH) {
+            return Memory.NONE;
+        }
+        return spareLength > 0 ? memory.allocateOptional((int) length) : memory.allocate((int) length);
     }
 
     private void fill(final Segment segment, final int spareLength) {

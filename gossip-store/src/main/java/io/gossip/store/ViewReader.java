@@ -15,13 +15,10 @@ import java.util.function.Predicate;
 
 /**
  * Reads records on any thread. Each call copies what it needs of one version, checks that the block was not replaced
- * meanwhile, and then passes the copy on. It starts again only after such a replacement, so it is lock-free.
+ * meanwhile, and then passes the copy on. It starts again only if a write interfered, so it is lock-free.
  */
 final class ViewReader implements OwnerReader {
     private static final Anybody ANYBODY = new Anybody();
-
-    /** No word of a visible block, because its address is {@link Memory#NONE}. */
-    private static final long NOTHING = 0;
 
     private final OwnerTable owners;
     private final NodeId self;
@@ -83,45 +80,17 @@ final class ViewReader implements OwnerReader {
         }
         final ThreadScratch scratch = ThreadScratch.take();
         try {
-            return look(record, scratch.view(), visitor);
+            final VersionReader reader = scratch.versionReader().begin(record);
+            while (reader.nextAttempt()) {
+                if (reader.isValid()) {
+                    reader.visit(visitor);
+                    return true;
+                }
+            }
+            return false;
         } finally {
             scratch.release();
         }
-    }
-
-    private static boolean look(final OwnerRecord owner, final View view, final ViewVisitor visitor) {
-        for (long publish = show(owner, view); publish != NOTHING; publish = show(owner, view)) {
-            if (tryVisit(owner, publish, view, visitor)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Points the view at the visible version. Returns the word for {@link OwnerRecord#isStill}, or {@link #NOTHING}. */
-    private static long show(final OwnerRecord owner, final View view) {
-        while (true) {
-            final long publish = owner.lastPublish();
-            if (OwnerRecord.address(publish) == Memory.NONE) {
-                return NOTHING;
-            }
-            if (owner.tryShow(publish, view)) {
-                return publish;
-            }
-        }
-    }
-
-    /** Validates everything read so far and, if it is valid, reports the numbers of the version. */
-    private static boolean tryVisit(
-            final OwnerRecord owner, final long publish, final View view, final ViewVisitor visitor) {
-        final long counter = view.counter();
-        final long nonce = view.nonce();
-        final long version = view.version();
-        final boolean isValid = owner.isStill(publish);
-        if (isValid) {
-            visitor.onView(counter, nonce, version, view.liveCount());
-        }
-        return isValid;
     }
 
     @Override
@@ -155,6 +124,8 @@ final class ViewReader implements OwnerReader {
             final LifePredicate isWanted,
             final ValueVisitor visitor) {
         while (true) {
+            final OverwriteTable table = owner.overwriteTable();
+            final long latest = table == null ? 0 : table.version();
             final long publish = owner.lastPublish();
             final long address = OwnerRecord.address(publish);
             if (address == Memory.NONE) {
@@ -166,16 +137,27 @@ final class ViewReader implements OwnerReader {
             int rows = ViewDescriptor.committedRows(View.commitAt(bytes, base));
             int entryOffset = key.findAgain(bytes, base, rows);
             if (entryOffset == View.ABSENT) {
-                entryOffset = findValue(owner, address, key, scratch.view());
+                entryOffset = findValue(owner, publish, key, scratch.view());
                 rows = scratch.view().rows();
             }
-            final int length = entryOffset < 0 ? View.ABSENT : valueLength(bytes, base + entryOffset, key.length());
+            int length = entryOffset < 0 ? View.ABSENT : valueLength(bytes, base + entryOffset, key.length());
             final int index = EntryDescriptor.valueIndex(base + entryOffset, key.length());
-            final int offset = length < 0 ? 0 : scratch.copy().copyValue(bytes, index, length);
+            int offset = length < 0 ? 0 : scratch.copy().copyValue(bytes, index, length);
             final long counter = bytes.getLong(base + ViewDescriptor.COUNTER_OFFSET);
             final long nonce = bytes.getLong(base + ViewDescriptor.NONCE_OFFSET);
-            final long version = View.versionAt(bytes, base, rows);
-            if (owner.isStill(publish)) {
+            long version = View.versionAt(bytes, base, rows);
+            if (owner.isStill(publish) && owner.overwriteTable() == table) {
+                if (latest > version) {
+                    final OverwriteList overwrite = scratch.overwrites().clear();
+                    if (table.read(key.key(), version, overwrite)) {
+                        length = overwrite.firstLength();
+                        offset = scratch.copy().copyValue(overwrite.firstBits());
+                    }
+                    if (table.foldedVersion() > version) {
+                        continue;
+                    }
+                    version = Math.max(latest, overwrite.maxVersion());
+                }
                 if (length < 0 || !isWanted.test(owner.id(), counter, nonce)) {
                     return false;
                 }
@@ -186,8 +168,8 @@ final class ViewReader implements OwnerReader {
     }
 
     /** Returns the offset in the block of the entry that sets the key, or {@link View#ABSENT}. */
-    private static int findValue(final OwnerRecord owner, final long address, final KnownKey key, final View view) {
-        final int row = view.wrap(owner.memory(), address) ? key.findIn(view) : View.ABSENT;
+    private static int findValue(final OwnerRecord owner, final long publish, final KnownKey key, final View view) {
+        final int row = owner.tryShow(publish, view) ? key.findIn(view) : View.ABSENT;
         if (row == View.ABSENT || !view.isValue(row)) {
             return View.ABSENT;
         }
@@ -256,11 +238,10 @@ final class ViewReader implements OwnerReader {
         }
         final ThreadScratch scratch = ThreadScratch.take();
         try {
-            final View view = scratch.view();
-            for (long publish = show(record, view); publish != NOTHING; publish = show(record, view)) {
-                scratch.copy().clear();
-                scratch.copy().addEntriesAfter(view, versionExclusive);
-                if (record.isStill(publish)) {
+            final VersionReader reader = scratch.versionReader().begin(record);
+            while (reader.nextAttempt()) {
+                reader.addEntriesAfter(versionExclusive, scratch, slotHash);
+                if (reader.isValid()) {
                     scratch.copy().forEachEntry(visitor);
                     return true;
                 }
@@ -286,10 +267,13 @@ final class ViewReader implements OwnerReader {
         }
         final ThreadScratch scratch = ThreadScratch.take();
         try {
-            final View view = scratch.view();
-            for (long publish = show(record, view); publish != NOTHING; publish = show(record, view)) {
-                copyValues(keys, scratch);
-                if (tryVisit(record, publish, view, viewVisitor)) {
+            final VersionReader reader = scratch.versionReader().begin(record);
+            while (reader.nextAttempt()) {
+                for (int i = 0; i < keys.size(); i++) {
+                    reader.addValue(scratch.key(Arguments.notNull(keys.get(i), "key"), slotHash), maxValueLength);
+                }
+                if (reader.isValid()) {
+                    reader.visit(viewVisitor);
                     scratch.copy().forEachEntry(entryVisitor);
                     return true;
                 }
@@ -297,18 +281,6 @@ final class ViewReader implements OwnerReader {
             return false;
         } finally {
             scratch.release();
-        }
-    }
-
-    private void copyValues(final List<? extends StoreKey<?>> keys, final ThreadScratch scratch) {
-        final View view = scratch.view();
-        scratch.copy().clear();
-        for (int i = 0; i < keys.size(); i++) {
-            final int row =
-                    scratch.key(Arguments.notNull(keys.get(i), "key"), slotHash).findIn(view);
-            if (row != View.ABSENT && view.isValue(row) && view.valueLength(row) <= maxValueLength) {
-                scratch.copy().addEntry(view, row);
-            }
         }
     }
 
@@ -320,17 +292,13 @@ final class ViewReader implements OwnerReader {
         }
         final ThreadScratch scratch = ThreadScratch.take();
         try {
-            final View view = scratch.view();
-            for (long publish = show(record, view); publish != NOTHING; publish = show(record, view)) {
-                scratch.copy().clear();
-                scratch.copy().addEntriesAfter(view, 0);
-                final long counter = view.counter();
-                final long nonce = view.nonce();
-                final long version = view.version();
-                final long purgeFloor = view.purgeFloor();
-                if (record.isStill(publish)) {
-                    final SnapshotBuilder builder =
-                            new SnapshotBuilder(hash, new Generation(counter, nonce), version, purgeFloor);
+            final VersionReader reader = scratch.versionReader().begin(record);
+            while (reader.nextAttempt()) {
+                reader.addEntriesAfter(0, scratch, slotHash);
+                final long purgeFloor = scratch.view().purgeFloor();
+                if (reader.isValid()) {
+                    final SnapshotBuilder builder = new SnapshotBuilder(
+                            hash, new Generation(reader.counter(), reader.nonce()), reader.version(), purgeFloor);
                     scratch.copy().forEachEntry(builder);
                     return builder.build(owner);
                 }

@@ -31,7 +31,8 @@
  * <ul>
  *   <li>Reading is lock-free.
  *   <li>Merging and encoding deltas take no lock, and wait only for new memory from the system.
- *   <li>Writers of the own record share a lock. The merging thread never waits for it: it <em>tries</em> to purge, to expire
+ *   <li>Overwriting a small value of the own record is lock-free ({@code OverwriteTable}).
+ *   <li>Its other writers share a lock. The merging thread never waits for it: it <em>tries</em> to fold, to purge, to expire
  *       and to begin a generation, and tries again later.
  * </ul>
  */

@@ -16,6 +16,7 @@ final class AdversaryPeer implements ReplicaListener {
     private int merges;
     private final View view = new View();
     private long shownNumber = -1;
+    private long shownOwnVersion;
     private int shownRows;
     private OwnerSnapshot snapshot;
 
@@ -42,7 +43,9 @@ final class AdversaryPeer implements ReplicaListener {
         final OwnerRecord record = store.record(MergeAdversary.OWNER);
         final long now = record.lastPublish();
         final int rows = record.tryShow(now, view) ? view.rows() : 0;
-        if (now != shownNumber || rows != shownRows) {
+        final long ownVersion = store.self().version(); // an overwrite adds no row before its fold
+        if (now != shownNumber || rows != shownRows || ownVersion != shownOwnVersion) {
+            shownOwnVersion = ownVersion;
             shownRows = rows;
             shownNumber = now;
             snapshot = store.reader().snapshot(MergeAdversary.OWNER);

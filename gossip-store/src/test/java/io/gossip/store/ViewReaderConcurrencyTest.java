@@ -188,7 +188,8 @@ final class ViewReaderConcurrencyTest {
             }
         }));
         own.self().put(NAMES.get(0), new byte[] {1});
-        final Thread writer = new Thread(() -> own.self().put(NAMES.get(0), new byte[] {2}), Stop.PARKED);
+        // Another length, so that the write takes the lock.
+        final Thread writer = new Thread(() -> own.self().put(NAMES.get(0), new byte[] {2, 2}), Stop.PARKED);
         writer.start();
         stop.await();
 

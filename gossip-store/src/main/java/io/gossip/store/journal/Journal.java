@@ -6,7 +6,6 @@ import io.gossip.NodeAddress;
 import io.gossip.StoreLimits;
 import io.gossip.spi.Arguments;
 import io.gossip.store.ChunkSource;
-import io.gossip.store.OwnerReader;
 import io.gossip.store.SelfWriter;
 import io.gossip.store.file.ProcessLock;
 import java.io.IOException;
@@ -213,16 +212,14 @@ public final class Journal implements AutoCloseable {
     /**
      * Writes what changed since the last time.
      *
-     * @param reader of this node's store
-     * @param self of the same
+     * @param self this node's record
      * @param nowNs in the time by which values expire
      * @param peers addresses to ask at the next start; none keeps those of before
      * @return whether there was anything to write
      * @throws JournalException when it is not on disk
      */
-    public boolean write(
-            final OwnerReader reader, final SelfWriter self, final long nowNs, final List<NodeAddress> peers) {
-        return log.write(new OwnSource(reader, self, nowNs), peers, counter);
+    public boolean write(final SelfWriter self, final long nowNs, final List<NodeAddress> peers) {
+        return log.write(self, nowNs, peers, counter);
     }
 
     /**

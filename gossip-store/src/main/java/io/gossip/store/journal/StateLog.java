@@ -4,6 +4,8 @@ import io.gossip.Generation;
 import io.gossip.JournalException;
 import io.gossip.NodeAddress;
 import io.gossip.store.EntryKind;
+import io.gossip.store.RecordCopy;
+import io.gossip.store.SelfWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,7 +34,6 @@ final class StateLog {
     private final Disk disk;
     private final RandomGenerator random;
     private final EntryEncoder entries;
-    private final OwnState own;
     private final TimesLeft times = new TimesLeft();
     private Recovered recovered;
     private JournalFile file;
@@ -55,7 +56,6 @@ final class StateLog {
         this.disk = disk;
         this.random = random;
         this.entries = entries;
-        this.own = new OwnState(owner.nodeId());
         this.recovered = recovered;
         this.peers = recovered.peers();
     }
@@ -103,13 +103,16 @@ final class StateLog {
     }
 
     /** @return whether there was anything to write */
-    boolean write(final OwnSource source, final List<NodeAddress> present, final long counter) {
+    boolean write(final SelfWriter self, final long nowNs, final List<NodeAddress> present, final long counter) {
         final List<NodeAddress> nextPeers = present.isEmpty() ? peers : List.copyOf(present);
         return attempt(() -> {
             final boolean isOutgrown =
                     file != null && file.length() > Math.max(MIN_REWRITTEN_LENGTH, MAX_GROWTH * rewrittenLength);
-            if (!isTailKnown || isOutgrown || !source.self().inTurn(() -> tryCollectChanges(source))) {
-                rewriteAll(source, nextPeers, counter);
+            times.advanceTo(nowNs);
+            final RecordCopy changes =
+                    isTailKnown && !isOutgrown ? self.copyAfter(version, times.dueKeys(), nowNs) : null;
+            if (changes == null || !tryCollectChanges(changes)) {
+                rewriteAll(self.copyAfter(0, List.of(), nowNs), nextPeers, counter);
                 return true;
             }
             if (!nextPeers.equals(peers)) {
@@ -120,7 +123,7 @@ final class StateLog {
                 append(entries);
                 peers = nextPeers;
             }
-            version = own.version();
+            version = changes.version();
             return isNews;
         });
     }
@@ -130,26 +133,23 @@ final class StateLog {
     }
 
     /** @return whether the entries now are all that changed; if not, nobody knows what was deleted meanwhile */
-    private boolean tryCollectChanges(final OwnSource source) {
+    private boolean tryCollectChanges(final RecordCopy own) {
         entries.clear();
-        times.advanceTo(source.nowNs());
-        own.visitAfter(
-                source.reader(),
-                version,
-                (entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
-                    if (entries.length() > MAX_APPENDED_LENGTH) {
-                        return; // a new file is written anyway
-                    }
-                    if (kind == EntryKind.SET) {
-                        entries.value(buffer, keyOffset, keyLength, valueOffset, valueLength);
-                        times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), source, entries);
-                    } else if (kind == EntryKind.TOMBSTONE) {
-                        entries.removed(buffer, keyOffset, keyLength);
-                        times.onRemoved(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength));
-                    }
-                });
-        times.noteHalved(source, entries);
-        return own.life().equals(life) && own.purgeFloor() <= version && entries.length() <= MAX_APPENDED_LENGTH;
+        final Map<String, Long> timesLeftNs = own.timesLeftNs();
+        own.forEachEntry((entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
+            if (entries.length() > MAX_APPENDED_LENGTH) {
+                return; // a new file is written anyway
+            }
+            if (kind == EntryKind.SET) {
+                entries.value(buffer, keyOffset, keyLength, valueOffset, valueLength);
+                times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), timesLeftNs, entries);
+            } else if (kind == EntryKind.TOMBSTONE) {
+                entries.removed(buffer, keyOffset, keyLength);
+                times.onRemoved(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength));
+            }
+        });
+        times.noteHalved(timesLeftNs, entries);
+        return own.generation().equals(life) && own.purgeFloor() <= version && entries.length() <= MAX_APPENDED_LENGTH;
     }
 
     private void append(final EntryEncoder record) throws IOException {
@@ -159,15 +159,15 @@ final class StateLog {
         isTailKnown = true;
     }
 
-    private void rewriteAll(final OwnSource source, final List<NodeAddress> nextPeers, final long counter)
+    private void rewriteAll(final RecordCopy own, final List<NodeAddress> nextPeers, final long counter)
             throws IOException {
         final List<NodeAddress> before = peers;
         peers = nextPeers;
         boolean isWritten = false;
         try {
-            rewrite(source.self().inTurn(() -> encodeAll(source, counter)));
+            rewrite(encodeAll(own, counter));
             isWritten = true;
-            life = own.life();
+            life = own.generation();
             version = own.version();
         } finally {
             if (!isWritten) {
@@ -176,19 +176,17 @@ final class StateLog {
         }
     }
 
-    /** In turn: writers wait for the copy, and not for the disk. */
-    private Records encodeAll(final OwnSource source, final long counter) {
+    private Records encodeAll(final RecordCopy own, final long counter) {
         final Records records = new Records(counter);
         times.clear();
-        times.advanceTo(source.nowNs());
-        own.visitAfter(
-                source.reader(), 0, (entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
-                    if (kind == EntryKind.SET) {
-                        final EntryEncoder record =
-                                records.next().value(buffer, keyOffset, keyLength, valueOffset, valueLength);
-                        times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), source, record);
-                    }
-                });
+        final Map<String, Long> timesLeftNs = own.timesLeftNs();
+        own.forEachEntry((entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
+            if (kind == EntryKind.SET) {
+                final EntryEncoder record =
+                        records.next().value(buffer, keyOffset, keyLength, valueOffset, valueLength);
+                times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), timesLeftNs, record);
+            }
+        });
         return records;
     }
 

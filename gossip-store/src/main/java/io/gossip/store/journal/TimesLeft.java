@@ -1,8 +1,9 @@
 package io.gossip.store.journal;
 
-import io.gossip.StoreKey;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -10,7 +11,7 @@ import java.util.TreeSet;
 /**
  * Tracks the remaining times to live that the journal file holds. The file gets one with each value that has one, and
  * again when half of it has passed. The notes are sorted by when that is, so a write of the journal costs only those that
- * changed or are due. Not thread-safe; the methods that take a source are called under the writers' lock.
+ * changed or are due. Not thread-safe.
  */
 final class TimesLeft {
     private final Map<String, Note> byKey = new HashMap<>();
@@ -47,9 +48,9 @@ final class TimesLeft {
     }
 
     /** Adds the time to live of a value that was just added to a record, if it has one. */
-    void onValue(final String key, final OwnSource source, final EntryEncoder entries) {
+    void onValue(final String key, final Map<String, Long> timesLeftNs, final EntryEncoder entries) {
         onRemoved(key);
-        final long leftNs = leftNs(key, source);
+        final long leftNs = timesLeftNs.getOrDefault(key, 0L);
         if (leftNs > 0) {
             note(key, leftNs, entries);
         }
@@ -62,12 +63,24 @@ final class TimesLeft {
         }
     }
 
+    /** Returns the keys whose times to live {@link #noteHalved} needs. */
+    List<String> dueKeys() {
+        final List<String> keys = new ArrayList<>();
+        for (final Note note : byDue) {
+            if (note.dueNs() > elapsedNs) {
+                break;
+            }
+            keys.add(note.key());
+        }
+        return keys;
+    }
+
     /** Adds the times to live of which half has passed since they were noted. */
-    void noteHalved(final OwnSource source, final EntryEncoder entries) {
+    void noteHalved(final Map<String, Long> timesLeftNs, final EntryEncoder entries) {
         while (!byDue.isEmpty() && byDue.first().dueNs() <= elapsedNs) {
             final Note note = byDue.first();
             onRemoved(note.key());
-            final long leftNs = leftNs(note.key(), source);
+            final long leftNs = timesLeftNs.getOrDefault(note.key(), 0L);
             if (leftNs > note.leftNs() / 2) {
                 // A time to live runs only while the node does.
                 add(new Note(note.key(), note.leftNs(), elapsedNs + leftNs - note.leftNs() / 2));
@@ -82,10 +95,6 @@ final class TimesLeft {
         return byDue.isEmpty()
                 ? Long.MAX_VALUE
                 : Math.max(elapsedNs, byDue.first().dueNs()) - elapsedNs;
-    }
-
-    private static long leftNs(final String key, final OwnSource source) {
-        return source.self().timeLeftNs(StoreKey.bytes(key), source.nowNs());
     }
 
     private void note(final String key, final long leftNs, final EntryEncoder entries) {

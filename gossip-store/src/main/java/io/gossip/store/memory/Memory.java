@@ -12,7 +12,8 @@ import java.nio.ByteBuffer;
 /**
  * Blocks of memory outside the heap, given out and taken back in constant time. Free neighbours become one block, so
  * that memory which was used in other sizes serves again (at once, but for a {@linkplain RecentBlocks few freed last}); it
- * grows only when no free block is large enough, and is returned to the system when this object is unreachable.
+ * grows only when no free block is large enough, and is returned to the system when this object is unreachable. A large
+ * block has a {@linkplain DedicatedSegments segment of its own} instead, which is given back when the block is freed.
  *
  * <p>One thread at a time allocates and frees; any thread may {@linkplain #segment look at} a block whose address it was
  * handed in an ordered way. Whoever looks at one that may be free by now sees any bytes, and must find that out itself.
@@ -25,11 +26,24 @@ public final class Memory {
     /** Longest block. */
     public static final int MAX_LENGTH = BlockDescriptor.MAX_PAYLOAD_LENGTH;
 
+    /** Blocks from this length on have a segment of their own. */
+    public static final int MIN_LARGE_LENGTH = DedicatedSegments.MIN_SIZE - BlockDescriptor.ALIGNMENT;
+
+    // A shared segment holds several blocks of the requested size, and is at least a quarter of all earlier ones.
+    private static final int MIN_SHARED_LENGTH = 4 << 10;
+    private static final int BLOCKS_PER_SEGMENT = 8;
+    private static final int GROWTH_DIVISOR = 4;
+
     private final long maxReserved;
+    private final SystemMemory system;
+    private final DedicatedSegments dedicated = new DedicatedSegments();
     private final Segments segments;
     private final FreeBlocks free;
     private final RecentBlocks recent = new RecentBlocks();
     private final WriterCount used = new WriterCount();
+    private long sharedReserved;
+    private long peakReserved;
+    private boolean isAtLimit;
 
     /**
      * @param maxReserved most bytes to take from the system; the JVM's limit on direct memory holds besides
@@ -37,7 +51,8 @@ public final class Memory {
      */
     public Memory(final long maxReserved, final boolean mayWait) {
         this.maxReserved = maxReserved;
-        this.segments = new Segments(new SystemMemory(mayWait));
+        this.system = new SystemMemory(mayWait);
+        this.segments = new Segments();
         this.free = new FreeBlocks(segments);
     }
 
@@ -46,7 +61,24 @@ public final class Memory {
      *     none for a while once it was
      */
     public void mayWait(final boolean next) {
-        segments.mayWait(next);
+        system.mayWait(next);
+    }
+
+    /** @return the length of the smallest size class of large blocks that holds that many bytes, {@link #MAX_LENGTH} at most */
+    public static int roundUp(final long length) {
+        return DedicatedSegments.roundUp((int) Math.min(length, MAX_LENGTH) + BlockDescriptor.ALIGNMENT)
+                - BlockDescriptor.ALIGNMENT;
+    }
+
+    /** Allocates a block that the caller can do without, so a JVM that has refused that much is rarely asked again. */
+    public long allocateOptional(final int length) {
+        final boolean mayWait = system.mayWait();
+        system.mayWait(false);
+        try {
+            return allocate(length);
+        } finally {
+            system.mayWait(mayWait);
+        }
     }
 
     /**
@@ -56,6 +88,12 @@ public final class Memory {
      */
     public long allocate(final int length) {
         final int size = BlockDescriptor.sizeFor(length);
+        if (size >= DedicatedSegments.MIN_SIZE) {
+            final long large = allocateDedicated(size);
+            if (large != NONE) {
+                return large;
+            }
+        }
         final long again = recent.take(size);
         if (again != NONE) {
             used.add(size);
@@ -74,12 +112,55 @@ public final class Memory {
         return Segments.address(block);
     }
 
+    private long allocateDedicated(final int size) {
+        isAtLimit = !segments.tryPreparePage();
+        if (isAtLimit) {
+            return NONE;
+        }
+        Segment segment = dedicated.poll(size, room());
+        if (segment == null) {
+            trim();
+            segment = dedicated.poll(size, room());
+        }
+        if (segment == null) {
+            final int rounded = DedicatedSegments.roundUp(size);
+            // Near a limit, rounding up would take the memory that the next compaction needs.
+            segment = newSegment(rounded > room() / 2 || system.wasRefused(rounded) ? size : rounded, true);
+        }
+        if (segment == null) {
+            return NONE;
+        }
+        dedicated.onUsed(segment);
+        used.add(segment.capacity());
+        return Segments.address(map(segment));
+    }
+
+    /** @return null when a limit is reached */
+    private Segment newSegment(final int length, final boolean isDedicated) {
+        isAtLimit = length > room() || !segments.tryPreparePage();
+        return isAtLimit ? null : system.tryGet(length, () -> Segment.direct(length, isDedicated));
+    }
+
+    private long map(final Segment segment) {
+        peakReserved = Math.max(peakReserved, reserved());
+        return segments.map(segment);
+    }
+
+    private long room() {
+        return maxReserved - reserved();
+    }
+
+    /** Gives back the large segments that are kept for later allocations. */
+    public void trim() {
+        dedicated.releaseSpares();
+    }
+
     private long findOrGrow(final int size) {
         long block = free.find(size);
         if (block == NONE && joinRecent()) {
             block = free.find(size);
         }
-        return block == NONE && grow(size) ? free.find(size) : block;
+        return block == NONE && size < DedicatedSegments.MIN_SIZE && grow(size) ? free.find(size) : block;
     }
 
     /** @return whether there was any */
@@ -119,10 +200,16 @@ public final class Memory {
     private boolean grow(final int size) {
         final int step = Integer.highestOneBit(size) / FreeBlocks.STEPS;
         final int least = size + step + BlockDescriptor.ALIGNMENT & SIZE_MASK;
-        final long block = segments.add(least, maxReserved);
-        if (block == NONE) {
+        trim();
+        final long wanted = Math.max(
+                Math.max(MIN_SHARED_LENGTH, sharedReserved / GROWTH_DIVISOR), (long) BLOCKS_PER_SEGMENT * least);
+        final int length = (int) Math.min(Math.min(wanted, Segments.PAGE_LENGTH), room()) & SIZE_MASK;
+        final Segment segment = newSegment(Math.max(least, length), false);
+        if (segment == null) {
             return false;
         }
+        sharedReserved += segment.capacity();
+        final long block = map(segment);
         final ByteBuffer buffer = segments.of(block);
         putFree(buffer, block, buffer.capacity() & SIZE_MASK | LAST, 0);
         return true;
@@ -130,8 +217,15 @@ public final class Memory {
 
     /** @param address of a block given out by {@link #allocate} and not yet taken back */
     public void free(final long address) {
-        final long block = segments.block(address);
-        final int size = segments.of(block).getInt(Segments.offset(block) + SIZE_OFFSET) & SIZE_MASK;
+        final long block = Segments.block(address);
+        final Segment segment = segments.find(address);
+        if (segment.isDedicated()) {
+            segments.unmap(block);
+            used.add(-segment.capacity());
+            dedicated.onFreed(segment);
+            return;
+        }
+        final int size = segment.bytes().getInt(Segments.offset(block) + SIZE_OFFSET) & SIZE_MASK;
         used.add(-size);
         if (!recent.tryKeep(block, size)) {
             join(block);
@@ -149,8 +243,11 @@ public final class Memory {
         free.clear();
         recent.clear();
         used.add(-used.get());
-        for (long segment = segments.next(NONE); segment != NONE; segment = segments.next(segment)) {
+        keepOnlyDedicated(first, second);
+        sharedReserved = 0;
+        for (long segment = segments.next(NONE, false); segment != NONE; segment = segments.next(segment, false)) {
             final ByteBuffer buffer = segments.of(segment);
+            sharedReserved += buffer.capacity();
             buffer.putInt(PREVIOUS_SIZE_OFFSET, 0);
             final int afterLower = freeBefore(segment, 0, Math.min(first, second));
             final int rest = freeBefore(segment, afterLower, Math.max(first, second));
@@ -161,9 +258,22 @@ public final class Memory {
         }
     }
 
+    private void keepOnlyDedicated(final long first, final long second) {
+        dedicated.clear();
+        for (long block = segments.next(NONE, true); block != NONE; block = segments.next(block, true)) {
+            final long address = Segments.address(block);
+            if (address == first || address == second) {
+                dedicated.onUsed(segments.find(address));
+                used.add(segments.of(block).capacity());
+            } else {
+                segments.unmap(block);
+            }
+        }
+    }
+
     /** @return where the kept one ends, {@code from} when it lies in another segment */
     private int freeBefore(final long segment, final int from, final long kept) {
-        final long block = kept == NONE ? NONE : segments.block(kept);
+        final long block = kept == NONE ? NONE : Segments.block(kept);
         if (block >>> Integer.SIZE != segment >>> Integer.SIZE) {
             return from;
         }
@@ -227,11 +337,16 @@ public final class Memory {
 
     /** @return why there was no block the last time: the limit is reached, or else the system has no memory; the allocating thread */
     public boolean isAtLimit() {
-        return segments.isAtLimit();
+        return isAtLimit;
     }
 
     /** @return bytes taken from the system; the allocating thread */
     public long reserved() {
-        return segments.reserved();
+        return sharedReserved + dedicated.reserved();
+    }
+
+    /** @return the highest value of {@link #reserved} so far; the allocating thread */
+    public long peakReserved() {
+        return peakReserved;
     }
 }

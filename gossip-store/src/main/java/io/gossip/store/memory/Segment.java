@@ -14,35 +14,35 @@ public final class Segment {
 
     private final ByteBuffer bytes;
     private final NioBuffer buffer;
-    private final long begin;
+    private final boolean isDedicated;
 
-    private Segment(final ByteBuffer memory, final long begin) {
-        this.begin = begin;
+    private Segment(final ByteBuffer memory, final boolean isDedicated) {
+        this.isDedicated = isDedicated;
         this.bytes = memory.order(ByteOrder.nativeOrder());
         this.buffer = NioBuffer.wrapping(memory.duplicate());
     }
 
     /** @return that many bytes on the heap */
     public static Segment onHeap(final int capacity) {
-        return new Segment(ByteBuffer.allocate(capacity), Memory.NONE);
+        return new Segment(ByteBuffer.allocate(capacity), false);
     }
 
     /**
      * @param capacity a multiple of 8
-     * @param begin address of the first block
+     * @param isDedicated whether it holds a single large block
      * @return that many bytes outside of the heap that begin at a multiple of 8
      */
-    static Segment direct(final int capacity, final long begin) {
+    static Segment direct(final int capacity, final boolean isDedicated) {
         return new Segment(
                 ByteBuffer.allocateDirect(capacity + ALIGNMENT)
                         .alignedSlice(ALIGNMENT)
                         .slice(0, capacity),
-                begin);
+                isDedicated);
     }
 
-    /** @return address of the first block */
-    long begin() {
-        return begin;
+    /** @return whether it holds a single large block */
+    boolean isDedicated() {
+        return isDedicated;
     }
 
     /**
@@ -50,7 +50,7 @@ public final class Segment {
      * @return where its payload begins here
      */
     public int offset(final long address) {
-        return (int) (address - begin) * BlockDescriptor.ALIGNMENT + BlockDescriptor.HEADER_LENGTH;
+        return Segments.offsetInPage(address) + BlockDescriptor.HEADER_LENGTH;
     }
 
     /** @return the memory, for the store's own eyes, in the byte order of the platform */

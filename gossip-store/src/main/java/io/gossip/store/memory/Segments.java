@@ -4,132 +4,98 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * The buffers that blocks lie in. One thread adds, any thread looks up.
+ * The page table, which maps addresses to segments. One thread changes it, and any thread looks addresses up.
  *
- * <p>An address is a number of 32 bits: it counts the places where a block can begin, {@value BlockDescriptor#ALIGNMENT}
- * bytes apart. Its upper bits say on which page of 256 KiB, and each page knows its segment; a segment has as many pages as
- * it needs, one at the least. Page 0 does not exist, so that 0 is no address. Inside of this package blocks are told by
- * the first page of their segment in the upper half of a number, and the offset there in the lower.
+ * <p>An address has 32 bits: the page, then the offset in units of {@value BlockDescriptor#ALIGNMENT} bytes. Each segment
+ * has one page. Only a dedicated segment is longer than a page, and its single block starts at offset 0. Page 0 does not
+ * exist, so 0 is no address. Inside this package a block is its page in the upper half of a long and its offset in the lower.
  *
- * <p>A finished array is swapped in with every segment, before the first address in it is given out: whoever was handed
- * an address in an ordered way finds its segment.
+ * <p>A page is mapped before an address in it is published. The page of a dedicated segment is reused, so a reader with an
+ * outdated address may find any segment there, but always finds one.
  */
 final class Segments {
-    private static final int FIRST_LENGTH = 4 << 10;
-    private static final int LARGEST_SMALL_LENGTH = 256 << 10;
-    private static final int PARTS = 4;
-    private static final int BLOCKS_PER_SEGMENT = 8;
-    private static final int LARGEST_LENGTH_FOR_MANY_BLOCKS = 4 << 20;
-
     private static final int PAGE_BITS = 18;
-    private static final int PAGES = 1 << 18;
-    private static final int BLOCK_BITS = 4;
-    private static final int PLACE_BITS = PAGE_BITS - BLOCK_BITS;
+    static final int PAGE_LENGTH = 1 << PAGE_BITS;
 
-    // By page.
-    private volatile Segment[] segments = new Segment[1];
-    private final SystemMemory system;
-    private long reserved;
-    /** Whether the last one that was refused was for the limit, and not for the system. */
-    private boolean isAtLimit;
+    private static final int MAX_PAGES = 1 << 18;
+    private static final int ALIGNMENT_BITS = 4;
+    private static final int OFFSET_BITS = PAGE_BITS - ALIGNMENT_BITS;
 
-    Segments(final SystemMemory system) {
-        this.system = system;
-    }
+    /** Zeros, longer than any header that a reader loads before it checks bounds. */
+    private static final Segment VACANT = Segment.onHeap(256);
 
-    /** @param next as in {@link Memory#mayWait} */
-    void mayWait(final boolean next) {
-        system.mayWait(next);
-    }
-
-    /** @return the bytes of a segment that there is */
-    ByteBuffer of(final long block) {
-        return segments[(int) (block >>> Integer.SIZE)].bytes();
-    }
-
-    /** @return first block of the segment behind that of a block, of the first one behind 0; 0 when there is none */
-    long next(final long block) {
-        final Segment[] current = segments;
-        int page = (int) (block >>> Integer.SIZE);
-        final Segment last = current[page];
-        while (page < current.length && current[page] == last) {
-            page++;
-        }
-        return page == current.length ? 0 : (long) page << Integer.SIZE;
-    }
-
-    /** @return the segment an address lies in, or null when there is none */
-    Segment find(final long address) {
-        final Segment[] current = segments;
-        final long page = address >>> PLACE_BITS;
-        return page >= current.length ? null : current[(int) page];
-    }
+    private volatile Segment[] pages = new Segment[1];
+    // No page below this one is vacant.
+    private int firstVacant = 1;
 
     static int offset(final long block) {
         return (int) block;
     }
 
+    static int offsetInPage(final long address) {
+        return ((int) address << ALIGNMENT_BITS) & (PAGE_LENGTH - 1);
+    }
+
     static long address(final long block) {
-        return (block >>> Integer.SIZE << PLACE_BITS) + (offset(block) >>> BLOCK_BITS);
+        return ((long) page(block) << OFFSET_BITS) + (offset(block) >>> ALIGNMENT_BITS);
     }
 
-    /** @param address of a block that there is */
-    long block(final long address) {
-        final long begin = find(address).begin();
-        return begin >>> PLACE_BITS << Integer.SIZE | address - begin << BLOCK_BITS;
+    static long block(final long address) {
+        return (address >>> OFFSET_BITS) << Integer.SIZE | offsetInPage(address);
     }
 
-    /**
-     * Each segment is a quarter as large as all before together, from 4 to 256 KiB, so that small stores stay small, and
-     * no store has much that is not in use. One for large blocks has room for several: segments never join, so what a growing
-     * record leaves behind can serve only what fits into it.
-     *
-     * @param minLength least bytes
-     * @param maxReserved most bytes in all segments together
-     * @return its begin, or 0 when the limit, the process or the addresses have no more memory
-     */
-    long add(final int minLength, final long maxReserved) {
-        final long regular = Math.max(
-                Math.min(LARGEST_SMALL_LENGTH, Math.max(FIRST_LENGTH, reserved / PARTS & BlockDescriptor.SIZE_MASK)),
-                lengthForBlocksOf(minLength));
-        final long length = Math.max(minLength, Math.min(regular, maxReserved - reserved & BlockDescriptor.SIZE_MASK));
-        isAtLimit = true;
-        if (length > maxReserved - reserved || length > Integer.MAX_VALUE - Long.BYTES * 2) {
-            return 0;
+    private static int page(final long block) {
+        return (int) (block >>> Integer.SIZE);
+    }
+
+    /** Returns the bytes of a block's segment. */
+    ByteBuffer of(final long block) {
+        return pages[page(block)].bytes();
+    }
+
+    /** Returns the segment of an address, or null if its page has never existed. */
+    Segment find(final long address) {
+        final Segment[] current = pages;
+        final long page = address >>> OFFSET_BITS;
+        return page >= current.length ? null : current[(int) page];
+    }
+
+    /** Returns the first block of the next dedicated or shared segment, or {@link Memory#NONE}. Start with that value too. */
+    long next(final long block, final boolean isDedicated) {
+        for (int page = page(block) + 1; page < pages.length; page++) {
+            if (!isVacant(page) && pages[page].isDedicated() == isDedicated) {
+                return (long) page << Integer.SIZE;
+            }
         }
-        final Segment[] current = segments;
-        final int page = current.length;
-        final int nextPage = page + (int) (length - 1 >>> PAGE_BITS) + 1;
-        if (nextPage > PAGES) {
-            return 0;
+        return Memory.NONE;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isVacant(final int page) {
+        return pages[page] == VACANT;
+    }
+
+    /** Prepares a page for {@link #map}, and returns false if all addresses are in use. */
+    boolean tryPreparePage() {
+        while (firstVacant < pages.length && !isVacant(firstVacant)) {
+            firstVacant++;
         }
-        final Segment more =
-                system.tryGet(length, (long) page << PLACE_BITS, begin -> Segment.direct((int) length, begin));
-        if (more == null) {
-            isAtLimit = false;
-            return 0;
+        if (firstVacant == pages.length && firstVacant < MAX_PAGES) {
+            final Segment[] more = Arrays.copyOf(pages, firstVacant + 1);
+            more[firstVacant] = VACANT;
+            pages = more;
         }
-        final Segment[] next = Arrays.copyOf(current, nextPage);
-        Arrays.fill(next, page, nextPage, more);
-        segments = next;
-        reserved += length;
-        return (long) page << Integer.SIZE;
+        return firstVacant < MAX_PAGES;
     }
 
-    /** A record that grows on beyond the usual doubles its segment each time, so that all of them are a few times the last. */
-    private static long lengthForBlocksOf(final int minLength) {
-        final long forMany = Math.min(
-                LARGEST_LENGTH_FOR_MANY_BLOCKS, (long) BLOCKS_PER_SEGMENT * minLength & BlockDescriptor.SIZE_MASK);
-        return 2L * minLength <= forMany ? forMany : Long.highestOneBit(minLength) << 2;
+    /** Maps a segment to the prepared page, and returns its first block. Does not allocate. */
+    long map(final Segment segment) {
+        pages[firstVacant] = segment;
+        return (long) firstVacant << Integer.SIZE;
     }
 
-    /** @return why {@link #add} gave nothing the last time: the limit, or else the system; the thread that adds */
-    boolean isAtLimit() {
-        return isAtLimit;
-    }
-
-    /** @return bytes of all segments; the thread that adds */
-    long reserved() {
-        return reserved;
+    void unmap(final long block) {
+        firstVacant = Math.min(firstVacant, page(block));
+        pages[page(block)] = VACANT;
     }
 }

@@ -1,6 +1,6 @@
 package io.gossip.store.memory;
 
-import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 /**
  * Asks the JVM for memory outside the heap. One that has reached its own limit (-XX:MaxDirectMemorySize) refuses only after collecting
@@ -28,20 +28,28 @@ final class SystemMemory {
         mayWait = next;
     }
 
+    boolean mayWait() {
+        return mayWait;
+    }
+
+    /** @return whether the JVM has recently refused that many bytes, or fewer */
+    boolean wasRefused(final long length) {
+        return length >= refusedLength;
+    }
+
     /**
      * @param length bytes that are needed
-     * @param begin address of the first block
-     * @param source makes a segment of that length that begins there, or throws an {@link OutOfMemoryError}
+     * @param source makes a segment of that length, or throws an {@link OutOfMemoryError}
      * @return the segment, or null when there is no memory for it, or the JVM has lately said so
      */
-    Segment tryGet(final long length, final long begin, final LongFunction<Segment> source) {
-        final boolean isKnown = length >= refusedLength;
+    Segment tryGet(final long length, final Supplier<Segment> source) {
+        final boolean isKnown = wasRefused(length);
         if (isKnown && !mayWait && passedOver < toPassOver) {
             passedOver++;
             return null;
         }
         try {
-            final Segment segment = source.apply(begin);
+            final Segment segment = source.get();
             if (isKnown) {
                 refusedLength = Long.MAX_VALUE;
                 toPassOver = 0;

@@ -80,7 +80,7 @@ final class DurableNode implements AutoCloseable {
     }
 
     boolean write() {
-        return journal.write(store.reader(), store.self(), nowNs, peers);
+        return journal.write(store.self(), nowNs, peers);
     }
 
     void put(final String key, final String value, final Duration ttl) {

@@ -10,36 +10,36 @@ final class SystemMemoryTest {
     private int asked;
     private boolean isFull = true;
 
-    private Segment source(final long begin) {
+    private Segment source() {
         asked++;
         if (isFull) {
             throw new OutOfMemoryError("on purpose");
         }
-        return Segment.direct(64, begin);
+        return Segment.direct(64, false);
     }
 
     @Test
     void shouldAskAFullJvmLessAndLessOftenWhenNobodyMayWait() {
         final SystemMemory memory = new SystemMemory(false);
         for (int i = 0; i < 100_000; i++) {
-            assertNull(memory.tryGet(64, 0, this::source));
+            assertNull(memory.tryGet(64, this::source));
         }
         assertEquals(10 + (100_000 - 1_023) / 1_024, asked, "1, 2, 4 and so on apart, then 1,024");
 
         isFull = false;
         Segment found = null;
         for (int i = 0; i <= SystemMemory.MAX_PASSED_OVER && found == null; i++) {
-            found = memory.tryGet(64, 0, this::source);
+            found = memory.tryGet(64, this::source);
         }
         assertNotNull(found);
-        assertNotNull(memory.tryGet(64, 0, this::source), "there is enough again");
+        assertNotNull(memory.tryGet(64, this::source), "there is enough again");
     }
 
     @Test
     void shouldAskEachTimeWhenTheCallerMayWait() {
         final SystemMemory memory = new SystemMemory(true);
         for (int i = 0; i < 10; i++) {
-            assertNull(memory.tryGet(64, 0, this::source));
+            assertNull(memory.tryGet(64, this::source));
         }
         assertEquals(10, asked);
     }
@@ -50,9 +50,9 @@ final class SystemMemoryTest {
         final SystemMemory memory = new SystemMemory(false);
         for (int i = 0; i < 10_000; i++) {
             isFull = true;
-            assertNull(memory.tryGet(1_000, 0, this::source));
+            assertNull(memory.tryGet(1_000, this::source));
             isFull = false;
-            assertNotNull(memory.tryGet(64, 0, this::source));
+            assertNotNull(memory.tryGet(64, this::source));
         }
         assertEquals(10_000 + 10 + (10_000 - 1_023) / 1_024, asked);
     }
@@ -61,12 +61,12 @@ final class SystemMemoryTest {
     @Test
     void shouldRememberWhatWasRefusedToWhoMayWait() {
         final SystemMemory memory = new SystemMemory(true);
-        assertNull(memory.tryGet(64, 0, this::source));
+        assertNull(memory.tryGet(64, this::source));
         memory.mayWait(false);
-        assertNull(memory.tryGet(64, 0, this::source));
+        assertNull(memory.tryGet(64, this::source));
         assertEquals(1, asked);
         memory.mayWait(true);
         isFull = false;
-        assertNotNull(memory.tryGet(64, 0, this::source));
+        assertNotNull(memory.tryGet(64, this::source));
     }
 }

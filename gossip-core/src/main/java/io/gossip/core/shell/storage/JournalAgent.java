@@ -245,7 +245,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         journal.reserve(wanted.get());
         // A life may begin though the values have to wait.
         reserved = journal.counter();
-        if (journal.write(memory.reader(), memory.self(), clock.nanoTime(), memory.knownPeers())) {
+        if (journal.write(memory.self(), clock.nanoTime(), memory.knownPeers())) {
             memory.counters().increment(NodeCounter.JOURNAL_WRITES);
         }
         memory.counters().setRelease(NodeCounter.JOURNAL_REWRITES, journal.rewriteCount());
