@@ -1,7 +1,5 @@
 package io.gossip.stress;
 
-import io.gossip.store.OwnerSnapshot;
-import io.gossip.store.OwnerStore;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Arbiter;
 import org.openjdk.jcstress.annotations.Expect;
@@ -13,50 +11,13 @@ import org.openjdk.jcstress.infra.results.LLLL_Result;
 
 /**
  * Threads that write this node's keys, and the merging thread that purges a tombstone: no write is lost or numbered
- * twice, and the purge is whole or did not happen. The results: whether it purged, the version in the end, how many
- * tombstones are left, and the sum of both values.
+ * twice, and the purge is whole or did not happen. The results are the merging thread's, followed by
+ * those of {@code OwnRecordFixture.report}.
  */
 public class PurgeStress {
-    /** A tombstone of version 2, and what is done. */
-    abstract static class Scene {
-        private final OwnerStore store = Rounds.store();
-        private final Meeting meeting;
-
-        Scene(final int actors) {
-            meeting = new Meeting(actors);
-            store.self().put(OwnKeys.GONE, 9L);
-            store.self().remove(OwnKeys.GONE);
-        }
-
-        final void begin() {
-            meeting.arrive();
-        }
-
-        final void putLeft() {
-            store.self().put(OwnKeys.LEFT, 1L);
-        }
-
-        final void putRight() {
-            store.self().put(OwnKeys.RIGHT, 2L);
-        }
-
-        final boolean purges() {
-            return store.self().tryPurge(2);
-        }
-
-        final void look(final LLLL_Result result) {
-            final OwnerSnapshot seen = store.reader().snapshot(Rounds.SELF);
-            result.r2 = seen.version();
-            result.r3 = seen.entries().values().stream()
-                    .filter(entry -> entry.value().isEmpty())
-                    .count();
-            result.r4 = OwnKeys.value(store, OwnKeys.LEFT) + OwnKeys.value(store, OwnKeys.RIGHT);
-        }
-    }
-
     /** What may come of it. */
-    @Outcome(id = "true, 5, 0, 3", expect = Expect.ACCEPTABLE, desc = "purged, by a write of its own")
-    @Outcome(id = "false, 4, 1, 3", expect = Expect.ACCEPTABLE, desc = "a write was under way: to be tried again")
+    @Outcome(id = "true, 1:5, 0, 3", expect = Expect.ACCEPTABLE, desc = "the purge has a version of its own")
+    @Outcome(id = "false, 1:4, 1, 3", expect = Expect.ACCEPTABLE, desc = "deferred, because a writer held the lock")
     static final class PurgedOrPutOff {
         private PurgedOrPutOff() {}
     }
@@ -65,31 +26,30 @@ public class PurgeStress {
     @JCStressTest
     @JCStressMeta(PurgedOrPutOff.class)
     @State
-    public static class OneWriter extends Scene {
+    public static class OneWriter {
+        private final OwnRecordFixture fixture;
+
         /** Nothing purged yet. */
         public OneWriter() {
-            super(2);
+            fixture = new OwnRecordFixture(2).withTombstone();
         }
 
         /** The writer. */
         @Actor
         public void write() {
-            begin();
-            putLeft();
-            putRight();
+            fixture.putBoth();
         }
 
         /** The merging thread. */
         @Actor
         public void purge(final LLLL_Result result) {
-            begin();
-            result.r1 = purges();
+            result.r1 = fixture.purge();
         }
 
         /** What came of it. */
         @Arbiter
         public void after(final LLLL_Result result) {
-            look(result);
+            fixture.report(result);
         }
     }
 
@@ -97,37 +57,36 @@ public class PurgeStress {
     @JCStressTest
     @JCStressMeta(PurgedOrPutOff.class)
     @State
-    public static class TwoWriters extends Scene {
+    public static class TwoWriters {
+        private final OwnRecordFixture fixture;
+
         /** Nothing purged yet. */
         public TwoWriters() {
-            super(3);
+            fixture = new OwnRecordFixture(3).withTombstone();
         }
 
         /** A writer. */
         @Actor
         public void left() {
-            begin();
-            putLeft();
+            fixture.putLeft();
         }
 
         /** Another one. */
         @Actor
         public void right() {
-            begin();
-            putRight();
+            fixture.putRight();
         }
 
         /** The merging thread. */
         @Actor
         public void purge(final LLLL_Result result) {
-            begin();
-            result.r1 = purges();
+            result.r1 = fixture.purge();
         }
 
         /** What came of it. */
         @Arbiter
         public void after(final LLLL_Result result) {
-            look(result);
+            fixture.report(result);
         }
     }
 }
