@@ -8,8 +8,8 @@ import io.gossip.spi.Arguments;
 import java.time.Duration;
 
 /**
- * The events in this node's record: number n is in slot n modulo their count, and gives its place to a later one when everybody has it, or
- * had the time to get it. Used in turn by the record's writers, but for what is said to be the merging thread's.
+ * Assigns slots to the events in this node's record. Event n takes slot n modulo the slot count, and a slot is reused once all
+ * members have received its event or have had the time to. Guarded by the writers' lock unless a method says otherwise.
  */
 public final class EventLog {
     private final NodeId self;
@@ -17,22 +17,24 @@ public final class EventLog {
     private final SelfRules rules;
     private int slots;
     private int maxBytes;
-    private Duration patience = Duration.ZERO;
+    private Duration maxWait = Duration.ZERO;
     /** Bytes of the value in each slot. */
     private int[] lengths = new int[0];
 
     private volatile boolean isShut;
     private volatile long last;
-    /** Events up to this number may give way; written by the merging thread. */
+    /** Events up to this number may be replaced; written by the merging thread. */
     private volatile long released;
 
-    // Of the publish under way; the lengths are a copy once there is an event in it.
+    // State of the publish in progress. The lengths are copied when it first changes one.
     private int[] nextLengths = lengths;
     private long nextLast;
 
     /**
-     * @param self whose
-     * @param run tells this process's events from those of an earlier one
+     * Creates a log without slots.
+     *
+     * @param self this node
+     * @param run distinguishes this process's events from those of an earlier one
      */
     EventLog(final NodeId self, final long run, final SelfRules rules) {
         this.self = self;
@@ -41,22 +43,22 @@ public final class EventLog {
     }
 
     /**
-     * Before the first event.
+     * Sets the limits. Must be called before the first event.
      *
-     * @param eventSlots how many there are, 0 for none
-     * @param eventBytes of all of them
-     * @param longestWait until one gives way
+     * @param eventSlots the number of slots, 0 to disable events
+     * @param eventBytes the total length of all retained events
+     * @param longestWait the longest time until a slot is released
      */
     public void open(final int eventSlots, final int eventBytes, final Duration longestWait) {
         slots = eventSlots;
         maxBytes = eventBytes;
-        patience = Arguments.notNull(longestWait, "longestWait");
+        maxWait = Arguments.notNull(longestWait, "longestWait");
         lengths = new int[eventSlots];
     }
 
-    /** There is nobody to hear of events, or there is again. Any thread. */
-    public void shut(final boolean isSo) {
-        isShut = isSo;
+    /** Refuses events because the node is not running, or accepts them again. Any thread. */
+    public void shut(final boolean isRefusing) {
+        isShut = isRefusing;
     }
 
     /** {@return number of the last event, 0 before the first; any thread} */
@@ -64,14 +66,14 @@ public final class EventLog {
         return last;
     }
 
-    /** Everybody has the events up to that number, or had the time to get them. Merging thread. */
+    /** Allows the events up to that number to be replaced. Merging thread. */
     public void release(final long upToNumber) {
         released = Math.max(released, upToNumber);
     }
 
-    /** {@return whether those that may not give way yet take more than half of the room; merging thread} */
+    /** {@return whether the unreleased events take more than half of the slots or bytes; merging thread} */
     public boolean isCrowded() {
-        final long newest = last; // first: the lengths are as new as that, or newer
+        final long newest = last; // read first, so that the lengths are at least as recent
         final int[] present = lengths;
         if (2 * (newest - released) > slots) {
             return true;
@@ -83,7 +85,7 @@ public final class EventLog {
         return 2 * bytes > maxBytes;
     }
 
-    /** A publish begins, and may come to nothing. */
+    /** Starts a publish, and discards the changes of one that was not committed. */
     void begin() {
         if (isChanged()) {
             nextLengths = lengths;
@@ -102,13 +104,14 @@ public final class EventLog {
         return nextLengths != lengths;
     }
 
-    /** Gives an event its place and adds it to the writes, under that version. */
+    /** Gives an event its slot and adds it to the writes, under that version. */
     void add(final SelfWrite event, final Writes writes, final long version) {
         if (slots == 0) {
-            throw new LimitExceededException("this node publishes no events, eventSlots=0");
+            throw new LimitExceededException(
+                    "events are disabled on this node, eventSlots=0: raise eventSlots in MessageLimits");
         }
         if (isShut) {
-            throw new LifecycleException("cannot publish while the node does not run, nodeId=" + self);
+            throw new LifecycleException("cannot publish while the node is not running, nodeId=" + self);
         }
         final long number = nextLast + 1;
         if (number - slots > released) {
@@ -122,7 +125,7 @@ public final class EventLog {
     }
 
     /**
-     * All events of a publish have been added: empties the oldest of the others where they are too long together.
+     * Empties the oldest events until those of this publish fit into the byte limit.
      *
      * @return the version of the last write added
      */
@@ -145,7 +148,7 @@ public final class EventLog {
         return next;
     }
 
-    /** @return the first event whose slot is not given to another one */
+    /** Returns the oldest event whose slot has not been reused. */
     private long first() {
         return Math.max(1, nextLast - slots + 1);
     }
@@ -161,8 +164,8 @@ public final class EventLog {
 
     private BackPressureException full(final String limit) {
         return new BackPressureException(
-                "earlier events are still on their way, try again within " + patience.toMillis() + " ms, " + limit,
-                patience);
+                "earlier events are still being delivered, try again within " + maxWait.toMillis() + " ms, " + limit,
+                maxWait);
     }
 
     private int slotOf(final long number) {
@@ -177,7 +180,7 @@ public final class EventLog {
         return sum;
     }
 
-    /** Empties all events that are there, but for the number of the last. @return the version of the last write added */
+    /** Empties all events, keeping only the number of the last. Returns the version of the last write added. */
     long cleanAll(final Writes writes, final long version) {
         long next = version;
         for (long number = first(); number <= last; number++) {
@@ -189,7 +192,7 @@ public final class EventLog {
         return next;
     }
 
-    /** What was added is visible. */
+    /** Records that the publish has become visible. */
     void commit() {
         if (isChanged()) {
             lengths = nextLengths;

@@ -3,7 +3,7 @@ package io.gossip.store;
 import io.gossip.StoreLimits;
 import io.gossip.spi.Arguments;
 
-/** What a store had no room for when it refused records of others. */
+/** The limit that made a store refuse a peer's record. */
 public enum ExceededLimit {
     /** A key is longer than {@link StoreLimits#maxKeyLength}. */
     KEY_LENGTH("maxKeyLength"),
@@ -13,7 +13,7 @@ public enum ExceededLimit {
     KEYS("maxKeysPerOwner"),
     /** All records together take {@link StoreLimits#maxMemory}. */
     MEMORY("maxMemory"),
-    /** The JVM gives no more memory outside the heap. */
+    /** The JVM has no direct memory left. */
     SYSTEM_MEMORY("-XX:MaxDirectMemorySize");
 
     private final String setting;
@@ -22,15 +22,15 @@ public enum ExceededLimit {
         this.setting = setting;
     }
 
-    /** {@return the name under which it is set} */
+    /** {@return the name of the setting or JVM flag} */
     public String setting() {
         return setting;
     }
 
     /**
-     * {@return the limit; 0 for one that is not the store's}
+     * {@return the value of the limit, or 0 for the JVM's limit}
      *
-     * @param limits those of the store
+     * @param limits the store's limits
      */
     public long of(final StoreLimits limits) {
         Arguments.notNull(limits, "limits");

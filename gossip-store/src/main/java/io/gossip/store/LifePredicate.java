@@ -2,15 +2,15 @@ package io.gossip.store;
 
 import io.gossip.NodeId;
 
-/** Decides by its life whether a record is wanted. */
+/** Selects records by their owner and generation. */
 @FunctionalInterface
 public interface LifePredicate {
     /**
-     * {@return whether it is wanted}
+     * {@return whether the record is selected}
      *
-     * @param owner whose record it is
-     * @param counter counter of the generation that is visible
-     * @param nonce nonce of the same
+     * @param owner the owner of the record
+     * @param counter the counter of its visible generation
+     * @param nonce the nonce of that generation
      */
     boolean test(NodeId owner, long counter, long nonce);
 }

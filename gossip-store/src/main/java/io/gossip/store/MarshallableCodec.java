@@ -81,7 +81,9 @@ public final class MarshallableCodec<T extends BytesMarshallable> implements Val
             throw e;
         } catch (final RuntimeException e) {
             throw new InvalidValueException(
-                    "does not write itself, type=" + value.getClass().getName(), e);
+                    "cannot encode the value with writeMarshallable, type="
+                            + value.getClass().getName(),
+                    e);
         }
     }
 
@@ -89,7 +91,7 @@ public final class MarshallableCodec<T extends BytesMarshallable> implements Val
     public T decode(final DirectBuffer buffer, final int offset, final int length) {
         final T value = instances.get();
         if (value == null) {
-            throw new CodecException("supplier gave no instance to read into, instance=null");
+            throw new CodecException("the supplier returned no instance to decode into, instance=null");
         }
         return decodeUsing(buffer, offset, length, value);
     }
@@ -114,7 +116,8 @@ public final class MarshallableCodec<T extends BytesMarshallable> implements Val
         try {
             value.readMarshallable(bytes);
         } catch (final RuntimeException | AssertionError e) {
-            throw new CodecException("bytes are no such value, type=" + type + " length=" + length, e);
+            throw new CodecException(
+                    "cannot decode the bytes with readMarshallable, type=" + type + " length=" + length, e);
         }
         final long left = bytes.readRemaining();
         if (left != 0) {

@@ -42,7 +42,7 @@ final class SelfBatch implements Batch {
     public <T> Batch publish(final Topic<T> topic, final T value) {
         final SelfWrite event = new SelfWrite().event(topic, value, limits);
         if (isOver) {
-            throw new InvalidValueException("batch is over, topic=" + topic);
+            throw new InvalidValueException("the batch was used after its callback returned, topic=" + topic);
         }
         events.add(event);
         return this;
@@ -50,7 +50,7 @@ final class SelfBatch implements Batch {
 
     private Batch add(final SelfWrite write) {
         if (isOver) {
-            throw new InvalidValueException("batch is over, key=" + write.key());
+            throw new InvalidValueException("the batch was used after its callback returned, key=" + write.key());
         }
         writes.remove(write.key().name()); // so that versions follow the order of the last writes
         writes.put(write.key().name(), write);

@@ -71,7 +71,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         this.overwrites = new Overwrites(this, log, writes);
         this.events = new EventLog(id, image.nonce(), rules);
         if (!ChunkEntries.read(image, limits, writes)) {
-            throw new InvalidValueException("no sound image of this node's record, image=" + image);
+            throw new InvalidValueException("invalid image of this node's record, image=" + image);
         }
         log.publishGeneration(image.counter(), image.nonce(), image.toVersion());
         writes.letGo();
@@ -586,8 +586,8 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     private void beginGeneration(final Generation next) {
         begin();
         if (present.compareLife(next.counter(), next.nonce()) >= 0) {
-            throw new InvalidValueException(
-                    "not above the present generation, next=" + next + " present=" + present.generation());
+            throw new InvalidValueException("the next generation must be higher than the present one, next=" + next
+                    + " present=" + present.generation());
         }
         writes.clear(); // the new generation has no base, and the flyweight keeps showing the old one
         rules.republish(present, writes);

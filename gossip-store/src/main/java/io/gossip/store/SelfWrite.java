@@ -66,7 +66,7 @@ final class SelfWrite {
         }
         final int length = to.codec().encodedLength(value);
         if (length < 0) {
-            throw new InvalidValueException("codec gave a negative length, key=" + to + " length=" + length);
+            throw new InvalidValueException("codec returned a negative length, key=" + to + " length=" + length);
         }
         beginValue(to, length, limits);
         encode(to.codec(), value, valueIndex(), "key", to);
@@ -120,13 +120,13 @@ final class SelfWrite {
         }
         final int length = topic.codec().encodedLength(value);
         if (length < 0) {
-            throw new InvalidValueException("codec gave a negative length, topic=" + topic + " length=" + length);
+            throw new InvalidValueException("codec returned a negative length, topic=" + topic + " length=" + length);
         }
         final int headLength = EventDescriptor.TOPIC_OFFSET + 1 + name.length;
         final int most = limits.maxValueLength() - headLength;
         if (length > most) {
-            throw new LimitExceededException("event too long, topic=" + topic + " length=" + length + " most=" + most
-                    + " maxValueLength=" + limits.maxValueLength());
+            throw new LimitExceededException("event too long, topic=" + topic + " length=" + length + " maxLength="
+                    + most + " maxValueLength=" + limits.maxValueLength());
         }
         emptyEvent(headLength + length);
         encode(topic.codec(), value, valueIndex() + headLength, "topic", topic);
@@ -209,7 +209,7 @@ final class SelfWrite {
             codec.encode(value, window, 0);
         } catch (final IndexOutOfBoundsException e) {
             throw new InvalidValueException(
-                    "codec wrote beyond the length it gave, " + label + "=" + name + " length=" + (end - index), e);
+                    "codec wrote beyond its encodedLength, " + label + "=" + name + " length=" + (end - index), e);
         }
     }
 

@@ -153,7 +153,7 @@ public interface SelfWriter {
      * @throws io.gossip.LifecycleException when there is {@linkplain EventLog#shut nobody} to hear of it
      */
     default <T> long publish(final Topic<T> topic, final T value) {
-        throw new UnsupportedOperationException("this implementation publishes nothing, topic=" + topic);
+        throw new UnsupportedOperationException("this implementation does not support events, topic=" + topic);
     }
 
     /**
@@ -162,7 +162,7 @@ public interface SelfWriter {
      * @param reason fact, values, and what to do about it
      */
     default void refuseWrites(final String reason) {
-        throw new UnsupportedOperationException("this implementation refuses nothing, reason=" + reason);
+        throw new UnsupportedOperationException("this implementation cannot refuse writes, reason=" + reason);
     }
 
     /**
@@ -174,7 +174,7 @@ public interface SelfWriter {
 
     /** {@return which events there are} */
     default EventLog events() {
-        throw new UnsupportedOperationException("this implementation publishes nothing");
+        throw new UnsupportedOperationException("this implementation does not support events");
     }
 
     /**

@@ -100,10 +100,12 @@ final class SelfWriterTest {
     void shouldRefuseWhenBatchIsUsedAfterItsCall() {
         final AtomicReference<Batch> kept = new AtomicReference<>();
         self.batch(kept::set);
-        assertMessage(InvalidValueException.class, "batch is over, key=a", () -> kept.get()
-                .put(A, "1"));
-        assertMessage(InvalidValueException.class, "batch is over, key=b", () -> kept.get()
-                .remove(B));
+        assertMessage(
+                InvalidValueException.class, "the batch was used after its callback returned, key=a", () -> kept.get()
+                        .put(A, "1"));
+        assertMessage(
+                InvalidValueException.class, "the batch was used after its callback returned, key=b", () -> kept.get()
+                        .remove(B));
         assertEquals(0, self.version());
     }
 
@@ -285,7 +287,7 @@ final class SelfWriterTest {
         for (final Generation bad : List.of(new Generation(5, 3), new Generation(5, 2), new Generation(4, -1))) {
             assertMessage(
                     InvalidValueException.class,
-                    "not above the present generation, next=" + bad + " present=5.3",
+                    "the next generation must be higher than the present one, next=" + bad + " present=5.3",
                     () -> self.relive(bad));
         }
         self.relive(new Generation(5, -1)); // nonces are unsigned
@@ -313,11 +315,11 @@ final class SelfWriterTest {
     void shouldRefuseWhenCodecMisbehaves() {
         assertMessage(
                 InvalidValueException.class,
-                "codec gave a negative length, key=bad length=-1",
+                "codec returned a negative length, key=bad length=-1",
                 () -> self.put(StoreKey.of("bad", new LyingCodec(-1)), "x"));
         assertMessage(
                 InvalidValueException.class,
-                "codec wrote beyond the length it gave, key=bad length=1",
+                "codec wrote beyond its encodedLength, key=bad length=1",
                 () -> self.put(StoreKey.of("bad", new LyingCodec(1)), "x"));
         assertEquals(0, self.version());
     }

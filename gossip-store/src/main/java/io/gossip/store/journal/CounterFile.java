@@ -6,29 +6,24 @@ import java.nio.file.Path;
 import java.util.random.RandomGenerator;
 
 /**
- * The file of the newest counter. It is replaced as a whole, by a spare file of the same length that was made while there was room: so a
- * life may begin while the disk is full. The file that gives way becomes the next spare. One thread.
+ * Stores the highest generation counter. The file is replaced atomically by a preallocated spare of the same length, so a generation
+ * can start while the disk is full. The replaced file becomes the next spare. Not thread-safe.
  *
- * <p><b>Invariant.</b> What is written into is never the file that the name leads to.
+ * <p><b>Invariant.</b> The current file is never written in place.
  */
 final class CounterFile {
     private final Path path;
     private final Path spare;
-    /** Of the file that gives way, until it is the spare. */
+    /** A temporary link to the replaced file, until that becomes the spare. */
     private final Path former;
 
     private final JournalOwner owner;
     private final Disk disk;
     private final RandomGenerator random;
     private final EntryEncoder entries = new EntryEncoder();
-    private boolean hasLooked;
+    private boolean isSpareChecked;
     private boolean hasSpare;
 
-    /**
-     * @param directory of the journal
-     * @param owner whose it is
-     * @param random salts files
-     */
     CounterFile(final Path directory, final JournalOwner owner, final Disk disk, final RandomGenerator random) {
         this.path = directory.resolve(JournalDescriptor.COUNTER_FILE);
         this.spare = directory.resolve(JournalDescriptor.SPARE_FILE);
@@ -39,29 +34,29 @@ final class CounterFile {
     }
 
     /** Finds the spare file that an earlier process has left. */
-    private void look() throws IOException {
-        if (hasLooked || Files.notExists(path)) {
+    private void findSpare() throws IOException {
+        if (isSpareChecked || Files.notExists(path)) {
             return;
         }
         if (Files.exists(former) && Files.notExists(spare)) {
-            // That process ended before it had become one.
+            // That process ended before it had renamed the file.
             disk.replace(former, spare);
         }
         hasSpare = Files.exists(spare) && !Files.isSameFile(spare, path) && Files.size(spare) == Files.size(path);
-        hasLooked = true;
+        isSpareChecked = true;
     }
 
     /** Returns when the counter is on disk. */
     void write(final long counter) throws IOException {
-        look();
+        findSpare();
         final long salt = random.nextLong();
         try (JournalFile file = hasSpare
                 ? JournalFile.over(disk, path, spare, owner, salt)
                 : JournalFile.create(disk, path, owner, salt)) {
             file.append(entries.clear().counter(counter));
             final boolean isKept = hasSpare && tryKeepFormer();
-            hasSpare = false; // whatever comes of it
-            hasLooked = true;
+            hasSpare = false; // even if the move fails
+            isSpareChecked = true;
             file.moveToName();
             if (isKept) {
                 disk.replace(former, spare);
@@ -70,7 +65,7 @@ final class CounterFile {
         }
     }
 
-    /** Without links the file that gives way leaves its room to another spare. */
+    /** Without hard links the replaced file is deleted, which frees the space for a new spare. */
     private boolean tryKeepFormer() throws IOException {
         Files.deleteIfExists(former);
         try {
@@ -84,7 +79,7 @@ final class CounterFile {
     /** Makes a spare file, unless there is one. */
     void keepSpare() throws IOException {
         if (!hasSpare) {
-            // Either may be another name of the file that counts.
+            // Either may be a hard link to the current file.
             Files.deleteIfExists(former);
             Files.deleteIfExists(spare);
             try (JournalFile file = JournalFile.create(disk, spare, owner, random.nextLong())) {

@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
  * </ol>
  */
 public final class Journal implements AutoCloseable {
-    private static final String NOT_OURS = "; name one that this process may write";
+    private static final String NOT_OURS = "; choose a directory that this process can write to";
 
     private final Path directory;
     private final ProcessLock lock;
@@ -101,7 +101,7 @@ public final class Journal implements AutoCloseable {
                 // business.
                 Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             }
-            final Disk able = UnforcedNames.where(directory, disk);
+            final Disk able = DiskWithoutDirectorySync.wrapIfNeeded(directory, disk);
             // Each new name is in the directory above it.
             for (Path made = directory; !made.equals(present); made = made.getParent()) {
                 able.forceDirectory(made.getParent());
@@ -109,7 +109,7 @@ public final class Journal implements AutoCloseable {
             return able;
         } catch (final IOException e) {
             throw new JournalException(
-                    "cannot make durable directory, durableDirectory=" + directory + " cause=" + e + NOT_OURS, e);
+                    "cannot create durable directory, durableDirectory=" + directory + " cause=" + e + NOT_OURS, e);
         }
     }
 

@@ -64,8 +64,8 @@ final class JournalReader {
             }
             final String fault = state.apply(body);
             if (fault != null) {
-                throw new JournalException("journal holds what this version does not know, path=" + path + " position="
-                        + position + " " + fault);
+                throw new JournalException("journal has an entry that this version cannot read, path=" + path
+                        + " position=" + position + " " + fault);
             }
             position += RECORD_HEADER_LENGTH + body.length;
         }

@@ -397,7 +397,7 @@ final class JournalTest {
     @Test
     void shouldRefuseWhatIsNoDirectory() throws IOException {
         Files.writeString(root.resolve("a"), "a file");
-        assertRefused("cannot make durable directory", directory.toString());
+        assertRefused("cannot create durable directory", directory.toString());
     }
 
     @Test

@@ -45,8 +45,8 @@ public class CursorStress {
         meeting.arrive();
         result.r1 = true;
         long last = 1;
-        for (int looks = 0; looks < 2 * Rounds.LOOKS; looks++) {
-            final long value = looks % 3 == 0 ? OwnKeys.value(store, OwnKeys.LEFT) : byCursor();
+        for (int reads = 0; reads < 2 * Rounds.LOOKS; reads++) {
+            final long value = reads % 3 == 0 ? OwnKeys.value(store, OwnKeys.LEFT) : byCursor();
             result.r1 &= value >= last && value <= WRITES;
             last = value;
         }

@@ -6,22 +6,21 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 
 /**
- * A disk whose file system cannot force directories, as some of networks and virtual machines cannot. When names are durable is its
- * own business then; what is in the files is forced as ever.
+ * A disk whose file system cannot sync directories, such as some network and virtual machine file systems. File contents are still
+ * forced, but the file system decides when a rename becomes durable.
  */
-record UnforcedNames(Disk disk) implements Disk {
+record DiskWithoutDirectorySync(Disk disk) implements Disk {
 
     /**
-     * Finds out before anything depends on it: an error that comes later is one, and the JDK tells the reason in words only.
-     *
-     * @return the disk, or one that leaves directories alone where this one cannot force them
+     * Returns the disk itself if it can sync that directory, and a wrapper otherwise. This is probed once at the start, because a
+     * later exception would not tell an unsupported operation from a real failure.
      */
-    static Disk where(final Path directory, final Disk disk) {
+    static Disk wrapIfNeeded(final Path directory, final Disk disk) {
         try {
             disk.forceDirectory(directory);
             return disk;
         } catch (final IOException e) {
-            return new UnforcedNames(disk);
+            return new DiskWithoutDirectorySync(disk);
         }
     }
 
@@ -42,6 +41,6 @@ record UnforcedNames(Disk disk) implements Disk {
 
     @Override
     public void forceDirectory(final Path directory) {
-        // It cannot.
+        // Not supported by this file system.
     }
 }
