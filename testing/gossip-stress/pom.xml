@@ -21,6 +21,7 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <!-- An agent would be in the way of the races. -->
     <jacoco.skip>true</jacoco.skip>
+    <lincheck.version>3.7</lincheck.version>
   </properties>
 
   <dependencies>
@@ -49,10 +50,24 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.jetbrains.lincheck</groupId>
+      <artifactId>lincheck</artifactId>
+      <version>${lincheck.version}</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Lincheck instruments the classes of its JVM, which would slow down the races of jcstress. -->
+          <reuseForks>false</reuseForks>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>

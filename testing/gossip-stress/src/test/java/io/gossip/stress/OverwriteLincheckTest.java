@@ -1,0 +1,154 @@
+package io.gossip.stress;
+
+import io.gossip.StoreKey;
+import io.gossip.store.OwnerStore;
+import io.gossip.store.ValueCursor;
+import java.util.List;
+import org.jetbrains.lincheck.datastructures.BooleanGen;
+import org.jetbrains.lincheck.datastructures.IntGen;
+import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
+import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
+import org.jetbrains.lincheck.datastructures.Operation;
+import org.jetbrains.lincheck.datastructures.Param;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/** Model checks the whole own record against a plain array. That takes minutes, so it runs only if {@code -Dscenarios} is given. */
+@EnabledIfSystemProperty(named = "scenarios", matches = "\\d+")
+public class OverwriteLincheckTest {
+    private static final List<StoreKey<Long>> KEYS = List.of(OwnKeys.LEFT, OwnKeys.RIGHT);
+
+    @Test
+    void shouldBeLinearizableAndObstructionFreeWhenThreadsOverwriteReadAndFold() {
+        options().checkObstructionFreedom(true).check(LockFreeOperations.class);
+    }
+
+    @Test
+    void shouldBeLinearizableWhenOtherWritesTakeTheLock() {
+        options().check(AllOperations.class);
+    }
+
+    private static ModelCheckingOptions options() {
+        return new ModelCheckingOptions()
+                .iterations(Integer.getInteger("scenarios"))
+                .invocationsPerIteration(Integer.getInteger("interleavings", 150))
+                .threads(2)
+                .actorsPerThread(3)
+                .actorsBefore(1)
+                .actorsAfter(2)
+                // Only one thread at a time uses these, so switching threads inside them finds nothing.
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(
+                                (String name) -> name.matches(
+                                        "io\\.gossip\\.(spi\\..*|store\\.(Backoff|ThreadScratch|KnownKey|CopyBuffer|OverwriteList|SelfWrite|SelfBatch|Writes|View|ViewChange|ViewBuilder|CompactionPolicy))"))
+                        .allMethods()
+                        .ignore())
+                .sequentialSpecification(Model.class);
+    }
+
+    private static StoreKey<Long> key(final boolean isRight) {
+        return isRight ? OwnKeys.RIGHT : OwnKeys.LEFT;
+    }
+
+    public static class LockFreeOperations {
+        final OwnerStore store = Rounds.store();
+
+        public LockFreeOperations() {
+            OwnKeys.putBoth(store, 1);
+        }
+
+        @Operation
+        public void putLeft(@Param(gen = IntGen.class, conf = "2:99") final int value) {
+            store.self().putLong(OwnKeys.LEFT, value);
+        }
+
+        @Operation
+        public void put(
+                @Param(gen = BooleanGen.class) final boolean isRight,
+                @Param(gen = IntGen.class, conf = "100:199") final int value) {
+            store.self().putLong(key(isRight), value);
+        }
+
+        @Operation
+        public long get(@Param(gen = BooleanGen.class) final boolean isRight) {
+            return OwnKeys.value(store, key(isRight));
+        }
+
+        @Operation
+        public long getByCursor() {
+            final ValueCursor cursor = store.reader().cursor(Rounds.SELF, OwnKeys.LEFT);
+            return cursor.refresh() ? cursor.bits() : 0;
+        }
+
+        @Operation
+        public List<Long> versionAndSum() {
+            final long[] seen = {0, 0};
+            store.reader()
+                    .readAll(
+                            Rounds.SELF,
+                            KEYS,
+                            (counter, nonce, version, live) -> seen[0] = version,
+                            (version, kind, buffer, key, keyLength, value, length) ->
+                                    seen[1] += OwnKeys.LEFT.codec().decode(buffer, value, length));
+            return List.of(seen[0], seen[1]);
+        }
+
+        @Operation
+        public void fold() {
+            store.self().tryFold();
+        }
+    }
+
+    public static class AllOperations extends LockFreeOperations {
+        @Operation
+        public void putBoth(@Param(gen = IntGen.class, conf = "200:299") final int value) {
+            OwnKeys.putBoth(store, value);
+        }
+
+        @Operation
+        public boolean remove(@Param(gen = BooleanGen.class) final boolean isRight) {
+            return store.self().remove(key(isRight));
+        }
+    }
+
+    /** The sequential specification. A value of 0 stands for none. */
+    public static class Model {
+        private final long[] values = {1, 1};
+        private long version = 2;
+
+        public void putLeft(final int value) {
+            put(false, value);
+        }
+
+        public void put(final boolean isRight, final int value) {
+            values[isRight ? 1 : 0] = value;
+            version++;
+        }
+
+        public long get(final boolean isRight) {
+            return values[isRight ? 1 : 0];
+        }
+
+        public long getByCursor() {
+            return get(false);
+        }
+
+        public List<Long> versionAndSum() {
+            return List.of(version, values[0] + values[1]);
+        }
+
+        public void fold() {}
+
+        public void putBoth(final int value) {
+            put(false, value);
+            put(true, value);
+        }
+
+        public boolean remove(final boolean isRight) {
+            final boolean hasValue = get(isRight) != 0;
+            if (hasValue) {
+                put(isRight, 0);
+            }
+            return hasValue;
+        }
+    }
+}
