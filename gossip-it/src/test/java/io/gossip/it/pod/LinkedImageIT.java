@@ -28,9 +28,12 @@ class LinkedImageIT {
             package shop;
             import io.gossip.*;
             import io.gossip.store.MarshallableCodec;
+            import net.openhft.chronicle.bytes.*;
             public class Main {
-                public static class Stock implements net.openhft.chronicle.bytes.BytesMarshallable {
+                public static class Stock implements BytesMarshallable {
                     int count;
+                    public void writeMarshallable(BytesOut<?> out) { out.writeInt(count); }
+                    public void readMarshallable(BytesIn<?> in) { count = in.readInt(); }
                 }
                 public static void main(String[] args) {
                     StoreKey<Stock> key = StoreKey.of("stock", MarshallableCodec.of(Stock::new));
@@ -58,7 +61,7 @@ class LinkedImageIT {
         final Path jars = copyLibraries();
         final Path classes = folder.resolve("classes");
         final Path descriptor =
-                Files.writeString(folder.resolve("module-info.java"), "open module shop { requires io.gossip.store; }");
+                Files.writeString(folder.resolve("module-info.java"), "module shop { requires io.gossip.store; }");
         final Path main = Files.writeString(folder.resolve("Main.java"), PROGRAM);
         assertEquals(
                 0,
