@@ -9,10 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.ClusterDomainState;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
+import io.gossip.KeyPrefix;
 import io.gossip.LifecycleException;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.PrefixListener;
 import io.gossip.StoreKey;
 import io.gossip.Topic;
 import java.time.Duration;
@@ -106,6 +108,18 @@ enum GossiperCall {
         @Override
         Object on(final Gossiper gossiper, final NodeAddress peer) {
             return gossiper.watch(KEY, values -> {});
+        }
+    },
+    SUBSCRIBE_TO_PREFIX("subscribeToPrefix(…)", "works", "works", "works", "works", "fails") {
+        @Override
+        Object on(final Gossiper gossiper, final NodeAddress peer) {
+            return gossiper.subscribeToPrefix(KeyPrefix.bytes(KEY.name()), new PrefixListener<byte[]>() {
+                @Override
+                public void onPut(final NodeId owner, final String suffix, final byte[] value) {}
+
+                @Override
+                public void onRemove(final NodeId owner, final String suffix) {}
+            });
         }
     },
     DO_WORK("doWork(), with a thread of its own", "fails", "fails", "fails", "fails", "fails") {
@@ -338,6 +352,19 @@ enum GossiperCall {
         Object on(final Gossiper gossiper, final NodeAddress peer) {
             return gossiper.forEachValue(
                     KEY, (node, counter, nonce, version, buffer, offset, length) -> buffer.capacity());
+        }
+    },
+    ENTRIES("entries(…)") {
+        @Override
+        Object on(final Gossiper gossiper, final NodeAddress peer) {
+            return gossiper.entries(KeyPrefix.bytes(KEY.name()));
+        }
+    },
+    FOR_EACH_ENTRY("forEachEntry(…)") {
+        @Override
+        Object on(final Gossiper gossiper, final NodeAddress peer) {
+            return gossiper.forEachEntry(
+                    KeyPrefix.bytes(KEY.name()), (owner, buffer, key, keyLength, value, length) -> buffer.capacity());
         }
     },
     LOCAL_STATE("localState()") {
