@@ -86,7 +86,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
                 ofNode.counters(),
                 NodeCounter.JOURNAL_FAILURES,
                 Level.WARNING,
-                "the journal is not written; tried again, and counted");
+                "writing the journal failed and will be retried; check the disk of the durable directory");
         boolean isStarted = false;
         try {
             final Thread made = Arguments.notNull(threads.newThread(this), "thread");
@@ -167,7 +167,8 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     /** For the disk only, which is quick or broken: an interrupt is kept for later. */
     private boolean await(final CompletableFuture<Void> request) {
         if (Thread.currentThread() == thread) {
-            throw new LifecycleException("would wait for itself: called on the thread of the journal, nodeId=" + node);
+            throw new LifecycleException(
+                    "this blocking call would deadlock on the journal's thread: use another thread, nodeId=" + node);
         }
         boolean isInterrupted = Thread.interrupted();
         final long endNs = System.nanoTime() + MAX_FLUSH_NS;
@@ -285,7 +286,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         return new Finding(
                 FindingCode.NOT_DURABLE,
                 "",
-                "what this node writes is not on disk: "
+                "this node's writes are not being saved to disk: "
                         + (cause instanceof JournalException ? cause.getMessage() : cause));
     }
 
