@@ -1,5 +1,7 @@
 package io.gossip.released;
 
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Execution;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.it.process.FinishedProcess;
@@ -21,6 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Programs that were compiled against a release run on this build as they are, with what their nodes have stored. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Execution(ExecutionMode.CONCURRENT)
 class ReleasedProgramIT {
     private static final String STORED = "stored/";
 
