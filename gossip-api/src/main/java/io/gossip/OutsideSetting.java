@@ -7,9 +7,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/**
- * A setting that can come from outside of the program, by name. The same name serves as property and, in capitals, as environment variable.
- */
+/** A setting that can be given as a property or, in upper case, as an environment variable. */
 enum OutsideSetting {
     /** {@code nodeId}. The default is the host name. */
     NODE_ID,
@@ -60,17 +58,17 @@ enum OutsideSetting {
     private final String property =
             PROPERTY_PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
 
-    /** @return for example {@code gossip.node-id} */
+    /** Returns the property name, such as {@code gossip.node-id}. */
     String property() {
         return property;
     }
 
-    /** @return for example {@code GOSSIP_NODE_ID} */
+    /** Returns the name of the environment variable, such as {@code GOSSIP_NODE_ID}. */
     String variable() {
         return VARIABLE_PREFIX + name();
     }
 
-    /** Sets it as the builder's own method does. */
+    /** Parses the value and passes it to the corresponding method of the builder. */
     void apply(final String value, final GossiperBuilder builder) {
         switch (this) {
             case NODE_ID -> builder.nodeId(value);
@@ -97,7 +95,7 @@ enum OutsideSetting {
         }
     }
 
-    /** {@return what in it was hardly meant to be, and what to do about it; null when nothing is} */
+    /** {@return a warning with a remedy if the value is probably a mistake, otherwise null} */
     String doubtOrNull(final String value) {
         return switch (this) {
             case MEMBERS, VOTERS -> WrittenValue.doubtOfNamesOrNull(value);
