@@ -4,9 +4,9 @@ import io.gossip.core.counters.NodeCounters;
 import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Runs the subscriptions of one node on its listener executor, and retries those that the executor rejects. Until an executor is set,
@@ -23,6 +23,7 @@ public final class ListenerScheduler implements Executor {
     private volatile Executor executor;
     private volatile Consumer<Throwable> failures;
     private volatile Timer timer;
+    private volatile Predicate<Executor> isShutDown;
     private volatile boolean hasEndedSubscriptions;
 
     /** Runs a task after a delay, independently of the listener executor. */
@@ -47,6 +48,11 @@ public final class ListenerScheduler implements Executor {
     /** Sets the timer for retries. Without one, a delayed subscription resumes at its next signal or at the next {@link #check}. */
     public void retryOn(final Timer retries) {
         timer = retries;
+    }
+
+    /** Sets the condition under which a rejection ends the subscription instead of being retried. */
+    public void endWhen(final Predicate<Executor> isExecutorShutDown) {
+        isShutDown = isExecutorShutDown;
     }
 
     @Override
@@ -90,20 +96,11 @@ public final class ListenerScheduler implements Executor {
     }
 
     void onRejected(final SerialSubscription subscription) {
-        if (isShutDown()) {
+        if (isShutDown != null && isShutDown.test(executor)) {
             hasEndedSubscriptions = true;
             subscription.close();
         } else {
             scheduleRetry();
-        }
-    }
-
-    private boolean isShutDown() {
-        try {
-            return executor instanceof ExecutorService service && service.isShutdown();
-        } catch (final RuntimeException e) {
-            // The managed executors of application servers refuse all lifecycle methods.
-            return false;
         }
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeCounter;
 import io.gossip.core.counters.NodeCounters;
+import io.gossip.core.shell.events.ExecutorShutdown;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -82,6 +83,7 @@ class ListenerSchedulerTest {
     void shouldEndTheSubscriptionAndSaySoWhenTheExecutorIsShutDown() {
         final ExecutorService pool = Executors.newSingleThreadExecutor();
         pool.shutdown();
+        scheduler.endWhen(new ExecutorShutdown());
         assertTrue(start(pool, () -> calls++).isClosed());
         assertEquals(0, timers.size());
         assertEquals(DeliveryDelay.SHUT_DOWN, scheduler.check());

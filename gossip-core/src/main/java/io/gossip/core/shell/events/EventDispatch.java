@@ -42,6 +42,7 @@ public final class EventDispatch implements GossipListener, KeyListener {
         this.scheduler = scheduler;
         this.capacity = capacity;
         this.router = new ChangeRouter(memory.reader());
+        scheduler.endWhen(new ExecutorShutdown());
     }
 
     /** Subscribes to events and to the peers' values of some keys. The set is immutable, and may be empty. */
