@@ -27,8 +27,9 @@ import org.openjdk.jmh.infra.ThreadParams;
 
 /**
  * Overwrites one {@code long} through {@link Gossiper}, by the size of the record. Compactions are included. By default
- * the node replicates to a peer in the same process, so both protocol threads compete with the writer for cores and cache lines. With
- * {@code -p running=false} it is not started. {@link PropagationBenchmark#writeAfterPause} measures a write that has to wake the node.
+ * the node is not started, because the allocation check counts all threads. With {@code -p running=true} it replicates to a peer in the same
+ * process, and both protocol threads compete with the writer for cores and cache lines. {@link PropagationBenchmark#writeAfterPause} measures
+ * a write that has to wake the node.
  */
 @GarbageFree
 @BenchmarkMode(Mode.AverageTime)
@@ -40,7 +41,7 @@ public class RecordWriteBenchmark {
         @Param({"8", "1000", "10000", "1MB"})
         public String record;
 
-        @Param("true")
+        @Param("false")
         public boolean running;
 
         final Map<String, Long> map = new ConcurrentHashMap<>();

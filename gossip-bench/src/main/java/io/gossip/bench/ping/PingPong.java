@@ -20,6 +20,9 @@ final class PingPong implements PingEnd.Handler {
     /** For room, while packets are sent as fast as they go. */
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(20);
 
+    /** A stream polls after this many packets, as a duty cycle does. That flushes a transport that batches. */
+    private static final int BURST = 64;
+
     private final PingEnd end;
     private final MutableDirectBuffer packet;
     private final Histogram roundTrips = new Histogram(LONGEST_NS, DIGITS);
@@ -101,7 +104,9 @@ final class PingPong implements PingEnd.Handler {
         // A rate takes two packets, also where this thread did not run for the whole span.
         while (System.nanoTime() - endNs < (sent < 2 ? PATIENCE_NS : 0)) {
             if (end.trySend(packet, 0, Packets.LENGTH)) {
-                sent++;
+                if (++sent % BURST == 0) {
+                    end.poll(this);
+                }
             } else {
                 // For all the same: whoever waits for a packet would wait for too long.
                 end.poll(this);
