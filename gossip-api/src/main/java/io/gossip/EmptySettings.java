@@ -15,9 +15,9 @@ final class EmptySettings {
     static final String EMPTY_SETTING = "empty-setting";
 
     /** The source of each empty value, for example {@code environment variable GOSSIP_KEYS}. */
-    private final Map<OutsideSetting, String> origins = new EnumMap<>(OutsideSetting.class);
+    private final Map<ExternalSetting, String> origins = new EnumMap<>(ExternalSetting.class);
 
-    void add(final OutsideSetting setting, final String origin) {
+    void add(final ExternalSetting setting, final String origin) {
         origins.put(setting, origin);
     }
 
@@ -30,21 +30,21 @@ final class EmptySettings {
         final List<Problem> problems = new ArrayList<>();
         if (!hasKeys) {
             report(
-                    OutsideSetting.KEYS,
+                    ExternalSetting.KEYS,
                     "traffic is neither encrypted nor authenticated",
                     "name a key file, and set gossip.require-keys=true to refuse to start without one",
                     problems);
         }
         if (configuration.node().clusterId().equals("default")) {
             report(
-                    OutsideSetting.CLUSTER_ID,
+                    ExternalSetting.CLUSTER_ID,
                     "this node joins the cluster 'default'",
                     "set it to the name of the cluster, or remove the setting",
                     problems);
         }
         if (configuration.durableDirectory().isEmpty()) {
             report(
-                    OutsideSetting.DURABLE_DIRECTORY,
+                    ExternalSetting.DURABLE_DIRECTORY,
                     "this node loses its values when it restarts",
                     "name a directory, or remove the setting",
                     problems);
@@ -53,7 +53,10 @@ final class EmptySettings {
     }
 
     private void report(
-            final OutsideSetting setting, final String consequence, final String remedy, final List<Problem> problems) {
+            final ExternalSetting setting,
+            final String consequence,
+            final String remedy,
+            final List<Problem> problems) {
         final String origin = origins.get(setting);
         if (origin != null) {
             final String fact = setting.property() + " is empty (" + PlainText.of(origin) + "), so " + consequence;

@@ -91,7 +91,7 @@ public final class GossiperBuilder {
      * @throws InvalidValueException when a setting is unknown or malformed; the message says which, its value and where it came from
      */
     public GossiperBuilder configured() {
-        return configured(System.getenv(), OutsideSettings.systemProperties());
+        return configured(System.getenv(), ExternalSettings.systemProperties());
     }
 
     /**
@@ -102,10 +102,10 @@ public final class GossiperBuilder {
      * @throws InvalidValueException as above
      */
     public GossiperBuilder configured(final Map<String, String> environment, final Map<String, String> properties) {
-        final OutsideSettings settings = new OutsideSettings(
+        final ExternalSettings settings = new ExternalSettings(
                 Arguments.notNull(environment, "environment"), Arguments.notNull(properties, "properties"));
-        for (final String doubt : settings.doubts()) {
-            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, doubt);
+        for (final String warning : settings.warnings()) {
+            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, warning);
         }
         emptySettings.addAll(settings.empty());
         isConfigured = true;

@@ -245,8 +245,8 @@ class ConfiguredTest {
         assertFails("GOSSIP_PORT='7946'", "GOSSIP_BIND");
     }
 
-    private List<String> doubts() {
-        return new OutsideSettings(environment, properties).doubts();
+    private List<String> warnings() {
+        return new ExternalSettings(environment, properties).warnings();
     }
 
     /** A cluster whose id changes without a word falls apart while it is upgraded. */
@@ -258,15 +258,15 @@ class ConfiguredTest {
                 """.getBytes(StandardCharsets.UTF_8));
         assertEquals("shop   # production", configured().configuration().node().clusterId());
         final String file = environment.remove("GOSSIP_CONFIG");
-        assertEquals(List.of(), doubts());
+        assertEquals(List.of(), warnings());
         environment.put("GOSSIP_CONFIG", file);
         assertEquals(
                 List.of("setting in doubt, gossip.cluster-id='shop   # production' from='file " + file
                         + " line 2': the comment is part of the value: put it on a line of its own"),
-                doubts());
+                warnings());
         environment.put("GOSSIP_CLUSTER_ID", "shop // production");
-        assertEquals(2, doubts().size());
-        assertTrue(doubts().get(1).contains("from='environment variable GOSSIP_CLUSTER_ID': the comment"));
+        assertEquals(2, warnings().size());
+        assertTrue(warnings().get(1).contains("from='environment variable GOSSIP_CLUSTER_ID': the comment"));
     }
 
     @ParameterizedTest
@@ -274,18 +274,18 @@ class ConfiguredTest {
     void shouldTakeOtherQuotesThanThoseOfAShellForAPartOfTheValueAndWarnOfThem(final String value) {
         environment.put("GOSSIP_CLUSTER_ID", value);
         assertEquals(value, configured().configuration().node().clusterId());
-        assertEquals(1, doubts().size());
-        assertTrue(doubts().get(0).endsWith("the quotes are part of the value: remove them"), doubts()::toString);
+        assertEquals(1, warnings().size());
+        assertTrue(warnings().get(0).endsWith("the quotes are part of the value: remove them"), warnings()::toString);
         environment.put("GOSSIP_CLUSTER_ID", "shop");
         environment.put("GOSSIP_MEMBERS", "a, " + value);
-        assertEquals(1, doubts().size(), "each of a list");
+        assertEquals(1, warnings().size(), "each of a list");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"shop", "\"shop\"", "'shop'", "Anna’s shop", "shop#1", "a;b", "http://shop", "50 % / day"})
     void shouldNotWarnOfWhatIsMeant(final String value) {
         environment.put("GOSSIP_CLUSTER_ID", value);
-        assertEquals(List.of(), doubts());
+        assertEquals(List.of(), warnings());
     }
 
     @ParameterizedTest
@@ -298,12 +298,12 @@ class ConfiguredTest {
     })
     void shouldWarnOfWhatIsReadOtherwiseThanItWasMeant(final String name, final String value, final String reason) {
         environment.put(name, value);
-        assertEquals(1, doubts().size());
-        assertTrue(doubts().get(0).endsWith(": " + reason), doubts()::toString);
+        assertEquals(1, warnings().size());
+        assertTrue(warnings().get(0).endsWith(": " + reason), warnings()::toString);
         environment.put(name, "");
         environment.putAll(Map.of("GOSSIP_VOTERS", "shop 1, shop 2, c-[1-3]", "GOSSIP_LEAVE_TIMEOUT", "5000"));
         environment.remove("gossip_members");
-        assertEquals(List.of(), doubts());
+        assertEquals(List.of(), warnings());
     }
 
     @Test
@@ -317,8 +317,8 @@ class ConfiguredTest {
                 """.getBytes(StandardCharsets.UTF_8));
         assertEquals("b", configured().configuration().node().clusterId());
         assertEquals(NodeId.of("x"), configured().configuration().node().nodeId());
-        assertEquals(1, doubts().size());
-        assertTrue(doubts().get(0).contains("line 1': line 5 sets it again"), doubts()::toString);
+        assertEquals(1, warnings().size());
+        assertTrue(warnings().get(0).contains("line 1': line 5 sets it again"), warnings()::toString);
     }
 
     /** As Java's properties have it. */
@@ -328,9 +328,9 @@ class ConfiguredTest {
         assertEquals(
                 Optional.of(Path.of("C:gossipkeys")),
                 configured().operations().access().orElseThrow().keyFile());
-        assertTrue(doubts().get(0).contains("write two, or use /"), doubts()::toString);
+        assertTrue(warnings().get(0).contains("write two, or use /"), warnings()::toString);
         write("gossip.keys=C\\:\\\\gossip\\\\keys".getBytes(StandardCharsets.UTF_8));
-        assertEquals(List.of(), doubts());
+        assertEquals(List.of(), warnings());
     }
 
     @Test

@@ -114,7 +114,7 @@ final class SettingTables {
     }
 
     static Table fromOutside() {
-        final String type = "io.gossip.OutsideSetting";
+        final String type = "io.gossip.ExternalSetting";
         final Javadoc javadoc = new Javadoc(type);
         final Table table = new Table("variable", "builder method that it calls");
         for (final Enum<?> setting : Hidden.constants(type)) {

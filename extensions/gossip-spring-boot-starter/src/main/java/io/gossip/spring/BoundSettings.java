@@ -1,7 +1,7 @@
 package io.gossip.spring;
 
 import io.gossip.InvalidValueException;
-import io.gossip.spi.file.WrittenValue;
+import io.gossip.spi.file.SettingWarnings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -130,11 +130,13 @@ final class BoundSettings {
         return properties;
     }
 
-    private static String doubtOrNull(final ConfigurationPropertyName name, final String value) {
+    private static String warningOrNull(final ConfigurationPropertyName name, final String value) {
         if (SECONDS.contains(name)) {
-            return WrittenValue.doubtOfSecondsOrNull(value);
+            return SettingWarnings.secondsWarningOrNull(value);
         }
-        return LISTS_OF_NAMES.contains(name) ? WrittenValue.doubtOfNamesOrNull(value) : WrittenValue.doubtOrNull(value);
+        return LISTS_OF_NAMES.contains(name)
+                ? SettingWarnings.namesWarningOrNull(value)
+                : SettingWarnings.warningOrNull(value);
     }
 
     /**
@@ -142,8 +144,8 @@ final class BoundSettings {
      *
      * @throws InvalidValueException if a value is an encryption key, which must not appear in a log
      */
-    List<String> doubts() {
-        final List<String> doubts = new ArrayList<>();
+    List<String> warnings() {
+        final List<String> warnings = new ArrayList<>();
         for (final ConfigurationProperty property : found) {
             final String value = String.valueOf(property.getValue());
             final String setting = property.getName() + " from='" + place(property) + "'";
@@ -152,11 +154,11 @@ final class BoundSettings {
                         "a setting must not contain a key: store it in a file, and set the file's path in"
                                 + " gossip.keys, " + setting);
             }
-            final String doubt = doubtOrNull(property.getName(), value);
-            if (doubt != null) {
-                doubts.add("setting in doubt, " + setting + ": " + doubt);
+            final String warning = warningOrNull(property.getName(), value);
+            if (warning != null) {
+                warnings.add("setting in doubt, " + setting + ": " + warning);
             }
         }
-        return doubts;
+        return warnings;
     }
 }

@@ -39,8 +39,8 @@ public class GossipAutoConfiguration {
             final BoundSettings found,
             final ObjectProvider<GossiperCustomizer> customizers,
             final ConfigurableEnvironment environment) {
-        for (final String doubt : found.doubts()) {
-            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, doubt);
+        for (final String warning : found.warnings()) {
+            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, warning);
         }
         // Spring Boot has bound the known variables. The builder reads the settings file and rejects unknown names.
         final GossiperBuilder builder = Gossiper.builder()

@@ -397,9 +397,9 @@ class GossipAutoConfigurationTest {
             assertEquals(
                     "shop # production",
                     context.getBean(Gossiper.class).configuration().node().clusterId());
-            final List<String> doubts = context.getBean(BoundSettings.class).doubts();
-            assertEquals(3, doubts.size(), doubts::toString);
-            final String all = doubts.toString();
+            final List<String> warnings = context.getBean(BoundSettings.class).warnings();
+            assertEquals(3, warnings.size(), warnings::toString);
+            final String all = warnings.toString();
             assertTrue(all.contains("application.properties] - 2:18': the comment"), all);
             assertTrue(all.contains("application.properties] - 3:16': the quotes"), all);
             assertTrue(all.contains("application.properties] - 4:21': without a unit these are milliseconds"), all);

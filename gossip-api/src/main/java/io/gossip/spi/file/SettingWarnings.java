@@ -3,14 +3,14 @@ package io.gossip.spi.file;
 import io.gossip.spi.Arguments;
 
 /** Detects likely mistakes in the value of a setting. */
-public final class WrittenValue {
+public final class SettingWarnings {
     private static final String QUOTES =
             "\"'`\u00B4\u2018\u2019\u201A\u201B\u201C\u201D\u201E\u201F\u2039\u203A\u00AB\u00BB\uFF02\uFF07";
 
-    private WrittenValue() {}
+    private SettingWarnings() {}
 
     /** Returns a short warning with a remedy if the value is probably a mistake, otherwise null. */
-    public static String doubtOrNull(final String value) {
+    public static String warningOrNull(final String value) {
         if (hasComment(Arguments.notNull(value, "value"))) {
             return "the comment is part of the value: put it on a line of its own";
         }
@@ -23,20 +23,20 @@ public final class WrittenValue {
         return null;
     }
 
-    /** As {@link #doubtOrNull}, for a comma-separated list of names. Spaces are suspicious only if the value has no comma. */
-    public static String doubtOfNamesOrNull(final String value) {
-        final String doubt = doubtOrNull(value);
+    /** As {@link #warningOrNull}, for a comma-separated list of names. Spaces are suspicious only if the value has no comma. */
+    public static String namesWarningOrNull(final String value) {
+        final String warning = warningOrNull(value);
         final boolean isOne = value.indexOf(',') < 0;
-        return doubt == null && isOne && value.chars().anyMatch(c -> c == ';' || Character.isWhitespace(c))
+        return warning == null && isOne && value.chars().anyMatch(c -> c == ';' || Character.isWhitespace(c))
                 ? "the value is read as one name: separate names with commas"
-                : doubt;
+                : warning;
     }
 
-    /** As {@link #doubtOrNull}, for a duration that is normally several seconds long. */
-    public static String doubtOfSecondsOrNull(final String value) {
+    /** As {@link #warningOrNull}, for a duration that is normally several seconds long. */
+    public static String secondsWarningOrNull(final String value) {
         return Arguments.notNull(value, "value").matches("[1-9][0-9]?")
                 ? "without a unit these are milliseconds: write " + value + "s for seconds"
-                : doubtOrNull(value);
+                : warningOrNull(value);
     }
 
     private static boolean hasComment(final String value) {

@@ -1,14 +1,14 @@
 package io.gossip;
 
+import io.gossip.spi.file.SettingWarnings;
 import io.gossip.spi.file.TextFile;
 import io.gossip.spi.file.TimeText;
-import io.gossip.spi.file.WrittenValue;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Locale;
 
 /** A setting that can be given as a property or, in upper case, as an environment variable. */
-enum OutsideSetting {
+enum ExternalSetting {
     /** {@code nodeId}. The default is the host name. */
     NODE_ID,
     /** {@code clusterId}. */
@@ -96,11 +96,11 @@ enum OutsideSetting {
     }
 
     /** {@return a warning with a remedy if the value is probably a mistake, otherwise null} */
-    String doubtOrNull(final String value) {
+    String warningOrNull(final String value) {
         return switch (this) {
-            case MEMBERS, VOTERS -> WrittenValue.doubtOfNamesOrNull(value);
-            case LEAVE_TIMEOUT, TOLERATED_PAUSE -> WrittenValue.doubtOfSecondsOrNull(value);
-            default -> WrittenValue.doubtOrNull(value);
+            case MEMBERS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
+            case LEAVE_TIMEOUT, TOLERATED_PAUSE -> SettingWarnings.secondsWarningOrNull(value);
+            default -> SettingWarnings.warningOrNull(value);
         };
     }
 

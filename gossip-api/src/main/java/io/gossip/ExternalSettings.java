@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
  * Reads settings from a file, the environment and system properties, in rising order of precedence. Unknown names are rejected, so that a
  * typo does not silently select a default.
  */
-final class OutsideSettings {
+final class ExternalSettings {
     /** The variable that holds the path of the settings file. */
     private static final String FILE_VARIABLE = "GOSSIP_CONFIG";
 
     private static final String FILE_PROPERTY = "gossip.config";
 
     /** The variables that Kubernetes injects for services whose names begin with {@code gossip}. */
-    private static final Pattern OF_A_SERVICE = Pattern.compile(
+    private static final Pattern KUBERNETES_SERVICE_VARIABLE = Pattern.compile(
             "GOSSIP_(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?" + "|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
 
     private static final Pattern PORT_OF_A_SERVICE = Pattern.compile("GOSSIP_(.*_)?PORT");
@@ -32,14 +32,14 @@ final class OutsideSettings {
 
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"|'[^']*'");
 
-    private final Map<OutsideSetting, Found> found = new EnumMap<>(OutsideSetting.class);
-    private final List<String> doubts = new ArrayList<>();
+    private final Map<ExternalSetting, Found> found = new EnumMap<>(ExternalSetting.class);
+    private final List<String> warnings = new ArrayList<>();
     private final EmptySettings empty = new EmptySettings();
 
     private record Found(String value, String origin) {}
 
     /** @throws InvalidValueException if the file cannot be read or a name is unknown */
-    OutsideSettings(final Map<String, String> environment, final Map<String, String> properties) {
+    ExternalSettings(final Map<String, String> environment, final Map<String, String> properties) {
         final String file = properties.getOrDefault(FILE_PROPERTY, environment.getOrDefault(FILE_VARIABLE, ""));
         if (!file.isBlank()) {
             readFile(file.strip());
@@ -47,7 +47,7 @@ final class OutsideSettings {
         // Sorted, so that the same error is reported each time if there are several.
         new TreeMap<>(environment).forEach(this::addVariable);
         new TreeMap<>(properties).forEach((name, value) -> {
-            if (name.startsWith(OutsideSetting.PROPERTY_PREFIX) && !name.equals(FILE_PROPERTY)) {
+            if (name.startsWith(ExternalSetting.PROPERTY_PREFIX) && !name.equals(FILE_PROPERTY)) {
                 addProperty(name, value, "system property " + name);
             }
         });
@@ -66,8 +66,8 @@ final class OutsideSettings {
      * Returns a warning for each value that is probably a mistake. Such values are used unchanged: silently correcting a cluster id would
      * split the cluster during an upgrade.
      */
-    List<String> doubts() {
-        return doubts;
+    List<String> warnings() {
+        return warnings;
     }
 
     /** {@return the settings that are present without a value} */
@@ -81,7 +81,7 @@ final class OutsideSettings {
      * @throws InvalidValueException if a value is invalid; the message names the setting, the value and its source
      */
     void apply(final GossiperBuilder builder) {
-        for (final Map.Entry<OutsideSetting, Found> setting : found.entrySet()) {
+        for (final Map.Entry<ExternalSetting, Found> setting : found.entrySet()) {
             final Found told = setting.getValue();
             try {
                 setting.getKey().apply(told.value(), builder);
@@ -90,7 +90,7 @@ final class OutsideSettings {
                     // The cause is omitted, because its message may contain the key.
                     throw new InvalidValueException(
                             "a setting must not contain a key: store it in a file, and set the file's path in "
-                                    + OutsideSetting.KEYS.property() + ", "
+                                    + ExternalSetting.KEYS.property() + ", "
                                     + shown(setting.getKey().property(), told.value(), told.origin()));
                 }
                 throw new InvalidValueException(
@@ -114,7 +114,7 @@ final class OutsideSettings {
         for (final PropertyEntry entry : entries) {
             final PropertyEntry before = last.put(entry.name(), entry);
             if (before != null) {
-                doubt(
+                warning(
                         entry.name(),
                         before.value(),
                         "file " + name + " line " + before.line(),
@@ -129,56 +129,56 @@ final class OutsideSettings {
                 throw new InvalidValueException("not in UTF-8, save the file as UTF-8, " + shown(key, value, origin));
             }
             if (entry.losesBackslash()) {
-                doubt(key, value, origin, "a single backslash is dropped from the value: write two, or use /");
+                warning(key, value, origin, "a single backslash is dropped from the value: write two, or use /");
             }
             addProperty(key, value, origin);
         }
     }
 
-    private void doubt(final String name, final String value, final String origin, final String reason) {
-        doubts.add("setting in doubt, " + shown(name, value, origin) + ": " + reason);
+    private void warning(final String name, final String value, final String origin, final String reason) {
+        warnings.add("setting in doubt, " + shown(name, value, origin) + ": " + reason);
     }
 
     private void addVariable(final String name, final String value) {
-        final boolean isOurs = name.startsWith(OutsideSetting.VARIABLE_PREFIX) && !name.equals(FILE_VARIABLE);
-        for (final OutsideSetting setting : OutsideSetting.values()) {
+        final boolean isOurs = name.startsWith(ExternalSetting.VARIABLE_PREFIX) && !name.equals(FILE_VARIABLE);
+        for (final ExternalSetting setting : ExternalSetting.values()) {
             if (setting.variable().equals(name)) {
                 add(setting, value, "environment variable " + name);
                 return;
             }
             if (setting.variable().equalsIgnoreCase(name)) {
-                doubt(name, value, "environment", "it is ignored: write the name in capitals");
+                warning(name, value, "environment", "it is ignored: write the name in capitals");
             }
         }
         if (!isOurs || isOfAService(name, value)) {
             return;
         }
         throw new InvalidValueException("no such setting, " + shown(name, value, "environment") + " known="
-                + Arrays.stream(OutsideSetting.values())
-                        .map(OutsideSetting::variable)
+                + Arrays.stream(ExternalSetting.values())
+                        .map(ExternalSetting::variable)
                         .toList());
     }
 
     private static boolean isOfAService(final String name, final String value) {
         final boolean isAddress = PORT_OF_A_SERVICE.matcher(name).matches() && value.contains("://");
-        return isAddress || OF_A_SERVICE.matcher(name).matches();
+        return isAddress || KUBERNETES_SERVICE_VARIABLE.matcher(name).matches();
     }
 
     private void addProperty(final String name, final String value, final String origin) {
-        for (final OutsideSetting setting : OutsideSetting.values()) {
+        for (final ExternalSetting setting : ExternalSetting.values()) {
             if (setting.property().equals(name)) {
                 add(setting, value, origin);
                 return;
             }
         }
         throw new InvalidValueException("no such setting, " + shown(name, value, origin) + " known="
-                + Arrays.stream(OutsideSetting.values())
-                        .map(OutsideSetting::property)
+                + Arrays.stream(ExternalSetting.values())
+                        .map(ExternalSetting::property)
                         .toList());
     }
 
     /** An empty value counts as unset, because templates often produce one. */
-    private void add(final OutsideSetting setting, final String value, final String origin) {
+    private void add(final ExternalSetting setting, final String value, final String origin) {
         final String trimmed = TextFile.strip(value);
         // No shell removes the quotes in a properties file or a Docker env file.
         final String bare = QUOTED.matcher(trimmed).matches()
@@ -188,9 +188,9 @@ final class OutsideSettings {
             empty.add(setting, origin);
         } else {
             found.put(setting, new Found(bare, origin));
-            final String doubt = setting.doubtOrNull(bare);
-            if (doubt != null) {
-                doubt(setting.property(), bare, origin, doubt);
+            final String warning = setting.warningOrNull(bare);
+            if (warning != null) {
+                warning(setting.property(), bare, origin, warning);
             }
         }
     }
