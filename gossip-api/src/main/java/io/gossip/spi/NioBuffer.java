@@ -145,7 +145,7 @@ public final class NioBuffer extends TextView {
             check(begin, length, buffer.byteBuffer().capacity());
             attach(buffer.byteBuffer(), begin, length);
         } else {
-            throw new InvalidValueException("neither an array nor a ByteBuffer behind it, buffer="
+            throw new InvalidValueException("not backed by an array or a ByteBuffer, buffer="
                     + buffer.getClass().getName());
         }
     }

@@ -563,6 +563,6 @@ class NioBufferTest {
         final NioBuffer buffer = NioBuffer.allocate(0);
         final DirectBuffer foreign = new ForeignBuffer(null, null, 0, 16).asBuffer();
         final var error = assertThrows(InvalidValueException.class, () -> buffer.wrap(foreign));
-        assertTrue(error.getMessage().startsWith("neither an array nor a ByteBuffer"), error.getMessage());
+        assertTrue(error.getMessage().startsWith("not backed by an array or a ByteBuffer"), error.getMessage());
     }
 }
