@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /** What a running process needs of its node to build on it: a place for problems of its own, time, and a word before the good-bye. Any thread. */
 public interface ModuleSupport {
@@ -56,6 +57,27 @@ public interface ModuleSupport {
      * @throws io.gossip.InvalidValueException when it is null
      */
     default void beforeLeaving(final Runnable task) {
+        Arguments.notNull(task, "task");
+    }
+
+    /**
+     * Keeps the node in the cluster during a JVM shutdown while a module still has to reach other members. This postpones the leave of {@link
+     * io.gossip.GossiperBuilder#leaveAtShutdown}, but not the end of the JVM, so it helps only while another shutdown hook is running.
+     *
+     * @param condition polled after the wait for the tasks of {@link #beforeLeaving}; must not block, and must become false in bounded time
+     * @throws io.gossip.InvalidValueException when it is null
+     */
+    default void postponeShutdownLeave(final BooleanSupplier condition) {
+        Arguments.notNull(condition, "condition");
+    }
+
+    /**
+     * Registers a task that runs once when the node is closed.
+     *
+     * @param task runs on the closing thread, and must not block or throw
+     * @throws io.gossip.InvalidValueException when it is null
+     */
+    default void onClose(final Runnable task) {
         Arguments.notNull(task, "task");
     }
 

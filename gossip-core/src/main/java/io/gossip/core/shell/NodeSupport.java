@@ -10,10 +10,13 @@ import io.gossip.spi.NodeOperations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /** What the modules of one process are given by its node. Any thread. */
 final class NodeSupport implements ModuleSupport {
@@ -24,6 +27,8 @@ final class NodeSupport implements ModuleSupport {
     private final String zone;
     private final boolean isOnlooker;
     private final List<Runnable> beforeLeaving = new CopyOnWriteArrayList<>();
+    private final List<BooleanSupplier> postponements = new CopyOnWriteArrayList<>();
+    private final Queue<Runnable> closeTasks = new ConcurrentLinkedQueue<>();
 
     NodeSupport(final ReportedHealth health, final Surroundings surroundings, final NodeOperations operations) {
         this.health = health;
@@ -59,6 +64,26 @@ final class NodeSupport implements ModuleSupport {
         return beforeLeaving.stream()
                 .map(task -> CompletableFuture.runAsync(task, executor))
                 .toList();
+    }
+
+    @Override
+    public void postponeShutdownLeave(final BooleanSupplier condition) {
+        postponements.add(Arguments.notNull(condition, "condition"));
+    }
+
+    boolean isShutdownLeavePostponed() {
+        return postponements.stream().anyMatch(BooleanSupplier::getAsBoolean);
+    }
+
+    @Override
+    public void onClose(final Runnable task) {
+        closeTasks.add(Arguments.notNull(task, "task"));
+    }
+
+    void runCloseTasks() {
+        for (Runnable task = closeTasks.poll(); task != null; task = closeTasks.poll()) {
+            task.run();
+        }
     }
 
     @Override

@@ -7,16 +7,23 @@ import io.gossip.core.shell.storage.JournalAgent;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 
 /** Lets a node say good-bye when the JVM ends, unless it is closed before. Any thread. */
 public final class ShutdownLeave implements Runnable {
     /** For what follows the good-bye. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
+    private static final long POLL_NS = 5_000_000;
+
     private final Gossiper node;
     private final Optional<JournalAgent> journal;
     private final Duration timeout;
     private Thread hook;
+    private volatile Thread leaving;
+    private volatile boolean wasPostponed;
+    private volatile boolean isClosing;
 
     public ShutdownLeave(final Gossiper node, final Optional<JournalAgent> journal, final Duration timeout) {
         this.node = node;
@@ -38,8 +45,30 @@ public final class ShutdownLeave implements Runnable {
         }
     }
 
-    /** Not any more. */
-    public synchronized void end() {
+    /** Removes the hook because the node is closing, and lets a postponed leave finish first. */
+    public void end() {
+        removeHook();
+        isClosing = true;
+        if (wasPostponed && !Thread.currentThread().equals(leaving)) {
+            awaitLeave();
+        }
+    }
+
+    /**
+     * Waits while the condition holds and the node is not being closed, if the caller is the leave of a JVM shutdown.
+     *
+     * @return the nanoseconds that it waited
+     */
+    public long postponeWhile(final BooleanSupplier condition) {
+        final long startNs = System.nanoTime();
+        while (Thread.currentThread().equals(leaving) && !isClosing && condition.getAsBoolean()) {
+            wasPostponed = true;
+            LockSupport.parkNanos(POLL_NS);
+        }
+        return System.nanoTime() - startNs;
+    }
+
+    private synchronized void removeHook() {
         if (hook != null) {
             try {
                 Runtime.getRuntime().removeShutdownHook(hook);
@@ -54,19 +83,25 @@ public final class ShutdownLeave implements Runnable {
     @Override
     public void run() {
         ShutdownLogger.onJvmEnding();
-        final Thread leaving = new Thread(this::leave, "gossip-" + node.nodeId() + "-farewell");
+        leaving = new Thread(this::leave, "gossip-" + node.nodeId() + "-farewell");
         leaving.setDaemon(true);
         try {
             leaving.start();
-            TimeUnit.NANOSECONDS.timedJoin(leaving, timeout.plus(GRACE).toNanos());
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
+            awaitLeave();
         } catch (final OutOfMemoryError e) {
             // No thread to be had.
             leave();
         }
         // The disk has its own time.
-        journal.ifPresent(JournalAgent::close);
+        journal.ifPresent(wasPostponed && !isClosing ? JournalAgent::flush : JournalAgent::close);
+    }
+
+    private void awaitLeave() {
+        try {
+            TimeUnit.NANOSECONDS.timedJoin(leaving, timeout.plus(GRACE).toNanos());
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void leave() {
