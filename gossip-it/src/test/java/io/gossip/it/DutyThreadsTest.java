@@ -1,5 +1,6 @@
 package io.gossip.it;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,12 +10,16 @@ import io.gossip.Gossiper;
 import io.gossip.LifecycleException;
 import io.gossip.duties.Duties;
 import io.gossip.duties.Duty;
+import io.gossip.duties.DutyLock;
 import io.gossip.duties.FencedLock;
 import io.gossip.duties.LeaderElection;
+import io.gossip.duties.LeadershipListener;
+import io.gossip.duties.LockAttempt;
 import io.gossip.duties.LockAttempt.Outcome;
 import io.gossip.duties.Term;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -77,8 +82,9 @@ class DutyThreadsTest {
     }
 
     private void awaitLine(final String start) {
-        assertTrue(
-                node.await(store -> lines.stream().anyMatch(line -> line.startsWith(start)), TIMEOUT), lines::toString);
+        await().atMost(TIMEOUT)
+                .untilAsserted(
+                        () -> assertTrue(lines.stream().anyMatch(line -> line.startsWith(start)), lines::toString));
     }
 
     @Test
@@ -113,6 +119,7 @@ class DutyThreadsTest {
         closing.start();
         closing.join(3_000);
         assertTrue(closing.isAlive());
+        awaitLine("shutdown waits for lock, node=threads name='job'");
         assertTrue(lock.holds(), "renewed for longer than the duty time");
         assertEquals(
                 Outcome.SHUTTING_DOWN,
@@ -124,6 +131,51 @@ class DutyThreadsTest {
         duties.close();
         lock.close();
         assertThrows(LifecycleException.class, () -> duties.tryTake("job", HOUR));
+    }
+
+    @Test
+    void shouldNotWaitOutTheHandOverTimeoutForALockThatTheClosingThreadTook() {
+        final Duties duties = Duties.of(node, "threads").handOverTimeout(HOUR);
+        final DutyLock lock = await().atMost(TIMEOUT)
+                .pollInSameThread()
+                .until(() -> duties.tryTake("job", HOUR), Optional::isPresent)
+                .orElseThrow();
+        duties.close();
+        assertFalse(lock.holds());
+        awaitLine("lock lost, node=threads name='job'");
+        lock.close();
+        awaitLine("unlock failed, node=threads name='job'");
+    }
+
+    @Test
+    void shouldReturnFromACloseInsideOnRevoked() throws InterruptedException {
+        final Duties duties = Duties.of(node, "threads").handOverTimeout(HOUR);
+        final CountDownLatch closed = new CountDownLatch(1);
+        final LeaderElection election = duties.election("report", new LeadershipListener() {
+            @Override
+            public void onRevoked() {
+                duties.close();
+                closed.countDown();
+            }
+        });
+        assertTrue(election.awaitLeadership(TIMEOUT));
+        election.resign();
+        assertTrue(closed.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+        await().atMost(TIMEOUT)
+                .untilAsserted(() -> assertThrows(LifecycleException.class, () -> duties.withdraw("report")));
+    }
+
+    @Test
+    void shouldEndAllWaitsWhenTheNodeIsClosed() throws Exception {
+        try (Duties duties = Duties.of(node, "absent")) {
+            final LeaderElection election = duties.election("report");
+            final CompletableFuture<LockAttempt> attempt =
+                    duties.lock("job", HOUR).acquireAsync(HOUR);
+            node.close();
+            assertFalse(election.awaitLeadership(HOUR));
+            assertFalse(duties.election("later").awaitLeadership(HOUR));
+            assertEquals(Outcome.SHUTTING_DOWN, attempt.get().outcome());
+        }
     }
 
     @Test

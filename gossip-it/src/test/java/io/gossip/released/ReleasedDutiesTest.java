@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NodeHealth;
 import io.gossip.duties.DistributedLock;
 import io.gossip.duties.FencedLock;
+import io.gossip.duties.LockAttempt;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.time.SeededRandom;
@@ -19,15 +20,18 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Voters and holders of the first release with gossip-duties, in one virtual cluster with those of the present build. */
+/** Voters and holders of the releases with gossip-duties, in one virtual cluster with those of the present build. */
 @Tag("long")
 class ReleasedDutiesTest {
     private static final List<String> VOTERS = List.of("n0", "n1", "n2");
@@ -38,14 +42,21 @@ class ReleasedDutiesTest {
     private ReleasedCore released;
     private VirtualCluster cluster;
 
-    static LongStream seeds() {
-        return LongStream.range(0, Integer.getInteger("seeds", 3));
+    static Stream<Arguments> seeds() {
+        return Stream.of(Release.THIRD, Release.FOURTH)
+                .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", 3))
+                        .mapToObj(seed -> Arguments.of(release, seed)));
     }
 
     @BeforeEach
-    void load() throws IOException {
+    void loadOldest() throws IOException {
+        load(Release.THIRD);
+    }
+
+    private void load(final Release release) throws IOException {
+        unload();
         released = ReleasedCore.of(
-                ReleasedBuild.findOrSkip(Release.THIRD),
+                ReleasedBuild.findOrSkip(release),
                 List.of("io.gossip.duties.", "io.gossip.spi.duty.", PortableLeaseApplication.class.getName()));
     }
 
@@ -204,9 +215,47 @@ class ReleasedDutiesTest {
         assertTrue(tryLock("n4", Duration.ZERO));
     }
 
+    /** All voters stop together, and the other build finds only what they have stored. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rrrpp", "ppppr"})
+    void shouldOpenTheStoredReservationsOfTheOtherBuild(final String builds) throws IOException {
+        load(Release.FOURTH);
+        start(builds, 1);
+        final FencedLock lock = reserve("n3");
+        cluster.pause("n3");
+        VOTERS.forEach(voter -> members.get(voter).close());
+        run(1_000);
+        VOTERS.forEach(voter -> open(voter, builds.startsWith("p")));
+        run(5_000);
+        assertFalse(tryLock("n4", Duration.ZERO));
+        cluster.resume("n3");
+        lock.close();
+        run(3_000);
+        assertTrue(tryLock("n4", Duration.ZERO));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"THIRD, rrrpr", "FOURTH, rrrpr", "FOURTH, rrppr", "FOURTH, rpppr"})
+    void shouldServeAWaiterWhoseVotersDoNotNotify(final Release release, final String builds) throws IOException {
+        load(release);
+        start(builds, 1);
+        assertTrue(tryLock("n4", Duration.ZERO));
+        final CompletableFuture<LockAttempt> waiter = ((PortableLeaseApplication) members.get("n3"))
+                .duties()
+                .lock("job", HOUR)
+                .acquireAsync(HOUR);
+        run(5_000);
+        assertFalse(waiter.isDone());
+        members.get("n4").unlock();
+        run(200);
+        assertTrue(waiter.isDone() && waiter.join().lock().isPresent());
+    }
+
     @ParameterizedTest
     @MethodSource("seeds")
-    void shouldNeverHaveTwoHoldersWhileMembersFailAndChangeTheirBuild(final long seed) {
+    void shouldNeverHaveTwoHoldersWhileMembersFailAndChangeTheirBuild(final Release release, final long seed)
+            throws IOException {
+        load(release);
         final SeededRandom random = new SeededRandom(seed);
         start(seed % 2 == 0 ? "rprprp" : "prprpr", seed);
         members.values().forEach(member -> member.offer(SHARDS));

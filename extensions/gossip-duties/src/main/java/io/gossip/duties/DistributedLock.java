@@ -8,6 +8,7 @@ import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster-wide lock with its options, obtained from {@link Duties#lock}. Immutable and thread-safe; it holds nothing until it is acquired.
@@ -62,7 +63,7 @@ public final class DistributedLock {
     /**
      * Reserves the name until the lock is released or its maximum hold time has passed, even if the holder pauses or crashes. This is how a lock
      * row in a database behaves. While the lease is not being renewed, {@link FencedLock#holds} returns false; it returns true again once the
-     * voters are reached. Costs a second round trip to the voters.
+     * voters are reached, unless the name has been {@linkplain Duties#forceRelease released by force}. Costs a second round trip to the voters.
      *
      * @return a lock with this option
      */
@@ -81,7 +82,12 @@ public final class DistributedLock {
      * @throws LifecycleException if the {@link Duties} are closed, or the node is an onlooker
      */
     public LockAttempt tryAcquire(final Duration timeout) throws InterruptedException {
-        final CompletableFuture<LockAttempt> attempt = acquireAsync(timeout);
+        return tryAcquire(timeout, null);
+    }
+
+    /** See {@link LockHandle#acquire} for the taker. */
+    LockAttempt tryAcquire(final Duration timeout, final @Nullable Thread taker) throws InterruptedException {
+        final CompletableFuture<LockAttempt> attempt = acquireAsync(timeout, taker, result -> result);
         try {
             context.waiter().awaitDone(attempt, timeout.plus(context.operationTimeout()));
         } catch (final InterruptedException | RuntimeException e) {
@@ -102,16 +108,17 @@ public final class DistributedLock {
      * @return the result of {@link #tryAcquire}
      */
     public CompletableFuture<LockAttempt> acquireAsync(final Duration timeout) {
-        return acquireAsync(timeout, attempt -> attempt);
+        return acquireAsync(timeout, null, attempt -> attempt);
     }
 
     /** Converts the result before it completes the future, because a dependent future would not pass its cancellation on. */
-    <T> CompletableFuture<T> acquireAsync(final Duration timeout, final Function<LockAttempt, T> conversion) {
+    <T> CompletableFuture<T> acquireAsync(
+            final Duration timeout, final @Nullable Thread taker, final Function<LockAttempt, T> conversion) {
         Arguments.inRange(timeout, Duration.ZERO, DutyContext.LONGEST, "timeout");
         context.requireMember();
         final LockLease.Request request =
                 new LockLease.Request(atMost.toNanos(), atLeast.toNanos(), timeout.toNanos(), isReserved);
-        return LockHandle.acquire(context, part, name, request, conversion);
+        return LockHandle.acquire(context, part, name, request, taker, conversion);
     }
 
     @Override

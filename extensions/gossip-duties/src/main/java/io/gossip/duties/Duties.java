@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entry point for {@linkplain #election leader election}, {@linkplain #lock locks} and {@linkplain #offer(String, int, Duty) sharding}.
@@ -71,6 +73,8 @@ public final class Duties implements AutoCloseable {
         try {
             final Duties duties = open(thread, Optional.of(thread), Waiter.REAL_TIME, dutyTime, named);
             support.beforeLeaving(duties::handOver);
+            support.postponeShutdownLeave(duties.agent.handOvers::awaitsReservedLock);
+            support.onClose(duties.agent::onNodeClosed);
             isOpen = true;
             return duties;
         } finally {
@@ -275,7 +279,7 @@ public final class Duties implements AutoCloseable {
      */
     public Optional<DutyLock> tryTake(final String name, final Duration atMost, final Duration atLeast) {
         try {
-            return lockOf(lock(name, atMost).atLeast(atLeast).tryAcquire(Duration.ZERO));
+            return lockOf(lock(name, atMost).atLeast(atLeast).tryAcquire(Duration.ZERO, taker()));
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new GossipException("interrupted while waiting for voters, duty=" + name, e);
@@ -293,7 +297,12 @@ public final class Duties implements AutoCloseable {
      */
     public CompletableFuture<Optional<DutyLock>> takeLater(
             final String name, final Duration atMost, final Duration atLeast) {
-        return lock(name, atMost).atLeast(atLeast).acquireAsync(Duration.ZERO, Duties::lockOf);
+        return lock(name, atMost).atLeast(atLeast).acquireAsync(Duration.ZERO, taker(), Duties::lockOf);
+    }
+
+    /** Returns null in virtual time, where one thread runs all jobs. */
+    private @Nullable Thread taker() {
+        return thread.isPresent() ? Thread.currentThread() : null;
     }
 
     private static Optional<DutyLock> lockOf(final LockAttempt attempt) {
@@ -301,16 +310,92 @@ public final class Duties implements AutoCloseable {
     }
 
     /**
+     * Asks a majority of the voters whether a reservation blocks a name. Blocks for one round trip, or for up to 5 s if voters are silent.
+     *
+     * @param name the name of the lock
+     * @return the reservation; empty if there is none, although the name may be held as a plain lock
+     * @throws InvalidValueException if the name is invalid
+     * @throws GossipException if no majority of the voters answers
+     * @throws InterruptedException if the thread is interrupted
+     */
+    public Optional<LockReservation> reservation(final String name) throws InterruptedException {
+        return await(name, this::reservationAsync);
+    }
+
+    /**
+     * Does the same as {@link #reservation} without blocking.
+     *
+     * @param name the name of the lock
+     * @return the result of {@link #reservation}
+     */
+    public CompletableFuture<Optional<LockReservation>> reservationAsync(final String name) {
+        final DutyPart lock = part(name, 0);
+        return agent.reservations.inspect(lock).thenApply(status -> agent.reservations.describe(name, lock, status));
+    }
+
+    /**
+     * Ends the reservation and the minimum hold time of a name, for example after its holder has crashed. If the holder is still running, it
+     * loses the lock, and the name is free within a duty time. Its job is not stopped and may overlap with the next holder's. Blocks for two
+     * round trips, or for up to 10 s if voters are silent.
+     *
+     * @param name the name of the lock
+     * @return the reservation that was released; empty if there was none
+     * @throws InvalidValueException if the name is invalid
+     * @throws GossipException if no majority of the voters answers; the release may still take effect
+     * @throws InterruptedException if the thread is interrupted; the release may still take effect
+     */
+    public Optional<LockReservation> forceRelease(final String name) throws InterruptedException {
+        return await(name, this::forceReleaseAsync);
+    }
+
+    /**
+     * Does the same as {@link #forceRelease} without blocking.
+     *
+     * @param name the name of the lock
+     * @return the result of {@link #forceRelease}
+     */
+    public CompletableFuture<Optional<LockReservation>> forceReleaseAsync(final String name) {
+        final DutyPart lock = part(name, 0);
+        return agent.reservations
+                .forceRelease(lock)
+                .thenApply(status -> agent.reservations.describe(name, lock, status));
+    }
+
+    private <T> T await(final String name, final Function<String, CompletableFuture<T>> operation)
+            throws InterruptedException {
+        // Fails before the operation starts if this instance cannot wait.
+        context.waiter().awaitDone(CompletableFuture.completedFuture(null), Duration.ZERO);
+        return context.waiter()
+                .await(
+                        operation.apply(name),
+                        ReservationClient.ROUND_TIMEOUT.multipliedBy(2).plus(GRACE))
+                .orElseThrow(() -> new GossipException("timed out while waiting for the voters, name='" + name + "'"));
+    }
+
+    /**
+     * Returns whether this member is a voter that does not vote yet, for readiness probes that must not depend on the quorum. A voter that finds
+     * no majority of the voters counts as starting for a duty time and 10 s at most, so that a rollout can start the others.
+     *
+     * @return whether a rolling restart should wait before it stops the next voter
+     */
+    public boolean isVoterStarting() {
+        return agent.isVoterStarting();
+    }
+
+    /**
      * Prepares this member for a shutdown. It ends all shards and leaderships, refuses new locks, and waits until the application has released
      * the locks that it holds, for the {@linkplain #handOverTimeout hand-over timeout} at most. A lock is never released on the application's
      * behalf. A voter keeps voting. The member takes part again when its node has been restarted.
+     *
+     * <p>The wait for a lock that the calling thread took with {@link #tryTake(String, Duration) tryTake} or {@link #takeLater} lasts one duty time
+     * at most. A call from a callback of a shard or election does not wait for that callback.
      *
      * @return whether the member holds nothing any more; false after the timeout or an interrupt
      */
     public boolean handOver() {
         final CompletableFuture<Boolean> left;
         try {
-            left = agent.leave();
+            left = agent.leave(agent.shards.currentCallback());
         } catch (final LifecycleException e) {
             // Closed, so nothing is held.
             return true;
@@ -319,23 +404,33 @@ public final class Duties implements AutoCloseable {
     }
 
     /**
-     * {@linkplain #handOver Hands over} all work, and then stops voting and renewing. A lock that is still held after the hand-over timeout is
-     * reported as lost and expires at the voters. In virtual time this method does not wait. Idempotent.
+     * {@linkplain #handOver Hands over} all work, and then stops voting and renewing. A lock that is still held after the hand-over is
+     * reported as lost and expires at the voters. If a callback of a shard or election calls this method, the last step follows when the callback
+     * has returned. In virtual time this method does not wait. Idempotent.
      */
     @Override
     public void close() {
         if (!agent.tryBeginClose()) {
             return;
         }
-        if (thread.isPresent()) {
+        if (thread.isEmpty()) {
+            closeInBackground();
+        } else if (agent.shards.currentCallback() != null) {
+            handOver();
+            closeInBackground();
+        } else {
             try {
                 handOver();
                 context.waiter().awaitTrue(agent.close(), GRACE);
             } finally {
                 thread.get().close();
             }
-        } else {
-            final Object unused = agent.leave().thenCompose(isIdle -> agent.close());
         }
+    }
+
+    private void closeInBackground() {
+        final Object unused = agent.leave(null)
+                .thenCompose(isIdle -> agent.close())
+                .whenComplete((done, failure) -> thread.ifPresent(NodeThread::close));
     }
 }

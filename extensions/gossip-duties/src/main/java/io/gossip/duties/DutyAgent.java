@@ -7,11 +7,15 @@ import io.gossip.LifecycleException;
 import io.gossip.NodeHealth.Problem;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.Question;
 import io.gossip.Subscription;
+import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.record.DutyRecord;
+import io.gossip.duties.record.ReservationStatus;
 import io.gossip.duties.vote.Ballot;
 import io.gossip.duties.vote.DutyTimes;
 import io.gossip.duties.vote.Holder;
+import io.gossip.duties.vote.QueueStatus;
 import io.gossip.duties.vote.ShardLease;
 import io.gossip.duties.vote.ShardTracker;
 import io.gossip.spi.ModuleNode;
@@ -22,6 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects the parts of one member's lease machinery and runs their duty cycle. Unless a method says otherwise, it must be called from a task
@@ -41,6 +47,8 @@ final class DutyAgent {
     final Holder holder;
     final ShardRunner shards;
     final DutyLog log;
+    final HandOverTracker handOvers;
+    final ReservationClient reservations;
 
     private final MemberRecords records;
     private final ModuleNode node;
@@ -51,7 +59,6 @@ final class DutyAgent {
     private final RecordPublisher publisher;
     private final VoterClient client;
     private final List<Subscription> subscriptions = new ArrayList<>();
-    private final List<Departure> departures = new ArrayList<>();
     private final AtomicBoolean isClosing = new AtomicBoolean();
 
     private volatile Duration handOverTimeout = ShardTracker.DEFAULT_HAND_OVER_TIMEOUT;
@@ -63,8 +70,6 @@ final class DutyAgent {
     private Optional<Generation> leftGeneration = Optional.empty();
 
     private boolean isClosed;
-
-    private record Departure(CompletableFuture<Boolean> result, long deadlineNs) {}
 
     /** The voters must be in the same order on all members. */
     DutyAgent(final ModuleNode node, final List<NodeId> voters, final Duration leaseTime) {
@@ -84,6 +89,8 @@ final class DutyAgent {
         this.voter = voters.contains(store.nodeId())
                 ? Optional.of(new VoterAgent(node, voters, hashes, times))
                 : Optional.empty();
+        this.handOvers = new HandOverTracker(holder, times, log);
+        this.reservations = new ReservationClient(node, voters, log);
         this.publisher = new RecordPublisher(node, voter, log);
     }
 
@@ -105,12 +112,61 @@ final class DutyAgent {
             throw new LifecycleException(
                     "this node is closed or has duties already: use one Duties for all, nodeId=" + store.nodeId());
         }
-        voter.ifPresent(VoterAgent::start);
+        subscriptions.add(node.messenger().answer(QueueStatus.NOTIFY, asked -> {
+            client.onNotification(asked.value());
+            asked.answer("");
+        }));
+        voter.ifPresent(this::startVoter);
         if (voter.isPresent() || store.value(store.nodeId(), DutyRecord.KEY).isPresent()) {
             publisher.republish();
         }
         subscriptions.add(node.onNews(DutyRecord.KEY, () -> loop.tryExecute(this::scheduleReview)));
         loop.execute(() -> {});
+    }
+
+    private void startVoter(final VoterAgent agent) {
+        answer(
+                QueueStatus.POLL,
+                requester -> CompletableFuture.completedFuture(
+                        agent.poll(Long.parseLong(requester)).toText()));
+        answerByName(ReservationStatus.READ, name -> CompletableFuture.completedFuture(agent.reservation(name)));
+        answerByName(ReservationStatus.INSPECT, reservations::inspect);
+        answerByName(ReservationStatus.RELEASE, reservations::forceRelease);
+        agent.start();
+    }
+
+    private void answerByName(
+            final Question<String, String> question,
+            final Function<DutyPart, CompletableFuture<ReservationStatus>> handler) {
+        answer(question, name -> handler.apply(new DutyPart(name, 0)).thenApply(ReservationStatus::toText));
+    }
+
+    /** Registers a handler whose failures, including those on malformed input, are sent back as refusals. */
+    private void answer(
+            final Question<String, String> question, final Function<String, CompletableFuture<String>> handler) {
+        subscriptions.add(node.messenger().answer(question, asked -> {
+            final Object unused = CompletableFuture.completedFuture(asked.value())
+                    .thenCompose(handler)
+                    .thenApply(asked::answer)
+                    .exceptionally(failure ->
+                            asked.refuse(String.valueOf(failure.getCause().getMessage())));
+        }));
+    }
+
+    /** Thread-safe. */
+    boolean isVoterStarting() {
+        return !isClosing.get() && voter.isPresent() && voter.get().isStarting();
+    }
+
+    /** Ends the elections, shards and lock requests, since a closed node cannot be restarted. Thread-safe. */
+    void onNodeClosed() {
+        loop.tryExecute(() -> {
+            if (!isClosed) {
+                leftGeneration = Optional.empty();
+                shards.closeElections();
+                holder.leave(loop.nowNs());
+            }
+        });
     }
 
     /** Thread-safe. */
@@ -127,9 +183,11 @@ final class DutyAgent {
     /**
      * Hands over all shards and refuses new locks. Thread-safe.
      *
-     * @return completes with true when nothing is held any more, or with false after the hand-over timeout
+     * @param callback the shard whose callback will wait for the result, or null
+     * @return completes with true when nothing is held any more, or with false when the {@link HandOverTracker} stops waiting
      */
-    CompletableFuture<Boolean> leave() {
+    CompletableFuture<Boolean> leave(final @Nullable ShardLease callback) {
+        final Thread caller = Thread.currentThread();
         final CompletableFuture<Boolean> result = new CompletableFuture<>();
         // Read here, because the node may have been restarted by the time the task runs.
         final Generation generation = generation();
@@ -139,8 +197,8 @@ final class DutyAgent {
                 return;
             }
             leftGeneration = Optional.of(generation);
-            departures.add(new Departure(result, loop.nowNs() + handOverTimeout.toNanos()));
             holder.leave(loop.nowNs());
+            handOvers.add(result, caller, callback, handOverTimeout.toNanos(), loop.nowNs());
         });
         return result;
     }
@@ -159,7 +217,7 @@ final class DutyAgent {
                 isClosed = true;
                 holder.close(loop.nowNs());
                 shards.close();
-                departures.forEach(departure -> departure.result.complete(false));
+                handOvers.close();
                 node.reportProblems(SOURCE, List.of());
                 node.delayReadiness(SOURCE, "");
                 publisher.publish(DutyRecord.NONE);
@@ -178,6 +236,7 @@ final class DutyAgent {
                 && !leftGeneration.get().equals(generation())) {
             leftGeneration = Optional.empty();
             holder.rejoin();
+            handOvers.onRejoin();
         }
     }
 
@@ -211,7 +270,7 @@ final class DutyAgent {
             housekeepingNs = nowNs + (isStarting ? STARTUP_HOUSEKEEPING_NS : HOUSEKEEPING_NS);
             keepHouse(nowNs);
         }
-        completeDepartures(nowNs);
+        handOvers.run(nowNs);
         return dueNs(nowNs);
     }
 
@@ -241,17 +300,6 @@ final class DutyAgent {
         }
     }
 
-    private void completeDepartures(final long nowNs) {
-        if (!departures.isEmpty()) {
-            final boolean isIdle = holder.isIdle();
-            final List<Departure> over = departures.stream()
-                    .filter(departure -> isIdle || nowNs >= departure.deadlineNs)
-                    .toList();
-            departures.removeAll(over);
-            over.forEach(departure -> departure.result.complete(isIdle));
-        }
-    }
-
     private long dueNs(final long nowNs) {
         long dueNs = Math.min(holder.dueNs(nowNs), shards.dueNs());
         if (shards.hasOffers()) {
@@ -260,16 +308,18 @@ final class DutyAgent {
         if (voter.isPresent() || shards.hasOffers() || !problems.isQuiet() || !reported.isEmpty()) {
             dueNs = Math.min(dueNs, housekeepingNs);
         }
-        for (final Departure departure : departures) {
-            dueNs = Math.min(dueNs, departure.deadlineNs);
-        }
-        return dueNs;
+        return Math.min(dueNs, handOvers.dueNs(nowNs));
     }
 
     private final class Effects implements Holder.Effects {
         @Override
         public void ask(final Ballot ballot, final long round, final int index) {
             client.ask(ballot, round, index);
+        }
+
+        @Override
+        public void poll(final long requester, final long number, final int index) {
+            client.poll(requester, number, index);
         }
 
         @Override

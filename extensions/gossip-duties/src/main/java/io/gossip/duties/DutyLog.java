@@ -1,5 +1,6 @@
 package io.gossip.duties;
 
+import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Lease;
 import io.gossip.duties.vote.LockLease;
 import io.gossip.spi.ModuleNode;
@@ -53,12 +54,34 @@ final class DutyLog {
                 switch (loss) {
                     case EXPIRED -> "it was not released within its maximum hold time";
                     case NOT_RENEWED -> "a majority of the voters did not renew the lease in time";
-                    case CLOSED -> "it was not released within the hand-over timeout of close()";
+                    case SUPERSEDED -> "its reservation was released by force, or the voters lost it in a restart";
+                    case CLOSED -> "it was still held when the duties were closed";
                 });
     }
 
     void onLockLapsed(final Lease lock) {
         event(Level.WARNING, "lock not renewed", lock, "the name stays reserved for this member, which keeps trying");
+    }
+
+    void onUnlockFailed(final LockLease lock) {
+        final String reason = "no majority of the voters confirmed the release; "
+                + (lock.isReserved()
+                        ? "if this node stops before they do, the name stays reserved until it expires or is released by force"
+                        : "the lock expires within a duty time");
+        event(Level.WARNING, "unlock failed", lock, reason);
+    }
+
+    void onShutdownDelayed(final Lease lock, final long limitNs) {
+        event(
+                Level.WARNING,
+                "shutdown waits for lock",
+                lock,
+                "it is still held, which delays the hand-over by up to " + TimeUnit.NANOSECONDS.toMillis(limitNs)
+                        + " ms; release it first");
+    }
+
+    void onForcedRelease(final DutyPart name, final long token) {
+        write(Level.WARNING, "reservation released by force", "", EVENTS_PER_MINUTE, fields(name, token), "", null);
     }
 
     void onCallbackFailure(final String name, final Throwable failure) {
@@ -81,8 +104,11 @@ final class DutyLog {
     }
 
     private void event(final Level level, final String words, final Lease lease, final String reason) {
-        final String fields = " name=" + quoted(lease.part().duty()) + " token=" + lease.token();
-        write(level, words, "", EVENTS_PER_MINUTE, fields, reason, null);
+        write(level, words, "", EVENTS_PER_MINUTE, fields(lease.part(), lease.token()), reason, null);
+    }
+
+    private static String fields(final DutyPart name, final long token) {
+        return " name=" + quoted(name.duty()) + " token=" + token;
     }
 
     private static String quoted(final String name) {
@@ -103,7 +129,20 @@ final class DutyLog {
         }
         final String line = words + ", node=" + node.store().nodeId() + fields
                 + (omitted == 0 ? "" : " again=" + omitted) + (reason.isEmpty() ? "" : ": " + reason);
+        if (level == Level.WARNING && isJvmShuttingDown()) {
+            // Logging frameworks close their handlers in shutdown hooks, and the JVM does not wait for another thread.
+            System.err.println(level + ": " + line);
+        }
         node.runAside(() -> System.getLogger("io.gossip.duties").log(level, line, failure));
+    }
+
+    private static boolean isJvmShuttingDown() {
+        try {
+            Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (final IllegalStateException e) {
+            return true;
+        }
     }
 
     /** Returns the number of lines left out since the last one, or -1 if this one is left out too. */

@@ -42,7 +42,8 @@ public interface FencedLock extends DutyLock {
     void onLost(Runnable callback);
 
     /**
-     * Releases the lock like {@link #close}, and waits for about one duty time at most until the voters know it. Idempotent.
+     * Releases the lock like {@link #close}, and waits for about one duty time at most until the voters know it. A failure is logged.
+     * Idempotent.
      *
      * @return whether a majority of the voters has confirmed the release, so that any member can acquire the lock once its minimum hold time is over
      */

@@ -78,7 +78,7 @@ public final class LeaderElection implements AutoCloseable {
      * Waits until this member is the leader.
      *
      * @param timeout zero to 365 days
-     * @return whether it is the leader; false after the timeout, or as soon as the election is closed
+     * @return whether it is the leader; false after the timeout, or as soon as the election, the {@link Duties} or the node is closed
      * @throws InterruptedException if the thread is interrupted
      * @throws InvalidValueException if the timeout is null or out of range
      */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Connects one request for a lock, and the lock once it is acquired, with the {@link LockTracker}. Thread-safe. */
 final class LockHandle implements FencedLock {
@@ -19,6 +20,10 @@ final class LockHandle implements FencedLock {
     private final LockTracker locks;
     private final String name;
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    /** The result of the owner's release. It completes after a failure has been logged. */
+    private final CompletableFuture<Boolean> unlocked =
+            released.thenCombine(closed, (isConfirmed, none) -> logIfFailed(isConfirmed));
     /** Guarded by itself, as is {@link #isLost}. */
     private final List<Runnable> lossCallbacks = new ArrayList<>();
 
@@ -35,19 +40,20 @@ final class LockHandle implements FencedLock {
         this.name = name;
     }
 
+    /** The taker is the thread whose own hand-over waits only briefly for this lock, or null. */
     static <T> CompletableFuture<T> acquire(
             final DutyContext context,
             final DutyPart part,
             final String name,
             final LockLease.Request request,
+            final @Nullable Thread taker,
             final Function<LockAttempt, T> conversion) {
         final CompletableFuture<T> result = new CompletableFuture<>();
         final LockHandle handle = new LockHandle(context, name);
-        final Events events = handle.new Events(attempt -> result.complete(conversion.apply(attempt)));
+        final Events events = handle.new Events(taker, attempt -> result.complete(conversion.apply(attempt)));
         handle.loop.execute(() -> {
             context.agent().rejoinIfRestarted();
-            handle.lease = handle.locks.acquire(
-                    part, request, events, handle.loop.nowNs(), context.node().epochMs());
+            handle.lease = handle.locks.acquire(part, request, events, handle.loop.nowNs());
         });
         final Object unused =
                 result.whenComplete((value, failure) -> handle.loop.tryExecute(handle::cancelIfUndelivered));
@@ -127,15 +133,23 @@ final class LockHandle implements FencedLock {
     @Override
     public boolean unlock() {
         close();
-        return context.waiter().awaitTrue(released, context.operationTimeout());
+        return context.waiter().awaitTrue(unlocked, context.operationTimeout());
     }
 
     @Override
     public void close() {
         lease.revoke();
+        closed.complete(null);
         if (!released.isDone() && !loop.tryExecute(() -> locks.release(lease, loop.nowNs()))) {
             released.complete(false);
         }
+    }
+
+    private boolean logIfFailed(final boolean isConfirmed) {
+        if (!isConfirmed) {
+            context.agent().log.onUnlockFailed(lease);
+        }
+        return isConfirmed;
     }
 
     @Override
@@ -144,15 +158,20 @@ final class LockHandle implements FencedLock {
     }
 
     private final class Events implements LockLease.Listener {
+        private final @Nullable Thread taker;
         /** Returns false if the application has completed the future itself. */
         private final Predicate<LockAttempt> delivery;
 
-        Events(final Predicate<LockAttempt> delivery) {
+        Events(final @Nullable Thread taker, final Predicate<LockAttempt> delivery) {
+            this.taker = taker;
             this.delivery = delivery;
         }
 
         @Override
         public void onResult(final LockLease.Result result) {
+            if (result == LockLease.Result.ACQUIRED) {
+                context.agent().handOvers.onAcquired(lease, taker);
+            }
             isDelivered = delivery.test(
                     switch (result) {
                         case ACQUIRED -> new LockAttempt(Outcome.ACQUIRED, LockHandle.this);
@@ -182,6 +201,7 @@ final class LockHandle implements FencedLock {
 
         @Override
         public void onReleased(final boolean isConfirmed) {
+            context.agent().handOvers.onReleased(lease);
             released.complete(isConfirmed);
         }
     }

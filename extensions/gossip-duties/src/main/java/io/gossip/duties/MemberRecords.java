@@ -117,10 +117,10 @@ final class MemberRecords implements NodeValueVisitor {
         return longestMs;
     }
 
-    /** Returns whether a voter has published a record of the current revision. Reads the store, since not every member refreshes the cache. */
+    /** Returns whether a voter has published a record of a revision with reservations. Reads the store, since not every member refreshes the cache. */
     boolean isUpgraded(final NodeId voter) {
         try {
-            return store.value(voter, DutyRecord.KEY).orElse(DutyRecord.NONE).revision() >= DutyRecord.REVISION;
+            return store.value(voter, DutyRecord.KEY).orElse(DutyRecord.NONE).revision() > 0;
         } catch (final GossipException e) {
             // The voter is unknown here, or its record cannot be decoded.
             return false;

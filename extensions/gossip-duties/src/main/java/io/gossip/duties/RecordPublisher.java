@@ -30,13 +30,18 @@ final class RecordPublisher {
         holderFields = fields;
         final DutyRecord record = current();
         if (!record.equals(attempted)) {
-            write(record);
+            write(record, () -> {});
         }
     }
 
     /** Writes the record with the current fields of the voter. */
-    synchronized void republish() {
-        write(current());
+    void republish() {
+        republish(() -> {});
+    }
+
+    /** Does the same, and runs the action once the record is durable or the first attempt has failed. */
+    synchronized void republish(final Runnable action) {
+        write(current(), action);
     }
 
     /** Writes the record if the last attempt failed. */
@@ -50,13 +55,15 @@ final class RecordPublisher {
         return voter.isPresent() ? voter.get().addTo(holderFields) : holderFields;
     }
 
-    private void write(final DutyRecord record) {
+    private void write(final DutyRecord record, final Runnable action) {
         attempted = record;
         // Stays set if the write throws.
         hasFailed = true;
         hasFailed = !tryWriteWhatFits(record);
         if (!hasFailed && voter.isPresent()) {
-            awaitDisk(voter.get(), record, ++writeCount);
+            awaitDisk(voter.get(), record, ++writeCount, action);
+        } else {
+            action.run();
         }
     }
 
@@ -79,17 +86,18 @@ final class RecordPublisher {
     }
 
     /** While the disk fails, only the latest write is retried: its bound is at least that of the earlier ones. */
-    private void awaitDisk(final VoterAgent agent, final DutyRecord record, final long number) {
+    private void awaitDisk(final VoterAgent agent, final DutyRecord record, final long number, final Runnable action) {
         final Object unused = node.durable().whenComplete((done, failure) -> {
             if (failure == null) {
                 agent.onWritten(record);
             } else {
                 node.runAfter(DISK_RETRY, () -> {
                     if (isLatest(number)) {
-                        awaitDisk(agent, record, number);
+                        awaitDisk(agent, record, number, () -> {});
                     }
                 });
             }
+            action.run();
         });
     }
 

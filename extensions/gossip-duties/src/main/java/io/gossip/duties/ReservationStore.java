@@ -6,6 +6,9 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.duties.vote.ReservationTable;
 import io.gossip.spi.ModuleNode;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +28,12 @@ final class ReservationStore {
     private final Map<NodeId, String[]> copied = new HashMap<>();
 
     private long savedClockMs;
+
+    private enum WriteResult {
+        WRITTEN,
+        TOO_LONG,
+        REFUSED
+    }
 
     private record Header(long clockMs, long epochMs, int pages) {
         private static final int FIELDS = 3;
@@ -85,32 +94,49 @@ final class ReservationStore {
 
     /** Writes the pages that have changed, and keeps the header current while a reservation runs. A page that is refused stays unsaved. */
     void save(final long nowNs) {
-        final int[] pages = table.unsavedPages();
-        final long clockMs = table.clockMs(nowNs);
-        if (pages.length == 0 && !(table.hasActive(savedClockMs) && clockMs - savedClockMs >= HEADER_INTERVAL_MS)) {
-            return;
-        }
-        if (tryWrite(HEADER, clockMs + " " + node.epochMs() + ' ' + table.pageCount())) {
-            savedClockMs = clockMs;
-            for (final int page : pages) {
-                if (tryWrite(pageKey(page), table.pageText(page))) {
-                    table.onSaved(page);
-                }
+        final Deque<Integer> pages = new ArrayDeque<>();
+        Arrays.stream(table.unsavedPages()).forEach(pages::add);
+        final boolean isHeaderDue =
+                table.hasActive(savedClockMs) && table.clockMs(nowNs) - savedClockMs >= HEADER_INTERVAL_MS;
+        boolean isHeaderSaved = (isHeaderDue || !pages.isEmpty()) && trySaveHeader(nowNs);
+        while (isHeaderSaved && !pages.isEmpty()) {
+            final int page = pages.removeFirst();
+            final WriteResult result = write(pageKey(page), table.pageText(page));
+            if (result == WriteResult.WRITTEN) {
+                table.onSaved(page);
+            } else if (result == WriteResult.TOO_LONG ? table.trySplit(page) : table.tryEvacuate(page, nowNs)) {
+                // Moved entries are written to their new pages before they disappear from the old one.
+                pages.clear();
+                Arrays.stream(table.unsavedPages())
+                        .filter(other -> other != page)
+                        .forEach(pages::add);
+                pages.add(page);
+                isHeaderSaved = trySaveHeader(nowNs);
             }
         }
     }
 
-    private boolean tryWrite(final StoreKey<String> key, final String text) {
+    private boolean trySaveHeader(final long nowNs) {
+        final long clockMs = table.clockMs(nowNs);
+        final boolean isSaved =
+                write(HEADER, clockMs + " " + node.epochMs() + ' ' + table.pageCount()) == WriteResult.WRITTEN;
+        savedClockMs = isSaved ? clockMs : savedClockMs;
+        return isSaved;
+    }
+
+    private WriteResult write(final StoreKey<String> key, final String text) {
         try {
             if (text.isEmpty()) {
                 store.removeSelf(key);
             } else {
                 store.updateSelf(key, text);
             }
-            return true;
+            return WriteResult.WRITTEN;
         } catch (final GossipException e) {
-            // The requester is told that the voter is full, and reports it.
-            return false;
+            // A store does not expose its limits, but its errors name the one that was exceeded.
+            return String.valueOf(e.getMessage()).contains("maxValueLength")
+                    ? WriteResult.TOO_LONG
+                    : WriteResult.REFUSED;
         }
     }
 

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,10 @@ final class ShardRunner {
     private final Map<String, Offer> offers = new TreeMap<>();
     /** The duty that has begun a shard also ends it, whatever is offered in the meantime. */
     private final Map<ShardLease, Running> running = new HashMap<>();
+    /** The shard whose callback each thread is running. */
+    private final Map<Thread, ShardLease> callbacks = new ConcurrentHashMap<>();
+
+    private boolean areElectionsClosed;
 
     /**
      * An offered duty.
@@ -81,6 +86,9 @@ final class ShardRunner {
             loop.execute(() -> {
                 offers.put(name, offer);
                 tracker.offer(name, offer.shards);
+                if (areElectionsClosed) {
+                    closeElections();
+                }
             });
             accepted.put(name, offer);
         }
@@ -126,6 +134,12 @@ final class ShardRunner {
     /** Thread-safe. */
     void resign(final HeldTerm term) {
         loop.tryExecute(() -> tracker.resign(term.lease(), loop.nowNs()));
+    }
+
+    /** Returns the shard whose callback the calling thread is running, or null. Thread-safe. */
+    @Nullable
+    ShardLease currentCallback() {
+        return callbacks.get(Thread.currentThread());
     }
 
     boolean hasOffers() {
@@ -183,7 +197,9 @@ final class ShardRunner {
     private void call(final ShardLease shard, final Runnable callback, final Consumer<Boolean> onReturn) {
         problems.onCall(shard.part(), loop.nowNs());
         node.runAside(() -> {
+            callbacks.put(Thread.currentThread(), shard);
             final Throwable failure = failureOf(callback);
+            callbacks.remove(Thread.currentThread());
             if (failure != null) {
                 log.onCallbackFailure(shard.part().duty(), failure);
             }
@@ -215,6 +231,12 @@ final class ShardRunner {
     /** Called after all leases have been invalidated, which makes every waiting callback urgent. */
     void close() {
         throttle.run(loop.nowNs());
+        closeElections();
+    }
+
+    /** Closes the current elections and all later ones. */
+    void closeElections() {
+        areElectionsClosed = true;
         for (final Offer offer : offers.values()) {
             if (offer.election != null) {
                 offer.election.onClosed();

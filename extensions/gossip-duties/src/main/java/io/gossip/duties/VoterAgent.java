@@ -2,17 +2,25 @@ package io.gossip.duties;
 
 import io.gossip.Asked;
 import io.gossip.GossipException;
+import io.gossip.LimitExceededException;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.record.DutyRecord;
+import io.gossip.duties.record.ReservationStatus;
 import io.gossip.duties.vote.Ballot;
 import io.gossip.duties.vote.DutyTimes;
+import io.gossip.duties.vote.LockFields;
+import io.gossip.duties.vote.QueueStatus;
 import io.gossip.duties.vote.Reply;
 import io.gossip.duties.vote.Voter;
 import io.gossip.spi.ModuleNode;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Runs this member's {@link Voter}: answers requests, saves reservations and delays the node's readiness until it votes. Thread-safe; requests
@@ -22,12 +30,23 @@ final class VoterAgent {
     private static final String STARTING =
             "this voter is waiting until leases from before its start have expired; do not restart the next voter yet";
 
+    /** A later notification is useless, because the waiter's poll has replaced it. */
+    private static final Duration NOTIFY_TIMEOUT = Duration.ofMillis(250);
+
+    private static final int MAX_WAITING_MEMBERS = 16_384;
+    /** The time that a starting voter is given to join the others, beyond its lease time. */
+    private static final long JOIN_GRACE_NS = TimeUnit.SECONDS.toNanos(10);
+
     private final ModuleNode node;
     private final long originNs;
     private final long leaseNs;
     private final List<NodeId> voters;
     private final ReservationStore reservations;
     private final Voter voter;
+    /** The node ids of the processes that have waited for locks, least recently used first. */
+    private final Map<Long, NodeId> waitingMembers = new LinkedHashMap<>(16, 0.75f, true);
+    /** When the node was last seen not running. */
+    private long downNs;
     /** When the node was last seen without a quorum. */
     private long notUpNs;
 
@@ -42,6 +61,9 @@ final class VoterAgent {
         this.voter = new Voter(times, hashes, reservations.table(), 0);
         final DutyRecord stored = storedRecord();
         voter.recover(stored, 0);
+        if (stored.bound() == 0) {
+            voter.recoverFromClock(node.epochMs());
+        }
         voter.waitFor(stored.timeMs(), 0);
     }
 
@@ -70,9 +92,54 @@ final class VoterAgent {
             return;
         }
         if (raiseBound(ballot.get())) {
-            publisher.republish();
+            publisher.republish(() -> reply(asked, ballot.get()));
+        } else {
+            reply(asked, ballot.get());
         }
-        asked.answer(vote(ballot.get()).toText());
+    }
+
+    private void reply(final Asked<String, String> asked, final Ballot ballot) {
+        final Reply reply = vote(asked.from(), ballot);
+        notificationsAfter(ballot).forEach(this::sendNotification);
+        if (ballot.lock().changesReservation() && reply.verdict() == Reply.Verdict.YES) {
+            // The reservation must survive a crash right after the reply.
+            // If the disk fails, which health() reports, the voter continues like one without a disk.
+            asked.answerWith(node.durable().handle((done, failure) -> reply.toText()));
+        } else {
+            asked.answer(reply.toText());
+        }
+    }
+
+    private synchronized Map<NodeId, QueueStatus> notificationsAfter(final Ballot ballot) {
+        final Map<NodeId, QueueStatus> notifications = new LinkedHashMap<>();
+        voter.notificationsAfter(ballot, nowNs()).forEach((process, status) -> {
+            final NodeId member = waitingMembers.get(process);
+            if (member != null) {
+                notifications.put(member, status);
+            }
+        });
+        return notifications;
+    }
+
+    private void sendNotification(final NodeId member, final QueueStatus status) {
+        try {
+            final Object unused = node.messenger().ask(member, QueueStatus.NOTIFY, status.toText(), NOTIFY_TIMEOUT);
+        } catch (final LimitExceededException e) {
+            // The node's message limit is too low, and the waiter falls back to polling.
+        }
+    }
+
+    /** Answers a {@link QueueStatus#POLL}. */
+    synchronized QueueStatus poll(final long requester) {
+        return voter.poll(requester, nowNs());
+    }
+
+    /** Answers a {@link ReservationStatus#READ}, unless this voter is still recovering its reservations. */
+    synchronized ReservationStatus reservation(final DutyPart name) {
+        if (voter.startupWaitNs(nowNs()) > 0) {
+            throw new GossipException("this voter is starting");
+        }
+        return reservations.table().status(name, nowNs());
     }
 
     private synchronized boolean raiseBound(final Ballot ballot) {
@@ -80,7 +147,13 @@ final class VoterAgent {
     }
 
     /** A reservation is in this member's record before the requester may rely on it. */
-    private synchronized Reply vote(final Ballot ballot) {
+    private synchronized Reply vote(final NodeId from, final Ballot ballot) {
+        if (ballot.lock().mode() == LockFields.Mode.NOTIFY) {
+            waitingMembers.put(ballot.requester(), from);
+            if (waitingMembers.size() > MAX_WAITING_MEMBERS) {
+                waitingMembers.remove(waitingMembers.keySet().iterator().next());
+            }
+        }
         final Reply reply = voter.answer(ballot, nowNs());
         if (!ballot.lock().changesReservation()) {
             return reply;
@@ -119,6 +192,7 @@ final class VoterAgent {
     private synchronized void report(final DutyProblems problems) {
         final long nowNs = nowNs();
         notUpNs = node.store().selfStatus() == NodeStatus.UP ? notUpNs : nowNs;
+        downNs = node.store().selfStatus() == NodeStatus.DOWN ? nowNs : downNs;
         // Where the other voters have never run this module there is no lease to protect, and waiting would stall the
         // rollout that starts them.
         final boolean isAlone = !voter.hasMetMajority() && nowNs - notUpNs > leaseNs;
@@ -127,6 +201,11 @@ final class VoterAgent {
             isReady = true;
             node.delayReadiness(DutyAgent.SOURCE, "");
         }
+    }
+
+    /** See {@link Duties#isVoterStarting}. */
+    synchronized boolean isStarting() {
+        return !isReady && (voter.hasMetMajority() || nowNs() - downNs < leaseNs + JOIN_GRACE_NS);
     }
 
     /** Returns whether the voter votes and has reported so. */

@@ -2,9 +2,11 @@ package io.gossip.duties;
 
 import io.gossip.LimitExceededException;
 import io.gossip.NodeId;
+import io.gossip.Question;
 import io.gossip.duties.vote.Ballot;
 import io.gossip.duties.vote.DutyTimes;
 import io.gossip.duties.vote.Holder;
+import io.gossip.duties.vote.QueueStatus;
 import io.gossip.duties.vote.Reply;
 import io.gossip.spi.ModuleNode;
 import java.time.Duration;
@@ -19,6 +21,7 @@ final class VoterClient {
     private final AgentLoop loop;
     private final List<NodeId> voters;
     private final Duration timeout;
+    private final Duration writeTimeout;
     private final Holder holder;
     private final DutyProblems problems;
 
@@ -33,6 +36,7 @@ final class VoterClient {
         this.loop = loop;
         this.voters = voters;
         this.timeout = Duration.ofNanos(times.timeoutNs());
+        this.writeTimeout = Duration.ofNanos(times.writeTimeoutNs());
         this.holder = holder;
         this.problems = problems;
     }
@@ -40,19 +44,39 @@ final class VoterClient {
     /** See {@link Holder.Effects#ask}. */
     void ask(final Ballot ballot, final long round, final int only) {
         final String text = ballot.toText();
+        final Duration limit = ballot.lock().changesReservation() ? writeTimeout : timeout;
         for (int i = 0; i < voters.size(); i++) {
             if (only < 0 || only == i) {
                 final int index = i;
-                final Object unused = send(voters.get(i), text)
+                final Object unused = send(voters.get(i), Ballot.QUESTION, text, limit)
                         .whenComplete((answer, failure) ->
                                 loop.tryExecute(() -> onAnswer(ballot, round, index, answer, failure)));
             }
         }
     }
 
-    private CompletableFuture<String> send(final NodeId voter, final String text) {
+    /** See {@link Holder.Effects#poll}. */
+    void poll(final long requester, final long number, final int index) {
+        final Object unused = send(voters.get(index), QueueStatus.POLL, Long.toString(requester), timeout)
+                .whenComplete((answer, failure) -> {
+                    final QueueStatus status = Optional.ofNullable(answer)
+                            .flatMap(QueueStatus::read)
+                            .orElse(null);
+                    loop.tryExecute(() -> holder.onPollReply(number, status, loop.nowNs(), node.epochMs()));
+                });
+    }
+
+    /** Receives a {@link QueueStatus#NOTIFY}. Thread-safe. */
+    void onNotification(final String text) {
+        QueueStatus.read(text)
+                .ifPresent(status ->
+                        loop.tryExecute(() -> holder.locks().onQueueStatus(status, loop.nowNs(), node.epochMs())));
+    }
+
+    private CompletableFuture<String> send(
+            final NodeId voter, final Question<String, String> question, final String text, final Duration limit) {
         try {
-            return node.messenger().ask(voter, Ballot.QUESTION, text, timeout);
+            return node.messenger().ask(voter, question, text, limit);
         } catch (final LimitExceededException e) {
             // The node's message limit has been set too low.
             return CompletableFuture.failedFuture(e);

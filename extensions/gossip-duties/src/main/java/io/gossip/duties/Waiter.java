@@ -42,7 +42,11 @@ interface Waiter {
         try {
             return future.isDone() ? Optional.of(future.get()) : Optional.empty();
         } catch (final ExecutionException e) {
-            throw new GossipException("lease operation failed, cause=" + e.getCause(), e.getCause());
+            throw new GossipException(
+                    e.getCause() instanceof GossipException known
+                            ? known.getMessage()
+                            : "lease operation failed, cause=" + e.getCause(),
+                    e.getCause());
         }
     }
 

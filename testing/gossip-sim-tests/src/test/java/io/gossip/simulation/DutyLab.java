@@ -36,9 +36,6 @@ final class DutyLab {
     /** As often as it is looked at who has what, besides at each begin. */
     private static final Duration STEP = Duration.ofMillis(10);
 
-    /** As long as a write takes. */
-    private static final Duration DISK_TIME = Duration.ofMillis(30);
-
     private static final StoreKey<byte[]> RECORD = StoreKey.bytes("gossip.duties");
 
     final VirtualCluster cluster;
@@ -62,6 +59,8 @@ final class DutyLab {
     int moves;
     /** For all members, from now on. */
     boolean isDiskFull;
+    /** How long a write takes. */
+    Duration diskTime = Duration.ofMillis(30);
     /** To all disks, those that failed included. */
     int writes;
 
@@ -146,7 +145,7 @@ final class DutyLab {
         final String id = node.id().value();
         final byte[] record = node.store().value(node.id(), RECORD).orElseThrow();
         final CompletableFuture<Void> written = new CompletableFuture<>();
-        node.runAfter(DISK_TIME, () -> {
+        node.runAfter(diskTime, () -> {
             if (isDiskFull) {
                 written.completeExceptionally(new JournalException("disk full"));
             } else {

@@ -370,6 +370,18 @@ class DutySimulation {
         assertEquals(List.of(), lab.free());
     }
 
+    @Test
+    void shouldConfirmAReservationOnlyAfterTheDiskHasWrittenIt() {
+        final DutyLab lab = running(NODES, 1, 1);
+        lab.diskTime = Duration.ofMillis(800);
+        final List<DutyLock> taken = new ArrayList<>();
+        lab.take("n3", "job", Duration.ofHours(1), taken);
+        lab.run(Duration.ofMillis(700));
+        assertEquals(0, taken.size());
+        lab.run(Duration.ofMillis(500));
+        assertEquals(1, taken.size());
+    }
+
     /** However much a voter has to remember meanwhile. */
     @Test
     void shouldAskDisksThatAreFullAboutOnceASecond() {

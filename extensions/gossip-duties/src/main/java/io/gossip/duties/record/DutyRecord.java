@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
  * rest:1767225600123:k3x9:3600000 0 nightly        a voter: the lock's minimum hold time for this token and owner lasts so many more milliseconds
  * bound 1767229200123                              a voter has granted no fencing token above this one
  * time 3000                                        the longest time in milliseconds for which a grant to or by this member is relied on
- * revision 1                                       the protocol revision of a voter or candidate, unless it is 0
+ * revision 2                                       the protocol revision of a voter or candidate, unless it is 0
  * </pre>
  *
  * @param offers the number of shards of each duty for which the member is a candidate
@@ -46,8 +46,11 @@ public record DutyRecord(
         long timeMs,
         int revision) {
 
-    /** The current revision of the lease protocol. Revision 1 added reservations, wait queues and the even division of shards. */
-    public static final int REVISION = 1;
+    /**
+     * The current revision of the lease protocol. Revision 1 added reservations, wait queues and the even division of shards. Revision 2 added
+     * notifications for waiters, and the restoration and forced release of reservations.
+     */
+    public static final int REVISION = 2;
 
     /** The empty record. */
     public static final DutyRecord NONE = new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), 0, 0);
@@ -118,6 +121,12 @@ public record DutyRecord(
         } catch (final RuntimeException e) {
             return NONE;
         }
+    }
+
+    /** Returns whether the member lists the lease with this fencing token as held. */
+    public boolean holds(final DutyPart part, final long token) {
+        final Held lease = held.get(Arguments.notNull(part, "part"));
+        return lease != null && lease.term() == token;
     }
 
     /**

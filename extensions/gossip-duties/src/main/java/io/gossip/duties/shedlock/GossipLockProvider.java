@@ -8,6 +8,7 @@ import io.gossip.duties.LockAttempt;
 import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -73,9 +74,22 @@ public final class GossipLockProvider implements ExtensibleLockProvider {
 
         @Override
         protected Optional<SimpleLock> doExtend(final LockConfiguration next) {
-            return lock.extend(next.getLockAtMostFor(), next.getLockAtLeastFor())
-                    ? Optional.of(new Acquired(next, lock))
-                    : Optional.empty();
+            if (lock.extend(next.getLockAtMostFor(), next.getLockAtLeastFor())) {
+                return Optional.of(new Acquired(next, lock));
+            }
+            if (isLost()) {
+                return Optional.empty();
+            }
+            // After an empty result ShedLock would refuse to unlock, although the name is still reserved.
+            throw new GossipException(
+                    "the voters did not confirm the extension, name='" + next.getName() + "': try again, or unlock");
+        }
+
+        /** A lock that is already lost runs the callback at once. */
+        private boolean isLost() {
+            final AtomicBoolean isLost = new AtomicBoolean();
+            lock.onLost(() -> isLost.set(true));
+            return isLost.get();
         }
     }
 }

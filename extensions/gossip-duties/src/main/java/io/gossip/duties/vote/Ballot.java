@@ -123,6 +123,12 @@ public record Ballot(
         return new Ballot(Kind.RENEW_ALL, requester, 0, List.of(), LockFields.NONE, Map.of(), count, digest);
     }
 
+    /** Returns a request that ends another process's reservation. It releases no grant, because its requester owns none. */
+    public static Ballot forcedRelease(final DutyPart name, final long token, final long remainingMs) {
+        final LockFields fields = new LockFields(0, remainingMs, Reservation.FORCED_SERIAL, 0);
+        return new Ballot(Kind.RELEASE, Reply.UNKNOWN_OWNER, 0, List.of(0), fields, Map.of(name, token), 0, 0);
+    }
+
     /** Returns the text that is sent to every voter. */
     public String toText() {
         final String head = kind.letter + ' ' + Long.toString(requester, RADIX) + ' ';
@@ -132,8 +138,9 @@ public record Ballot(
         final Map<DutyPart, String> fields = new TreeMap<>();
         tokens.forEach((part, token) -> fields.put(part, Long.toString(token, RADIX)));
         final String names = voters.stream().map(Integer::toHexString).collect(Collectors.joining(","));
-        final String appended =
-                lock.needsRevision1() ? " " + lock.reserveMs() + ' ' + lock.serial() + ' ' + lock.ticket() : "";
+        final String appended = lock.needsRevision1()
+                ? " " + lock.reserveMs() + ' ' + lock.serial() + ' ' + lock.ticket() + ' ' + lock.mode().letter
+                : "";
         return head + dutyTimeMs + ' ' + names + ' ' + lock.holdMs() + appended + '\n' + PartLines.write(fields);
     }
 
@@ -167,7 +174,12 @@ public record Ballot(
             voters.add(Integer.parseUnsignedInt(name, 16));
         }
         final long requester = Long.parseLong(words[1], RADIX);
-        final LockFields lock = new LockFields(number(words, 4), number(words, 5), number(words, 6), number(words, 7));
+        final LockFields lock = new LockFields(
+                number(words, 4),
+                number(words, 5),
+                number(words, 6),
+                number(words, 7),
+                LockFields.Mode.of(words.length > 8 ? words[8] : ""));
         return new Ballot(Kind.of(words[0]), requester, Long.parseLong(words[2]), voters, lock, tokens, 0, 0);
     }
 

@@ -2,6 +2,7 @@ package io.gossip.duties.vote;
 
 import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -17,6 +18,11 @@ import java.util.concurrent.TimeUnit;
  * @param voters short hashes of the voters' names
  */
 record BallotFactory(long requester, DutyTimes times, List<Integer> voters) {
+    /** Approximate bytes of a ballot without its names, including the packet's headers. */
+    static final int HEADER_LENGTH = 128;
+    /** Bytes of names in a batch of lock requests, which then fits one datagram. */
+    static final int LOCK_BATCH_LENGTH = 800;
+
     /** Maximum number of leases in one ballot. */
     private static final int MAX_LEASES = 500;
     /** Maximum length of a ballot, and of a reply that refuses each lease for a different reason. */
@@ -25,6 +31,13 @@ record BallotFactory(long requester, DutyTimes times, List<Integer> voters) {
     private static final int BYTES_BESIDE_NAME = 40;
     /** Upper bound of the UTF-8 bytes for one {@code char}. */
     private static final int MAX_CHARACTER_BYTES = 3;
+
+    private static final int TOKEN_LENGTH = 14;
+
+    /** Returns the approximate bytes of a lock's name and token in a ballot. */
+    static int length(final DutyPart name) {
+        return name.duty().getBytes(StandardCharsets.UTF_8).length + TOKEN_LENGTH;
+    }
 
     /** Splits the leases into batches that fit one ballot each. */
     static List<List<Lease>> batches(final List<? extends Lease> all) {
@@ -48,9 +61,14 @@ record BallotFactory(long requester, DutyTimes times, List<Integer> voters) {
     }
 
     /** Returns a ballot for the given leases. */
-    Ballot of(final Kind kind, final Collection<Lease> some, final LockFields lock) {
+    Ballot of(final Kind kind, final Collection<? extends Lease> some, final LockFields lock) {
         final Map<DutyPart, Long> tokens = new TreeMap<>();
         some.forEach(lease -> tokens.put(lease.part(), lease.token));
+        return of(kind, tokens, lock);
+    }
+
+    /** Returns a ballot for the given names and tokens. */
+    Ballot of(final Kind kind, final Map<DutyPart, Long> tokens, final LockFields lock) {
         final boolean isAll = kind == Kind.RENEW_ALL;
         return new Ballot(
                 kind,

@@ -62,6 +62,11 @@ final class Claim {
         return request == number;
     }
 
+    /** Ignores further replies to the open request. */
+    void closeRequest() {
+        request = 0;
+    }
+
     /** Ends the lease. The voters may be sent a release after this call, and never before it. */
     void end() {
         request = 0;

@@ -18,6 +18,7 @@ public record DutyTimes(long grantNs, long validityNs, long timeoutNs) {
     private static final int MARGIN = 20;
 
     private static final long MAX_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final long MAX_WRITE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int RENEWALS_PER_LEASE = 3;
     private static final int STOP_EARLY = 10;
     private static final long NS_PER_MS = 1_000_000;
@@ -36,6 +37,11 @@ public record DutyTimes(long grantNs, long validityNs, long timeoutNs) {
     /** Returns how long before the end of a lease the application is told to stop. */
     long stopNs() {
         return grantNs / STOP_EARLY;
+    }
+
+    /** Returns how long to wait for replies that a voter sends only after a write to its disk. */
+    public long writeTimeoutNs() {
+        return Math.min(grantNs / 2, MAX_WRITE_TIMEOUT_NS);
     }
 
     /** Returns the interval between two renewals. */

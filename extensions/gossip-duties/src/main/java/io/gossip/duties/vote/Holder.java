@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The client side of the lease protocol for one member. It renews all leases together and passes the voters' replies on to the {@link
@@ -22,10 +24,14 @@ public final class Holder {
     /** Enough that no two processes draw the same id, and short on the wire. */
     private static final int PROCESS_ID_BITS = 50;
 
+    /** Up to this many leases are cheap to renew by name if a request under way makes their digest differ at the voters. */
+    private static final int FEW_LEASES = 32;
+
     private final DutyTimes times;
-    private final LeaseTable leases = new LeaseTable();
+    private final LeaseTable leases = new LeaseTable(name -> locks().onVacated(name));
     private final VoteRounds rounds;
     private final ReleaseTracker releases;
+    private final QueuePoller poller;
     private final ShardTracker shards;
     private final LockTracker locks;
     private long renewalNs;
@@ -40,6 +46,9 @@ public final class Holder {
          * @param voter index of the voter, or -1 for all
          */
         void ask(Ballot ballot, long round, int voter);
+
+        /** Sends a {@link QueueStatus#POLL} to one voter. {@link #onPollReply} must be called once. */
+        void poll(long requester, long number, int voter);
 
         /** Calls the application's {@code begin}, and later {@link ShardTracker#onBegun} or {@link ShardTracker#onSkipped}. */
         void begin(ShardLease shard);
@@ -64,9 +73,10 @@ public final class Holder {
         final BallotFactory ballots =
                 new BallotFactory(random.nextLong(1, 1L << PROCESS_ID_BITS), times, List.copyOf(voters));
         this.rounds = new VoteRounds(ballots, random, effects, new Outcomes());
-        this.releases = new ReleaseTracker(ballots, effects);
+        this.releases = new ReleaseTracker(ballots, rounds.window, effects);
+        this.poller = new QueuePoller(ballots, effects);
         this.shards = new ShardTracker(self, ballots, leases, rounds, effects);
-        this.locks = new LockTracker(times, voters.size(), leases, rounds, releases);
+        this.locks = new LockTracker(times, voters.size(), leases, rounds, releases, poller);
     }
 
     /** Returns the shards of this member. */
@@ -92,9 +102,14 @@ public final class Holder {
         locks.rejoin();
     }
 
-    /** Returns whether no lease is held and no release is awaited. */
-    public boolean isIdle() {
-        return leases.all().noneMatch(Lease::isGranted) && releases.isSettled();
+    /** Returns the leases that a majority has granted and that have not been released. */
+    public Stream<Lease> granted() {
+        return leases.all().filter(Lease::isGranted);
+    }
+
+    /** Returns whether a release still awaits its confirmation. */
+    public boolean isReleasing() {
+        return !releases.isSettled();
     }
 
     /** Invalidates all leases without releasing them, since the application may still be running. */
@@ -116,38 +131,69 @@ public final class Holder {
             final Reply reply,
             final long nowNs,
             final long epochMs) {
+        if (asked.lock().needsRevision1()) {
+            poller.onRevision(voter, reply.revision());
+        }
         releases.onReply(round, voter, reply, nowNs);
         rounds.onReply(round, voter, asked, reply, nowNs, epochMs);
     }
 
     /** Processes a request that got no reply. */
     public void onSilence(final long round, final long nowNs) {
-        releases.onSilence(round);
+        releases.onSilence(round, nowNs);
         rounds.onSilence(round, nowNs);
     }
 
-    /** Does everything that is due. */
+    /** Processes the reply to a poll, which is null if there was none. */
+    public void onPollReply(
+            final long number, final @Nullable QueueStatus status, final long nowNs, final long epochMs) {
+        poller.onReply(number, status);
+        if (status != null) {
+            locks.onQueueStatus(status, nowNs, epochMs);
+        }
+    }
+
+    /** Does everything that is due. Must also follow the other calls, since it sends the lock requests that they queue. */
     public void run(final long nowNs, final long epochMs) {
         shards.run(nowNs);
-        locks.run(nowNs, epochMs);
+        locks.run(nowNs);
         releases.run(nowNs);
         rounds.repeat(nowNs);
-        if (nowNs >= renewalNs) {
-            renewalNs = nowNs + times.renewalNs();
-            rounds.renew(leases.all().filter(lease -> lease.needsRenewal(nowNs)).toList(), nowNs);
+        if (nowNs >= renewalDueNs(nowNs)) {
+            renew(nowNs);
         }
+        if (nowNs >= renewalNs || rounds.isRenewing()) {
+            rounds.window.limit(leases.size() > FEW_LEASES ? 0 : RequestWindow.REDUCED_LENGTH);
+        } else {
+            rounds.window.limit(RequestWindow.FULL_LENGTH);
+        }
+        locks.send(nowNs, epochMs);
         if (rounds.isCutOff(nowNs) != wasCutOff) {
             wasCutOff = !wasCutOff;
             leases.markChanged();
         }
     }
 
+    /** A renewal of many leases briefly waits for the lock requests under way, so that its digest matches the voters' grants. */
+    private long renewalDueNs(final long nowNs) {
+        final boolean isDraining = nowNs >= renewalNs && leases.size() > FEW_LEASES && !rounds.window.isEmpty();
+        return isDraining ? renewalNs + times.timeoutNs() / 2 : renewalNs;
+    }
+
+    private void renew(final long nowNs) {
+        renewalNs = nowNs + times.renewalNs();
+        final List<Lease> held =
+                leases.all().filter(lease -> lease.needsRenewal(nowNs)).toList();
+        final Stream<Lease> live = granted().filter(lease -> lease.needsRenewal(nowNs) || lease.claim.isValid(nowNs));
+        rounds.renew(held, Stream.concat(releases.liveGrants(), live).toList(), nowNs);
+    }
+
     /** Returns when {@link #run} is due at the latest, or {@link Long#MAX_VALUE} for never. */
     public long dueNs(final long nowNs) {
-        final long dueNs = leases.isEmpty() && !rounds.isUnreachable() ? NEVER : renewalNs;
+        final long dueNs = leases.isEmpty() && !rounds.isUnreachable() ? NEVER : renewalDueNs(nowNs);
         return Math.min(
                 Math.min(dueNs, Math.min(rounds.repeatNs(), releases.dueNs())),
-                Math.min(shards.dueNs(nowNs), locks.dueNs(nowNs)));
+                Math.min(shards.dueNs(nowNs), locks.dueNs()));
     }
 
     /** Returns whether {@link #record} has changed since the last call. */

@@ -5,6 +5,7 @@ import io.gossip.duties.vote.Lease.State;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,14 @@ import org.jspecify.annotations.Nullable;
 final class LeaseTable {
     private final Map<DutyPart, ShardLease> shards = new TreeMap<>();
     private final Map<DutyPart, LockLease> locks = new TreeMap<>();
+    private final Consumer<DutyPart> onVacated;
     private boolean hasHeldAny;
     private boolean hasChanged = true;
+
+    /** The callback receives each name whose lease has been removed. */
+    LeaseTable(final Consumer<DutyPart> onVacated) {
+        this.onVacated = onVacated;
+    }
 
     @Nullable
     Lease get(final DutyPart part) {
@@ -39,8 +46,9 @@ final class LeaseTable {
     void remove(final Lease lease) {
         hasChanged |= lease.isPublished() || lease.state == State.OVER;
         lease.state = State.OVER;
-        shards.remove(lease.part(), lease);
-        locks.remove(lease.part(), lease);
+        if (shards.remove(lease.part(), lease) || locks.remove(lease.part(), lease)) {
+            onVacated.accept(lease.part());
+        }
     }
 
     /** Returns a copy. */
@@ -55,6 +63,10 @@ final class LeaseTable {
 
     Stream<Lease> all() {
         return Stream.concat(shards.values().stream(), locks.values().stream());
+    }
+
+    int size() {
+        return shards.size() + locks.size();
     }
 
     boolean isEmpty() {

@@ -27,6 +27,8 @@ public final class LockLease extends Lease {
         EXPIRED,
         /** The lease could not be renewed in time. */
         NOT_RENEWED,
+        /** Its reservation was released by force, or was lost and another process may have held the lock since. */
+        SUPERSEDED,
         /** This member has stopped taking part. */
         CLOSED
     }
@@ -56,15 +58,28 @@ public final class LockLease extends Lease {
         void onReleased(boolean isConfirmed);
     }
 
+    /** Orders locks whose timers are equal. */
+    final long sequence;
+
     final Request request;
     final Listener listener;
     /** When to give up the request. */
     long giveUpNs;
+    /** When the last attempt was sent. Earlier requests were for other tokens. */
+    long attemptNs;
     /** The outcome of the last attempt. */
     Result lastResult = Result.NO_MAJORITY;
 
-    /** Whether an attempt has been refused because its token was too low. */
-    boolean hasRaisedToken;
+    /** Whether the last attempt was refused because its token was too low. */
+    boolean hadLowToken;
+    /** Whether the last attempt left the request in the queues of a majority. */
+    boolean isQueued;
+    /** Whether a voter has reported the lock as available since the last attempt was sent. */
+    boolean isNotified;
+    /** Whether the voters had no room for a batch with this request. They may have room for a part of it. */
+    boolean isSentAlone;
+    /** When the tracker next examines this lock. Changed only while the lock is not among its timers. */
+    long timerNs = Holder.NEVER;
 
     long ticket;
     /** Version of the reservation that was last sent; 0 if none was. */
@@ -72,6 +87,8 @@ public final class LockLease extends Lease {
 
     long holdUntilNs;
     long reservedUntilNs;
+    /** The latest end of any version of the reservation. Voters may have missed the version that shortened it. */
+    long longestReservedUntilNs;
     /** A bit for each voter that has recorded the reservation. */
     long reservedBy;
     /** Receives the result of the extension under way. */
@@ -88,8 +105,14 @@ public final class LockLease extends Lease {
 
     private volatile long expiryNs = Holder.NEVER;
 
-    LockLease(final DutyPart part, final Claim claim, final Request request, final Listener listener) {
+    LockLease(
+            final DutyPart part,
+            final Claim claim,
+            final Request request,
+            final Listener listener,
+            final long sequence) {
         super(part, claim);
+        this.sequence = sequence;
         this.request = request;
         this.listener = listener;
     }
@@ -97,6 +120,11 @@ public final class LockLease extends Lease {
     @Override
     public boolean isValid(final long nowNs) {
         return nowNs < expiryNs && super.isValid(nowNs);
+    }
+
+    /** Returns whether the name stays reserved when the lease is not renewed. */
+    public boolean isReserved() {
+        return request.isReserved();
     }
 
     long expiryNs() {
@@ -107,23 +135,38 @@ public final class LockLease extends Lease {
         expiryNs = timeNs;
     }
 
+    /** Resets the request for a further attempt, and returns an object that stands for the failed one until it has been released. */
+    LockLease detachAttempt(final Claim emptyClaim) {
+        final LockLease failed = new LockLease(part(), emptyClaim, request, listener, sequence);
+        failed.token = token;
+        failed.serial = serial;
+        failed.reservedUntilNs = reservedUntilNs;
+        failed.longestReservedUntilNs = longestReservedUntilNs;
+        claim.end();
+        state = State.FREE;
+        serial = 0;
+        reservedBy = 0;
+        isSuperseded = false;
+        return failed;
+    }
+
     /** Returns the current version of the reservation, with the times that remain of it. */
-    LockFields reservation(final long nowNs) {
-        return new LockFields(remainingMs(holdUntilNs, nowNs), remainingMs(reservedUntilNs, nowNs), serial, 0);
+    LockFields reservation(final LockFields.Mode mode, final long nowNs) {
+        return new LockFields(remainingMs(holdUntilNs, nowNs), remainingMs(reservedUntilNs, nowNs), serial, 0, mode);
     }
 
     private static long remainingMs(final long untilNs, final long nowNs) {
         return untilNs <= nowNs ? 0 : TimeUnit.NANOSECONDS.toMillis(untilNs - nowNs - 1) + 1;
     }
 
-    /** Returns whether a new version of the reservation is being sent. Those requests renew the lease as well. */
+    /** Returns whether the reservation is being made, changed, or restored after a lapse. Those requests renew the lease as well. */
     boolean isReserving() {
-        return state == State.RESERVING || extension != null;
+        return state == State.RESERVING || (state == State.HELD && (extension != null || hasLapsed));
     }
 
     @Override
     boolean needsRenewal(final long nowNs) {
-        return state == State.HELD && extension == null;
+        return state == State.HELD && !isReserving();
     }
 
     @Override

@@ -5,10 +5,16 @@ import io.gossip.duties.vote.Lease.State;
 import io.gossip.duties.vote.LockLease.Loss;
 import io.gossip.duties.vote.LockLease.Result;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -21,54 +27,64 @@ public final class LockTracker {
     private static final long PUBLISH_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
     /** A single attempt outlasts the start of a voter by this much. */
     private static final long ATTEMPT_MARGIN_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A waiter repeats its request at least this often, to keep its place in the voters' queues. */
-    private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** Shorter than any voter's wait after its start, so that a lost reservation is restored before the name can be granted. */
+    private static final long RESTORE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private final DutyTimes times;
     private final int voterCount;
     private final LeaseTable leases;
     private final VoteRounds rounds;
     private final ReleaseTracker releases;
+    private final QueuePoller poller;
+    private final LockAcquirer acquirer;
     private final Map<DutyPart, Deque<LockLease>> queued = new TreeMap<>();
+    /** Locks whose reservation waits for room in the window. */
+    private final Set<LockLease> unsentReservations = new LinkedHashSet<>();
+
+    private final NavigableSet<LockLease> timers = new TreeSet<>(
+            Comparator.<LockLease>comparingLong(lock -> lock.timerNs).thenComparingLong(lock -> lock.sequence));
+    private long lastSequence;
     private boolean isLeaving;
+    private boolean isClosed;
 
     LockTracker(
             final DutyTimes times,
             final int voterCount,
             final LeaseTable leases,
             final VoteRounds rounds,
-            final ReleaseTracker releases) {
+            final ReleaseTracker releases,
+            final QueuePoller poller) {
         this.times = times;
         this.voterCount = voterCount;
         this.leases = leases;
         this.rounds = rounds;
         this.releases = releases;
+        this.poller = poller;
+        this.acquirer = new LockAcquirer(times, rounds, poller);
     }
 
     // Calls of the application
 
-    /** Starts a request. The listener may receive the result before this method returns. */
+    /** Starts a request, which the next {@link Holder#run} sends. The listener may receive the result before this method returns. */
     public LockLease acquire(
-            final DutyPart name,
-            final LockLease.Request request,
-            final LockLease.Listener listener,
-            final long nowNs,
-            final long epochMs) {
+            final DutyPart name, final LockLease.Request request, final LockLease.Listener listener, final long nowNs) {
         if (leases.get(name) instanceof LockLease previous) {
             endIfOver(previous, nowNs);
         }
-        final LockLease lock = new LockLease(name, new Claim(voterCount, times.validityNs()), request, listener);
+        final LockLease lock =
+                new LockLease(name, new Claim(voterCount, times.validityNs()), request, listener, ++lastSequence);
         lock.giveUpNs = nowNs + (request.waitNs() > 0 ? request.waitNs() : times.grantNs() + ATTEMPT_MARGIN_NS);
         if (isLeaving) {
             finish(lock, Result.ABANDONED);
         } else if (leases.get(name) == null && !queued.containsKey(name)) {
             leases.add(lock);
-            attempt(lock, nowNs, epochMs);
+            acquirer.wake(lock);
         } else if (request.waitNs() > 0) {
             queued.computeIfAbsent(name, any -> new ArrayDeque<>()).add(lock);
         } else {
             finish(lock, localResult(name));
         }
+        schedule(lock, nowNs);
         return lock;
     }
 
@@ -126,6 +142,7 @@ public final class LockTracker {
             };
             reserve(lock, atMostNs, atLeastNs, nowNs);
         }
+        schedule(lock, nowNs);
     }
 
     /** Abandons all open requests and refuses new ones. Locks that are held stay held. */
@@ -144,6 +161,9 @@ public final class LockTracker {
     /** Stops renewing without releasing: the owners may still be running, so the voters must wait for leases and reservations to expire. */
     void close(final long nowNs) {
         leave(nowNs);
+        isClosed = true;
+        timers.clear();
+        unsentReservations.clear();
         for (final LockLease lock : leases.locks()) {
             lock.claim.end();
             leases.remove(lock);
@@ -153,7 +173,24 @@ public final class LockTracker {
         }
     }
 
-    // Results of rounds
+    // Messages of the voters
+
+    /** Wakes the requests for the locks that a voter reports as available. */
+    public void onQueueStatus(final QueueStatus status, final long nowNs, final long epochMs) {
+        rounds.tokens.observe(status.highestToken(), nowNs);
+        final List<DutyPart> unwanted = new ArrayList<>();
+        for (final DutyPart name : status.available()) {
+            final Lease lease = leases.get(name);
+            if (lease instanceof LockLease lock) {
+                acquirer.wake(lock);
+            } else if (lease == null) {
+                unwanted.add(name);
+            }
+        }
+        if (!unwanted.isEmpty() && !isClosed) {
+            rounds.leaveQueues(unwanted, nowNs, epochMs);
+        }
+    }
 
     void onMajority(final LockLease lock, final long nowNs, final long epochMs) {
         final LockLease.Request request = lock.request;
@@ -171,103 +208,117 @@ public final class LockTracker {
             endIfOver(lock, nowNs);
             finishExtension(lock, true);
         }
+        schedule(lock, nowNs);
     }
 
     void onTaken(final LockLease lock, final long nowNs) {
         if (lock.isGranted()) {
             lock.isSuperseded = true;
             lock.claim.end();
+            endIfOver(lock, nowNs);
         } else if (lock.state == State.ASKING && lock.request.waitNs() == 0) {
             fail(lock, Result.CONTENDED, nowNs);
         }
     }
 
     void onMissed(final LockLease lock, final Round round, final long nowNs) {
-        if (round.isFull()) {
-            if (lock.state == State.HELD) {
-                finishExtension(lock, false);
-            } else {
-                fail(lock, Result.FULL, nowNs);
-            }
-        } else if (lock.state == State.ASKING) {
+        if (round.isFull() && round.leases.size() > 1) {
             lock.state = State.FREE;
-            lock.soonestTryNs = Math.min(lock.soonestTryNs, nowNs + LONGEST_PAUSE_NS);
-            lock.lastResult = round.hasMajorityVoted() ? Result.CONTENDED : Result.NO_MAJORITY;
-            if (needsTicket(lock)) {
-                lock.soonestTryNs = nowNs;
-            }
-            if (round.wasTokenTooLow(lock) && !lock.hasRaisedToken) {
-                // The lock may well be free, so even the shortest wait includes one attempt with a higher token.
-                lock.hasRaisedToken = true;
-                lock.giveUpNs = Math.max(lock.giveUpNs, lock.soonestTryNs + 1);
-            }
-            // A single attempt does not outwait a reservation: it would repeat the job that has just run.
-            if (lock.request.waitNs() == 0 && round.isReserved(lock)) {
-                fail(lock, Result.CONTENDED, nowNs);
-            }
+            lock.lastResult = Result.FULL;
+            lock.isSentAlone = true;
+            acquirer.wake(lock);
+        } else if (round.isFull() && lock.state == State.HELD) {
+            finishExtension(lock, false);
+        } else if (round.isFull()) {
+            fail(lock, Result.FULL, nowNs);
+        } else if (lock.state == State.ASKING && !acquirer.tryRetry(lock, round, nowNs)) {
+            fail(lock, Result.CONTENDED, nowNs);
         }
+        if (lock.hasLapsed) {
+            lock.soonestTryNs = round.askedNs + RESTORE_INTERVAL_NS;
+        }
+        schedule(lock, nowNs);
     }
 
     // Time
 
-    void run(final long nowNs, final long epochMs) {
-        for (final LockLease lock : leases.locks()) {
-            endIfOver(lock, nowNs);
-            if (lock.state == State.FREE && nowNs >= lock.soonestTryNs && lock.soonestTryNs < lock.giveUpNs) {
-                attempt(lock, nowNs, epochMs);
-            } else if (lock.state == State.FREE && nowNs >= lock.giveUpNs) {
-                fail(lock, lock.lastResult, nowNs);
-            } else if (lock.extension != null && nowNs >= lock.giveUpNs) {
-                finishExtension(lock, false);
-            } else if (lock.isReserving() && nowNs >= lock.soonestTryNs) {
+    void run(final long nowNs) {
+        while (!timers.isEmpty() && timers.first().timerNs <= nowNs) {
+            final LockLease lock = timers.first();
+            onTimer(lock, nowNs);
+            schedule(lock, nowNs);
+        }
+        poller.run(nowNs).forEach(acquirer::wake);
+    }
+
+    /** Sends what the window admits: first the requests that complete or end a lock, and then those for new locks. */
+    void send(final long nowNs, final long epochMs) {
+        while (!unsentReservations.isEmpty() && rounds.window.hasRoom()) {
+            final LockLease lock = unsentReservations.iterator().next();
+            unsentReservations.remove(lock);
+            if (lock.isReserving()) {
                 rounds.reserve(lock, nowNs);
             }
-            if (lock.state == State.HELD && nowNs >= lock.publishNs) {
-                lock.publishNs = Holder.NEVER;
-                lock.isListed = true;
-                leases.markChanged();
-            }
         }
-        List.copyOf(queued.keySet()).forEach(name -> advanceQueue(name, nowNs, epochMs));
+        releases.send(nowNs);
+        acquirer.send(nowNs, epochMs);
     }
 
-    private void advanceQueue(final DutyPart name, final long nowNs, final long epochMs) {
-        for (final LockLease lock : List.copyOf(queued.get(name))) {
-            if (nowNs >= lock.giveUpNs) {
-                fail(lock, localResult(name), nowNs);
-            } else if (leases.get(name) == null) {
-                dequeue(lock);
-                leases.add(lock);
-                attempt(lock, nowNs, epochMs);
-            }
+    private void onTimer(final LockLease lock, final long nowNs) {
+        endIfOver(lock, nowNs);
+        if (isQueuedLocally(lock)) {
+            fail(lock, localResult(lock.part()), nowNs);
+        } else if (lock.state == State.FREE && !acquirer.tryContinue(lock, nowNs)) {
+            fail(lock, lock.lastResult, nowNs);
+        } else if (lock.extension != null && nowNs >= lock.giveUpNs) {
+            finishExtension(lock, false);
+        } else if (lock.isReserving() && nowNs >= lock.soonestTryNs) {
+            sendReservation(lock);
+        }
+        if (lock.state == State.HELD && nowNs >= lock.publishNs) {
+            lock.publishNs = Holder.NEVER;
+            lock.isListed = true;
+            leases.markChanged();
         }
     }
 
-    long dueNs(final long nowNs) {
-        long dueNs = Holder.NEVER;
-        for (final LockLease lock : leases.locks()) {
-            if (lock.state == State.FREE || lock.isReserving()) {
-                dueNs = Math.min(dueNs, lock.soonestTryNs);
-            }
-            if (lock.state == State.FREE || lock.extension != null) {
-                dueNs = Math.min(dueNs, lock.giveUpNs);
-            }
-            if (lock.isGranted() && !lock.hasLapsed) {
-                dueNs = Math.min(dueNs, nowNs + lock.claim.remainingNs(nowNs));
-            }
-            dueNs = Math.min(dueNs, Math.min(lock.expiryNs(), lock.publishNs));
+    private boolean isQueuedLocally(final LockLease lock) {
+        return lock.state == State.FREE && leases.get(lock.part()) != lock;
+    }
+
+    /** Must follow every change that makes a lock due earlier. A timer that fires too early is harmless. */
+    private void schedule(final LockLease lock, final long nowNs) {
+        timers.remove(lock);
+        lock.timerNs = dueNs(lock, nowNs);
+        if (lock.timerNs != Holder.NEVER) {
+            timers.add(lock);
         }
-        for (final Deque<LockLease> queue : queued.values()) {
-            for (final LockLease lock : queue) {
-                dueNs = Math.min(dueNs, lock.giveUpNs);
-            }
+    }
+
+    long dueNs() {
+        return Math.min(poller.dueNs(), timers.isEmpty() ? Holder.NEVER : timers.first().timerNs);
+    }
+
+    private long dueNs(final LockLease lock, final long nowNs) {
+        if (lock.state == State.FREE) {
+            return isQueuedLocally(lock) ? lock.giveUpNs : acquirer.dueNs(lock);
         }
-        return dueNs;
+        if (!lock.isGranted()) {
+            return Holder.NEVER;
+        }
+        long dueNs = Math.min(lock.expiryNs(), lock.publishNs);
+        if (lock.isReserving()) {
+            dueNs = Math.min(dueNs, lock.soonestTryNs);
+        }
+        if (lock.extension != null) {
+            dueNs = Math.min(dueNs, lock.giveUpNs);
+        }
+        return lock.hasLapsed ? dueNs : Math.min(dueNs, nowNs + lock.claim.remainingNs(nowNs));
     }
 
     private void endIfOver(final LockLease lock, final long nowNs) {
         if (lock.state == State.RESERVING && !lock.claim.isValid(nowNs)) {
-            fail(lock, lock.isSuperseded ? Result.CONTENDED : Result.NO_MAJORITY, nowNs);
+            onReservationFailed(lock, nowNs);
         } else if (lock.state != State.HELD) {
             return;
         } else if (lock.isRevoked()) {
@@ -280,37 +331,46 @@ public final class LockTracker {
         }
     }
 
+    /** The lease has lapsed between the two rounds. A waiter that has time left starts again. */
+    private void onReservationFailed(final LockLease lock, final long nowNs) {
+        lock.lastResult = lock.isSuperseded ? Result.CONTENDED : Result.NO_MAJORITY;
+        if (lock.request.waitNs() > 0 && nowNs < lock.giveUpNs) {
+            releases.start(
+                    lock.detachAttempt(new Claim(voterCount, times.validityNs())), true, isConfirmed -> {}, nowNs);
+            acquirer.wake(lock);
+        } else {
+            fail(lock, lock.lastResult, nowNs);
+        }
+    }
+
     private void onLapse(final LockLease lock, final long nowNs) {
         final boolean isProtected = lock.request.isReserved() && Long.bitCount(lock.reservedBy) > voterCount / 2;
         if (!isProtected || lock.isSuperseded) {
-            lock.listener.onLost(Loss.NOT_RENEWED);
+            lock.listener.onLost(isProtected ? Loss.SUPERSEDED : Loss.NOT_RENEWED);
             release(lock, nowNs);
         } else if (!lock.hasLapsed) {
             lock.hasLapsed = true;
             lock.listener.onLapsed();
+            // The voters may have restarted and lost the reservation.
+            sendReservation(lock);
         }
     }
 
     // Steps
 
-    private void attempt(final LockLease lock, final long nowNs, final long epochMs) {
-        lock.token = rounds.nextToken(epochMs);
-        if (needsTicket(lock)) {
-            lock.ticket = lock.token;
-        }
-        rounds.acquire(lock, nowNs);
-    }
-
-    /** A waiter draws its ticket after the first refusal by a majority, whose replies state the highest ticket so far. */
-    private static boolean needsTicket(final LockLease lock) {
-        return lock.request.waitNs() > 0 && lock.ticket == 0 && lock.lastResult == Result.CONTENDED;
-    }
-
     private void reserve(final LockLease lock, final long atMostNs, final long atLeastNs, final long nowNs) {
         lock.serial++;
         lock.holdUntilNs = nowNs + atLeastNs;
         lock.reservedUntilNs = lock.request.isReserved() ? nowNs + atMostNs : nowNs;
-        rounds.reserve(lock, nowNs);
+        lock.longestReservedUntilNs = Math.max(lock.longestReservedUntilNs, lock.reservedUntilNs);
+        sendReservation(lock);
+    }
+
+    private void sendReservation(final LockLease lock) {
+        // A reply to an earlier request must not count as the confirmation of this one.
+        lock.claim.closeRequest();
+        lock.soonestTryNs = Holder.NEVER;
+        unsentReservations.add(lock);
     }
 
     private static void finishExtension(final LockLease lock, final boolean isExtended) {
@@ -325,12 +385,29 @@ public final class LockTracker {
         if (leases.get(lock.part()) != lock) {
             dequeue(lock);
         } else if (lock.state == State.FREE && lock.ticket == 0) {
-            leases.remove(lock);
+            remove(lock);
         } else {
             lock.holdUntilNs = nowNs;
             drop(lock, lock.serial > 0, nowNs);
         }
         finish(lock, result);
+    }
+
+    private void remove(final LockLease lock) {
+        leases.remove(lock);
+        acquirer.remove(lock);
+        timers.remove(lock);
+        unsentReservations.remove(lock);
+    }
+
+    /** Lets the next local request for a name ask the voters, after the lock or shard before it has ended. */
+    void onVacated(final DutyPart name) {
+        if (queued.containsKey(name)) {
+            final LockLease next = queued.get(name).getFirst();
+            dequeue(next);
+            leases.add(next);
+            acquirer.wake(next);
+        }
     }
 
     private void dequeue(final LockLease lock) {
@@ -341,16 +418,15 @@ public final class LockTracker {
         }
     }
 
-    private static void finish(final LockLease lock, final Result result) {
+    private void finish(final LockLease lock, final Result result) {
+        timers.remove(lock);
         lock.state = State.OVER;
         lock.listener.onResult(result);
     }
 
-    /** Ends the claim first and tells the voters afterwards, never the other way round. */
     private void drop(final LockLease lock, final boolean endsReservation, final long nowNs) {
         final boolean wasHeld = lock.state == State.HELD;
-        lock.claim.end();
-        leases.remove(lock);
+        remove(lock);
         releases.start(lock, endsReservation, wasHeld ? lock.listener::onReleased : isConfirmed -> {}, nowNs);
         finishExtension(lock, false);
     }

@@ -1,25 +1,39 @@
 package io.gossip.duties.vote;
 
 import io.gossip.duties.vote.Ballot.Kind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Sends the releases of locks and tracks their acknowledgements. A lost release of a plain lock costs one lease time. One that ends a
- * reservation could cost hours, so it is retransmitted. Not thread-safe.
+ * reservation could cost hours, so it is retransmitted. Plain releases share ballots. Not thread-safe.
  */
 final class ReleaseTracker {
-    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /** How long retransmission continues after a majority that consists of voters without reservations has acknowledged. */
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(30);
 
     private final BallotFactory ballots;
+    private final RequestWindow window;
     private final Holder.Effects effects;
     private final int voterCount;
-    private final Map<Long, Release> open = new TreeMap<>();
+    /** Releases that wait for room in the window. */
+    private final Deque<Release> unsent = new ArrayDeque<>();
+
+    private final Map<Long, Transmission> open = new TreeMap<>();
+    /** In the order of {@link Release#retryNs}. */
+    private final Deque<Release> retries = new ArrayDeque<>();
+    /** In the order of {@link Release#reportNs}. */
+    private final Set<Release> unreported = new LinkedHashSet<>();
     /** Negative, unlike the numbers of {@link VoteRounds}. */
     private long lastNumber;
 
@@ -28,14 +42,14 @@ final class ReleaseTracker {
         private final boolean endsReservation;
         private final Consumer<Boolean> result;
         private final long reportNs;
+        /** Whether the voters still have a live grant, because the lease was valid and the release has not been sent. */
+        private boolean isGrantLive;
+
         private long giveUpNs;
         private long retryNs;
         private long acknowledged;
-        private int outstanding;
         /** Whether a voter has recorded the end of the reservation. The other voters copy it from there. */
         private boolean isRecorded;
-
-        private boolean isReported;
 
         Release(
                 final LockLease lock,
@@ -46,98 +60,147 @@ final class ReleaseTracker {
             this.endsReservation = endsReservation;
             this.result = result;
             this.reportNs = reportNs;
-            this.giveUpNs = Math.max(reportNs, lock.reservedUntilNs);
-        }
-
-        void report(final boolean isConfirmed) {
-            if (!isReported) {
-                isReported = true;
-                result.accept(isConfirmed);
-            }
+            this.giveUpNs = Math.max(reportNs, lock.longestReservedUntilNs);
         }
     }
 
-    ReleaseTracker(final BallotFactory ballots, final Holder.Effects effects) {
+    /** One ballot that awaits replies. */
+    private static final class Transmission {
+        private final List<Release> releases = new ArrayList<>();
+        private int outstanding;
+    }
+
+    ReleaseTracker(final BallotFactory ballots, final RequestWindow window, final Holder.Effects effects) {
         this.ballots = ballots;
+        this.window = window;
         this.effects = effects;
         this.voterCount = ballots.voters().size();
     }
 
-    /** Sends a release. The result is true once a majority has acknowledged it, and false after a lease time at the latest. */
+    /**
+     * Ends a lock's claim, which must precede the release, and queues the release.
+     *
+     * @param result receives true once a majority has acknowledged it, and false after a lease time at the latest
+     */
     void start(final LockLease lock, final boolean endsReservation, final Consumer<Boolean> result, final long nowNs) {
         final Release release = new Release(
                 lock, endsReservation, result, nowNs + ballots.times().grantNs());
+        release.isGrantLive = lock.claim.isValid(nowNs);
+        lock.claim.end();
         lock.serial += endsReservation ? 1 : 0;
-        open.put(--lastNumber, release);
-        send(lastNumber, release, nowNs);
+        unsent.add(release);
+        unreported.add(release);
     }
 
-    private void send(final long number, final Release release, final long nowNs) {
-        final LockFields fields = release.endsReservation ? release.lock.reservation(nowNs) : LockFields.NONE;
-        final Ballot ballot = ballots.of(Kind.RELEASE, List.of(release.lock), fields);
-        release.retryNs = nowNs + RETRY_NS;
-        for (int voter = 0; voter < voterCount; voter++) {
-            if ((release.acknowledged >> voter & 1) == 0) {
-                release.outstanding++;
-                effects.ask(ballot, number, voter);
+    /** Returns the released locks that the voters still regard as held. */
+    Stream<Lease> liveGrants() {
+        return unsent.stream().filter(release -> release.isGrantLive).map(release -> release.lock);
+    }
+
+    /** Sends as many releases as the window admits. */
+    void send(final long nowNs) {
+        while (!unsent.isEmpty() && window.hasRoom()) {
+            final Release first = unsent.getFirst();
+            final Transmission transmission = nextBatch();
+            final Ballot ballot = ballots.of(
+                    Kind.RELEASE,
+                    transmission.releases.stream().map(release -> release.lock).toList(),
+                    first.endsReservation ? first.lock.reservation(LockFields.Mode.PLAIN, nowNs) : LockFields.NONE);
+            open.put(--lastNumber, transmission);
+            window.add(lastNumber, ballot);
+            for (int voter = 0; voter < voterCount; voter++) {
+                if ((first.acknowledged >> voter & 1) == 0) {
+                    transmission.outstanding++;
+                    effects.ask(ballot, lastNumber, voter);
+                }
             }
         }
+    }
+
+    private Transmission nextBatch() {
+        final Transmission batch = new Transmission();
+        int length = 0;
+        Release last;
+        do {
+            last = unsent.removeFirst();
+            last.isGrantLive = false;
+            batch.releases.add(last);
+            length += BallotFactory.length(last.lock.part());
+        } while (!last.endsReservation
+                && !unsent.isEmpty()
+                && !unsent.getFirst().endsReservation
+                && length + BallotFactory.length(unsent.getFirst().lock.part()) <= BallotFactory.LOCK_BATCH_LENGTH);
+        return batch;
     }
 
     void onReply(final long number, final int voter, final Reply reply, final long nowNs) {
-        final Release release = open.get(number);
-        if (release == null || reply.verdict() != Reply.Verdict.YES) {
-            onSilence(number);
-            return;
-        }
-        release.acknowledged |= 1L << voter;
-        release.isRecorded |= reply.revision() > 0;
-        final int count = Long.bitCount(release.acknowledged);
-        if (count > voterCount / 2) {
-            release.report(true);
-            release.giveUpNs = Math.min(release.giveUpNs, nowNs + LINGER_NS);
-            if (!release.endsReservation || release.isRecorded || count == voterCount) {
-                open.remove(number);
+        final Transmission transmission = open.get(number);
+        if (transmission != null && reply.verdict() == Reply.Verdict.YES) {
+            for (final Release release : transmission.releases) {
+                release.acknowledged |= 1L << voter;
+                release.isRecorded |= reply.revision() > 0;
+                final int count = Long.bitCount(release.acknowledged);
+                if (count > voterCount / 2) {
+                    window.remove(number);
+                    report(release, true);
+                    final boolean isComplete = release.isRecorded || count == voterCount;
+                    release.giveUpNs = Math.min(release.giveUpNs, isComplete ? nowNs : nowNs + LINGER_NS);
+                }
             }
         }
-        onSilence(number);
+        onSilence(number, nowNs);
     }
 
-    void onSilence(final long number) {
-        final Release release = open.get(number);
-        if (release != null && --release.outstanding == 0 && !release.endsReservation) {
-            open.remove(number);
-            release.report(false);
+    /** Counts one request as finished. */
+    void onSilence(final long number, final long nowNs) {
+        final Transmission transmission = open.get(number);
+        if (transmission == null || --transmission.outstanding > 0) {
+            return;
+        }
+        open.remove(number);
+        window.remove(number);
+        for (final Release release : transmission.releases) {
+            if (release.endsReservation && nowNs < release.giveUpNs) {
+                release.retryNs = nowNs + RETRY_NS;
+                retries.add(release);
+            } else {
+                report(release, false);
+            }
+        }
+    }
+
+    private void report(final Release release, final boolean isConfirmed) {
+        if (unreported.remove(release)) {
+            release.result.accept(isConfirmed);
         }
     }
 
     void run(final long nowNs) {
-        open.entrySet().removeIf(entry -> {
-            final Release release = entry.getValue();
-            if (nowNs >= release.reportNs) {
-                release.report(false);
-            }
-            if (nowNs >= release.retryNs) {
-                send(entry.getKey(), release, nowNs);
-            }
-            return nowNs >= release.giveUpNs;
-        });
+        while (nextReportNs() <= nowNs) {
+            report(unreported.iterator().next(), false);
+        }
+        while (!retries.isEmpty() && retries.getFirst().retryNs <= nowNs) {
+            unsent.add(retries.removeFirst());
+        }
+    }
+
+    private long nextReportNs() {
+        return unreported.isEmpty() ? Holder.NEVER : unreported.iterator().next().reportNs;
     }
 
     long dueNs() {
-        return open.values().stream()
-                .mapToLong(release -> release.retryNs)
-                .min()
-                .orElse(Holder.NEVER);
+        return Math.min(nextReportNs(), retries.isEmpty() ? Holder.NEVER : retries.getFirst().retryNs);
     }
 
     /** Returns whether the result of every release has been reported. */
     boolean isSettled() {
-        return open.values().stream().allMatch(release -> release.isReported);
+        return unreported.isEmpty();
     }
 
     void close() {
-        open.values().forEach(release -> release.report(false));
+        List.copyOf(unreported).forEach(release -> report(release, false));
+        unsent.clear();
+        retries.clear();
         open.clear();
     }
 }

@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param revision the voter's protocol revision, appended to the first line if the request {@linkplain LockFields#needsRevision1 needs it}; else 0
  */
 public record Reply(Verdict verdict, long waitMs, long highestToken, Map<DutyPart, Refusal> refused, int revision) {
+    /** Stands for an operator or an unidentified successor. No process has this id, so a holder concludes that it has lost the lease. */
+    static final long UNKNOWN_OWNER = -1;
+
     private static final int RADIX = 36;
     private static final int WORDS = 3;
     private static final String RESERVED = ":rests";

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps a lock name from being acquired until a deadline, whether or not its owner renews the lease. It implements the minimum hold time and
  * reserved locks. Immutable. Times are milliseconds on the clock of one {@link ReservationTable}.
  *
- * <p>A reservation is made only after a majority has granted its token, and only its owner changes it. Versions are therefore totally ordered
+ * <p>A reservation is made only after a majority has granted its token, and only its owner or a forced release changes it. Versions are therefore totally ordered
  * by token and serial number, and voters can copy them from each other.
  *
  * @param nameHash identifies the lock; two names with one hash would merely exclude each other
@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  */
 record Reservation(
         long nameHash, long token, long owner, long serial, long holdUntilMs, long blockedUntilMs, long retainUntilMs) {
+    /** The serial number of a forced release, which overrides every version of the owner. */
+    static final long FORCED_SERIAL = Long.MAX_VALUE;
+
     private static final int RADIX = 36;
     private static final int FIELDS = 7;
 

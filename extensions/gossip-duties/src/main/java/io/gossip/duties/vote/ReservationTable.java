@@ -2,6 +2,7 @@ package io.gossip.duties.vote;
 
 import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.record.DutyRecord;
+import io.gossip.duties.record.ReservationStatus;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * thus stays valid while time passes.
  */
 public final class ReservationTable {
-    /** A voter that has this many active reservations refuses new names. */
+    /** A voter that has this many active reservations refuses new names. The limit is lower if the store's values cannot hold a full page. */
     public static final int LIMIT = 10_000;
 
     /**
@@ -57,6 +58,7 @@ public final class ReservationTable {
     private final List<Set<Slot>> pages = new ArrayList<>();
     private final BitSet fullPages = new BitSet();
     private final BitSet unsavedPages = new BitSet();
+    private int pageSize = PAGE_SIZE;
 
     private static final class Slot {
         private final int page;
@@ -91,6 +93,19 @@ public final class ReservationTable {
         return slot == null ? null : slot.reservation;
     }
 
+    /** Returns the latest version of a name's reservation, for an operator. */
+    public ReservationStatus status(final DutyPart name, final long nowNs) {
+        final Reservation known = get(name);
+        return known == null
+                ? ReservationStatus.NONE
+                : new ReservationStatus(
+                        known.token(), known.serial(), Math.max(0, known.blockedUntilMs() - clockMs(nowNs)));
+    }
+
+    private int limit() {
+        return LIMIT * pageSize / PAGE_SIZE;
+    }
+
     private static long hash(final DutyPart name) {
         return Ballot.digest(name, 0);
     }
@@ -98,11 +113,11 @@ public final class ReservationTable {
     /** Returns whether a holder may reserve the name, after evicting expired entries if necessary. */
     boolean tryMakeRoomFor(final DutyPart name, final long nowNs) {
         evictExpired(clockMs(nowNs));
-        return slots.size() < LIMIT || slots.containsKey(hash(name));
+        return slots.size() < limit() || slots.containsKey(hash(name));
     }
 
     private void evictExpired(final long nowMs) {
-        while (slots.size() >= LIMIT && !byDeadline.first().isActive(nowMs)) {
+        while (slots.size() >= limit() && !byDeadline.first().isActive(nowMs)) {
             remove(byDeadline.first());
         }
     }
@@ -146,12 +161,17 @@ public final class ReservationTable {
 
     /** Loads a page that this voter saved before its restart. */
     public void restore(final int page, final String text) {
+        boolean hasDuplicate = false;
         for (final Reservation saved : parse(text)) {
-            if (!slots.containsKey(saved.nameHash()) && !fullPages.get(page)) {
+            if (slots.containsKey(saved.nameHash())) {
+                // The process ended while the entry was being moved between pages.
+                hasDuplicate = true;
+                merge(saved, false, originMs);
+            } else if (!fullPages.get(page)) {
                 insert(page, saved);
             }
         }
-        unsavedPages.clear(page);
+        unsavedPages.set(page, hasDuplicate && page < pages.size());
     }
 
     /**
@@ -167,7 +187,7 @@ public final class ReservationTable {
             final Reservation copy = theirs.onClock(peerClockMs, nowMs, LONGEST_MS + RETENTION_MS);
             if (copy.isActive(nowMs)
                     || slots.containsKey(copy.nameHash())
-                    || (slots.size() < LIMIT && copy.retainUntilMs() - nowMs > MIN_COPIED_RETENTION_MS)) {
+                    || (slots.size() < limit() && copy.retainUntilMs() - nowMs > MIN_COPIED_RETENTION_MS)) {
                 merge(copy, isRecovering, nowMs);
             }
         }
@@ -186,7 +206,7 @@ public final class ReservationTable {
         final Slot slot = slots.get(next.nameHash());
         if (slot == null) {
             evictExpired(nowMs);
-            if (slots.size() < CAPACITY) {
+            if (fullPages.nextClearBit(0) < MAX_PAGES) {
                 insert(fullPages.nextClearBit(0), next);
             }
             return;
@@ -209,7 +229,7 @@ public final class ReservationTable {
         slots.put(reservation.nameHash(), slot);
         byDeadline.add(reservation);
         pages.get(page).add(slot);
-        fullPages.set(page, pages.get(page).size() == PAGE_SIZE);
+        fullPages.set(page, pages.get(page).size() >= pageSize);
         unsavedPages.set(page);
     }
 
@@ -217,8 +237,44 @@ public final class ReservationTable {
         final Slot slot = slots.remove(reservation.nameHash());
         byDeadline.remove(reservation);
         pages.get(slot.page).remove(slot);
-        fullPages.clear(slot.page);
+        fullPages.set(slot.page, pages.get(slot.page).size() >= pageSize);
         unsavedPages.set(slot.page);
+    }
+
+    /** Lowers the page size because a page is too long for the store, and returns whether any of its entries could be moved to other pages. */
+    public boolean trySplit(final int page) {
+        final List<Slot> entries = List.copyOf(pages.get(page));
+        // Leaves room for the lines to grow.
+        pageSize = Math.max(1, Math.min(pageSize, entries.size() * 3 / 4));
+        for (int i = 0; i < pages.size(); i++) {
+            fullPages.set(i, pages.get(i).size() >= pageSize);
+        }
+        for (int i = entries.size() - 1; i >= pageSize && fullPages.nextClearBit(0) < MAX_PAGES; i--) {
+            move(entries.get(i), fullPages.nextClearBit(0));
+        }
+        return pages.get(page).size() < entries.size();
+    }
+
+    /** Moves the entries of a page for which the store has no room to saved pages, in place of expired ones. Returns whether any was moved. */
+    public boolean tryEvacuate(final int page, final long nowNs) {
+        final List<Slot> entries = List.copyOf(pages.get(page));
+        final List<Slot> expired = byDeadline.stream()
+                .takeWhile(entry -> !entry.isActive(clockMs(nowNs)))
+                .map(entry -> slots.get(entry.nameHash()))
+                .filter(slot -> !unsavedPages.get(slot.page))
+                .limit(entries.size())
+                .toList();
+        for (int i = 0; i < expired.size(); i++) {
+            remove(expired.get(i).reservation);
+            move(entries.get(i), expired.get(i).page);
+        }
+        return !expired.isEmpty();
+    }
+
+    private void move(final Slot slot, final int page) {
+        remove(slot.reservation);
+        insert(page, slot.reservation);
+        slots.get(slot.reservation.nameHash()).name = slot.name;
     }
 
     /** Removes the entries that need not be retained any longer. */

@@ -1,5 +1,6 @@
 package io.gossip.duties.vote;
 
+import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** One request to all voters, and their replies so far. Sets of voters have one bit for each. */
@@ -22,6 +24,9 @@ final class Round {
     final List<Lease> leases;
     final LockFields fields;
     final long askedNs;
+    /** The tokens of the failed acquisitions, which a minority may have granted. */
+    final Map<DutyPart, Long> failed = new TreeMap<>();
+
     private final int voterCount;
     private final Map<Lease, List<Refusal>> refusals = new HashMap<>();
     /** For each voter that refuses everything, until when it will. */
@@ -34,6 +39,7 @@ final class Round {
 
     private long refusing;
     private long full;
+    private long highestToken;
     private boolean isRepeated;
 
     Round(
@@ -97,9 +103,24 @@ final class Round {
     }
 
     /** Returns whether the lease was refused, and only because its token was too low. */
-    boolean wasTokenTooLow(final Lease lease) {
+    private boolean wasTokenTooLow(final Lease lease) {
         final List<Refusal> all = refusals(lease);
         return !all.isEmpty() && all.stream().allMatch(refusal -> refusal.remainingMs() == 0);
+    }
+
+    /** Returns whether any voter refused the lease only because its token was too low. */
+    boolean hasLowToken(final Lease lease) {
+        return refusals(lease).stream().anyMatch(refusal -> refusal.remainingMs() == 0);
+    }
+
+    /** Returns the highest token that a reply has stated. */
+    long highestToken() {
+        return highestToken;
+    }
+
+    /** Returns whether a majority has voted and the outstanding replies can no longer grant the lease. */
+    boolean isRefused(final Lease lease) {
+        return hasMajorityVoted() && refusals(lease).size() >= voterCount - voterCount / 2;
     }
 
     /** Returns whether a voter refused because of a reservation. */
@@ -115,6 +136,7 @@ final class Round {
     void onReply(final int voter, final Reply reply, final long misconfiguredNs, final long nowNs) {
         final long bit = 1L << voter;
         answered |= bit;
+        highestToken = Math.max(highestToken, reply.highestToken());
         // After a retransmission the voter may grant the second copy, and that reply may be lost.
         if (!isRepeated && (reply.verdict() != Verdict.YES || reply.refused().size() >= leases.size())) {
             refusing |= bit;
@@ -143,19 +165,19 @@ final class Round {
     }
 
     /**
-     * Sets the times of the next attempts after the round has ended.
+     * Sets the times of the next attempts of leases that have missed the majority.
      *
      * @param jitterNs keeps several members from retrying at the same moment
      */
     void scheduleRetries(final List<Lease> missed, final long jitterNs, final long nowNs) {
-        unavailableUntilNs.addAll(Collections.nCopies(voterCount - Long.bitCount(answered), nowNs + SILENCE_NS));
+        final List<Long> unavailableNs = new ArrayList<>(unavailableUntilNs);
+        unavailableNs.addAll(Collections.nCopies(voterCount - Long.bitCount(answered), nowNs + SILENCE_NS));
         for (final Lease lease : missed) {
             final List<Long> expiriesNs = refusals(lease).stream()
                     .map(refusal -> nowNs + TimeUnit.MILLISECONDS.toNanos(refusal.remainingMs()))
                     .toList();
             // A grant can be released before it expires, but nothing shortens a voter's start.
-            lease.soonestTryNs =
-                    majorityAvailableNs(unavailableUntilNs, nowNs) + (wasTokenTooLow(lease) ? 0 : jitterNs);
+            lease.soonestTryNs = majorityAvailableNs(unavailableNs, nowNs) + (wasTokenTooLow(lease) ? 0 : jitterNs);
             lease.nextTryNs = Math.max(lease.soonestTryNs, majorityAvailableNs(expiriesNs, nowNs));
         }
     }

@@ -109,9 +109,9 @@ public final class ShardTracker {
             final long nowNs,
             final long epochMs) {
         up.values().forEach(record -> {
-            record.held().values().forEach(held -> rounds.observeToken(held.term()));
+            record.held().values().forEach(held -> rounds.tokens.observe(held.term(), nowNs));
             // A voter that has restarted requires at least this token.
-            rounds.observeToken(record.bound() - Voter.BOUND_LEAD);
+            rounds.tokens.observe(record.bound() - Voter.BOUND_LEAD, nowNs);
         });
         nextReviewNs = Holder.NEVER;
         for (final ShardLease shard : leases.shards()) {
@@ -236,7 +236,7 @@ public final class ShardTracker {
 
     /** A shard whose callback is still running stays in the table, so that this member does not acquire it again meanwhile. */
     private void release(final List<ShardLease> shards, final long nowNs) {
-        rounds.release(shards, 0);
+        rounds.release(shards);
         for (final ShardLease shard : shards) {
             if (shard.hasResigned) {
                 offers.decline(shard.part(), nowNs + times.grantNs());

@@ -1,5 +1,6 @@
 package io.gossip.duties.vote;
 
+import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Lease.State;
 import io.gossip.duties.vote.Reply.Refusal;
@@ -15,6 +16,9 @@ final class VoteRounds {
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    final TokenClock tokens = new TokenClock();
+    final RequestWindow window = new RequestWindow();
+
     private final BallotFactory ballots;
     private final int voterCount;
     private final RandomGenerator random;
@@ -22,7 +26,7 @@ final class VoteRounds {
     private final Outcome outcome;
     private final Map<Long, Round> open = new TreeMap<>();
     private long lastNumber;
-    private long highestToken;
+    private long renewalNumber;
     /** Since when no majority has replied, or {@link Holder#NEVER}. */
     private long unreachableSinceNs = Holder.NEVER;
 
@@ -50,52 +54,62 @@ final class VoteRounds {
         this.outcome = outcome;
     }
 
-    /** Makes later tokens higher than one that another process has used. */
-    void observeToken(final long token) {
-        highestToken = token < Voter.MAX_TOKEN ? Math.max(highestToken, token) : highestToken;
-    }
-
-    long nextToken(final long epochMs) {
-        highestToken = Math.max(highestToken + 1, epochMs);
-        return highestToken;
-    }
-
     /** Requests shards, in as few messages as possible. */
     void acquire(final List<ShardLease> wanted, final long nowNs, final long epochMs) {
         for (final List<Lease> some : BallotFactory.batches(wanted)) {
-            final long token = nextToken(epochMs);
+            final long token = tokens.next(nowNs, epochMs);
             for (final Lease shard : some) {
                 shard.token = token;
                 shard.state = State.ASKING;
             }
-            start(Kind.ACQUIRE, some, LockFields.NONE, nowNs);
+            start(ballots.of(Kind.ACQUIRE, some, LockFields.NONE), some, nowNs);
         }
     }
 
-    /** Requests a lock with the token that has been set for this attempt. */
-    void acquire(final LockLease lock, final long nowNs) {
-        lock.state = State.ASKING;
-        start(Kind.ACQUIRE, List.of(lock), new LockFields(0, 0, 0, lock.ticket), nowNs);
+    /** Requests locks with the tokens that have been set for this attempt. */
+    void acquireLocks(final List<Lease> locks, final LockFields fields, final long nowNs) {
+        final Ballot ballot = ballots.of(Kind.ACQUIRE, locks, fields);
+        window.add(start(ballot, locks, nowNs), ballot);
     }
 
-    /** Renews leases. While no majority replies, an empty request is sent to find out when one does. */
-    void renew(final List<Lease> held, final long nowNs) {
+    /**
+     * Renews leases. While no majority replies, an empty request is sent to find out when one does.
+     *
+     * @param granted all leases for which the voters are expected to have a live grant, since the digest must match those
+     */
+    void renew(final List<Lease> held, final List<Lease> granted, final long nowNs) {
         if (!held.isEmpty() || isUnreachable()) {
-            start(Kind.RENEW_ALL, held, LockFields.NONE, nowNs);
+            renewalNumber = start(ballots.of(Kind.RENEW_ALL, granted, LockFields.NONE), held, nowNs);
         }
+    }
+
+    /** Returns whether the latest renewal is still waiting for a majority. */
+    boolean isRenewing() {
+        final Round round = open.get(renewalNumber);
+        return round != null && !round.hasMajorityVoted();
     }
 
     /** Renews a lock and sends the current version of its reservation. */
     void reserve(final LockLease lock, final long nowNs) {
-        lock.soonestTryNs = Holder.NEVER;
-        start(Kind.RENEW, List.of(lock), lock.reservation(nowNs), nowNs);
+        final LockFields.Mode mode = lock.hasLapsed ? LockFields.Mode.RESTORE : LockFields.Mode.PLAIN;
+        final Ballot ballot = ballots.of(Kind.RENEW, List.of(lock), lock.reservation(mode, nowNs));
+        window.add(start(ballot, List.of(lock), nowNs), ballot);
     }
 
-    private void start(final Kind kind, final List<Lease> some, final LockFields fields, final long nowNs) {
+    /** Leaves the queues of names for which this member has no lease, after the voters have missed a release. */
+    void leaveQueues(final List<DutyPart> names, final long nowNs, final long epochMs) {
+        final long token = tokens.next(nowNs, epochMs);
+        final Map<DutyPart, Long> released = new TreeMap<>();
+        names.forEach(name -> released.put(name, token));
+        effects.ask(ballots.of(Kind.RELEASE, released, LockFields.NONE), 0, -1);
+    }
+
+    private long start(final Ballot ballot, final List<Lease> some, final long nowNs) {
         final long number = ++lastNumber;
-        open.put(number, new Round(kind, some, fields, nowNs, voterCount));
+        open.put(number, new Round(ballot.kind(), some, ballot.lock(), nowNs, voterCount));
         some.forEach(lease -> lease.claim.ask(number, nowNs));
-        effects.ask(ballots.of(kind, some, fields), number, -1);
+        effects.ask(ballot, number, -1);
+        return number;
     }
 
     /** Retransmits acquisitions to the voters that have not replied. */
@@ -139,7 +153,7 @@ final class VoteRounds {
         // A retransmitted acquisition can get two replies from one voter.
         if (round.kind != Kind.ACQUIRE || !round.hasAnswered(voter)) {
             round.onReply(voter, reply, ballots.times().renewalNs(), nowNs);
-            observeToken(reply.highestToken());
+            tokens.observe(reply.highestToken(), nowNs);
             if (reply.verdict() == Verdict.MISMATCH) {
                 renewByName(round, number, voter);
             } else {
@@ -147,6 +161,18 @@ final class VoteRounds {
                         .filter(lease -> asked.isAbout(lease.part()))
                         .forEach(lease -> count(lease, number, voter, reply, nowNs, epochMs));
             }
+        }
+        if (round.hasMajorityVoted()) {
+            window.remove(number);
+        }
+        if (round.kind == Kind.ACQUIRE) {
+            // A refused lock does not wait for the slowest voter.
+            onMissed(
+                    round,
+                    undecided(round, number).stream()
+                            .filter(lease -> lease instanceof LockLease && round.isRefused(lease))
+                            .toList(),
+                    nowNs);
         }
         onSilence(number, nowNs);
     }
@@ -161,12 +187,16 @@ final class VoteRounds {
         final Round round = open.get(number);
         final Refusal refusal = reply.refusal(lease.part());
         if (refusal != null) {
-            if (round.onRefusal(lease, refusal, ballots.requester())) {
+            final boolean isObsolete = round.kind != Kind.RENEW_ALL && !lease.claim.awaits(number);
+            if (round.onRefusal(lease, refusal, ballots.requester()) && !isObsolete) {
                 outcome.onTaken(lease, nowNs);
             }
             return;
         }
-        if (lease instanceof LockLease lock && round.fields.reserveMs() > 0 && reply.revision() > 0) {
+        if (lease instanceof LockLease lock
+                && round.fields.reserveMs() > 0
+                && reply.revision() > 0
+                && round.askedNs >= lock.attemptNs) {
             lock.reservedBy |= 1L << voter;
         }
         if (lease.claim.onYes(number, voter, nowNs)) {
@@ -189,35 +219,44 @@ final class VoteRounds {
             return;
         }
         open.remove(number);
+        window.remove(number);
         unreachableSinceNs = round.hasMajorityAnswered() ? Holder.NEVER : Math.min(unreachableSinceNs, round.askedNs);
         if (round.kind != Kind.RENEW_ALL) {
-            final List<Lease> missed = undecided(round, number);
-            // One pause for all, so that they fit one request again.
-            round.scheduleRetries(missed, random.nextLong(SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS), nowNs);
-            if (round.kind == Kind.ACQUIRE) {
-                release(missed, round.refusing());
+            onMissed(round, undecided(round, number), nowNs);
+        }
+        if (!round.failed.isEmpty()) {
+            final Ballot release = ballots.of(Kind.RELEASE, round.failed, round.fields);
+            for (int voter = 0; voter < voterCount; voter++) {
+                if ((round.refusing() >> voter & 1) == 0) {
+                    effects.ask(release, 0, voter);
+                }
             }
-            missed.forEach(lease -> outcome.onMissed(lease, round, nowNs));
         }
     }
 
-    /**
-     * Ends the claims first and tells the voters afterwards, never the other way round.
-     *
-     * @param refusing a bit for each voter that has granted none of them and need not be told
-     */
-    void release(final List<? extends Lease> some, final long refusing) {
+    private void onMissed(final Round round, final List<Lease> missed, final long nowNs) {
+        if (missed.isEmpty()) {
+            return;
+        }
+        // One pause for all, so that they fit one request again.
+        round.scheduleRetries(missed, random.nextLong(SHORTEST_PAUSE_NS, LONGEST_PAUSE_NS), nowNs);
+        for (final Lease lease : missed) {
+            if (round.kind == Kind.ACQUIRE) {
+                lease.claim.end();
+                round.failed.put(lease.part(), lease.token);
+            }
+            outcome.onMissed(lease, round, nowNs);
+        }
+    }
+
+    /** Ends the claims first and tells the voters afterwards, never the other way round. */
+    void release(final List<ShardLease> some) {
         some.forEach(lease -> lease.claim.end());
         final List<? extends Lease> requested = some.stream()
                 .filter(lease -> lease.state != State.FREE && lease.state != State.OVER)
                 .toList();
         for (final List<Lease> piece : BallotFactory.batches(requested)) {
-            final Ballot ballot = ballots.of(Kind.RELEASE, piece, LockFields.NONE);
-            for (int voter = 0; voter < voterCount; voter++) {
-                if ((refusing >> voter & 1) == 0) {
-                    effects.ask(ballot, 0, voter);
-                }
-            }
+            effects.ask(ballots.of(Kind.RELEASE, piece, LockFields.NONE), 0, -1);
         }
     }
 

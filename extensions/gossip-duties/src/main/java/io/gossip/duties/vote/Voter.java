@@ -3,14 +3,11 @@ package io.gossip.duties.vote;
 import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.record.DutyRecord;
 import io.gossip.duties.vote.Ballot.Kind;
-import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +22,7 @@ public final class Voter {
     /** Maximum number of shards and locks for which a voter remembers a grant. */
     public static final int MAX_GRANTS = 10_000;
 
-    /** How far the bound is ahead of the tokens, which are derived from wall-clock milliseconds. */
+    /** How far the bound is ahead of the tokens, which advance by about one per millisecond. */
     static final long BOUND_LEAD = TimeUnit.HOURS.toMillis(1);
 
     /** Higher tokens are ignored, because accepting one could leave no room for its successors. */
@@ -37,21 +34,19 @@ public final class Voter {
     private static final long RECOVERY_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private static final long NS_PER_MS = 1_000_000;
-    private static final long RETRY_MS = 20;
+    static final long RETRY_MS = 20;
 
     private final DutyTimes times;
     private final List<Integer> voters;
     private final long startedNs;
-    private final Map<DutyPart, Grant> grants = new TreeMap<>();
+    private final GrantTable grants;
     private final ReservationTable reservations;
-    private final WaitQueues waiters = new WaitQueues();
+    private final TokenClock tokens = new TokenClock();
 
     private boolean hasMetMajority;
     private long metMajorityNs;
     /** The longest lease time that a holder may rely on, from this run of the voter or an earlier one. */
     private long longestLeaseNs;
-    /** Upper bound of the tokens of names that have no entry in {@link #grants}. */
-    private long forgottenToken;
     /** The highest token that may be granted. */
     private long bound;
     /** Becomes the bound once it is stored. */
@@ -73,6 +68,7 @@ public final class Voter {
         this.times = times;
         this.voters = List.copyOf(voters);
         this.reservations = reservations;
+        this.grants = new GrantTable(times.grantNs(), reservations);
         this.startedNs = nowNs;
         this.longestLeaseNs = times.grantNs();
         this.reportFullUntilNs = nowNs;
@@ -156,8 +152,8 @@ public final class Voter {
 
     /** Takes the bound and the minimum hold times from one record, such as this voter's own stored one, during the start. */
     public void recover(final DutyRecord record, final long nowNs) {
-        if (record.bound() > forgottenToken && record.bound() < MAX_TOKEN) {
-            forgottenToken = record.bound();
+        if (record.bound() > grants.defaultFloor() && record.bound() < MAX_TOKEN) {
+            grants.raiseDefaultFloor(record.bound());
             isRecordStale = true;
         }
         record.rests().forEach((name, hold) -> {
@@ -166,6 +162,11 @@ public final class Voter {
                         name, hold.term(), hold.asker(), new LockFields(hold.leftMs(), 0, 0, 0), false, nowNs);
             }
         });
+    }
+
+    /** Derives a token floor from the wall clock, for a start without a stored bound. The voters that know the bound may be unreachable. */
+    public void recoverFromClock(final long epochMs) {
+        grants.raiseDefaultFloor(TokenClock.initialFloor(epochMs));
     }
 
     // Requests
@@ -196,6 +197,18 @@ public final class Voter {
         return ballot.lock().needsRevision1() ? reply.withRevision(DutyRecord.REVISION) : reply;
     }
 
+    /** Returns the notifications to send after a ballot has been answered, by the id of the waiting process. */
+    public Map<Long, QueueStatus> notificationsAfter(final Ballot ballot, final long nowNs) {
+        return ballot.kind() == Kind.RELEASE || ballot.lock().mode() == LockFields.Mode.LAST
+                ? grants.notificationsAfter(ballot, nowNs)
+                : Map.of();
+    }
+
+    /** Keeps a process in all queues in which it waits, and returns its status. */
+    public QueueStatus poll(final long process, final long nowNs) {
+        return grants.poll(process, nowNs);
+    }
+
     private Reply decide(final Ballot ballot, final long nowNs) {
         if (ballot.kind() == Kind.RELEASE) {
             boolean isRecorded = true;
@@ -205,10 +218,13 @@ public final class Voter {
             return isRecorded ? Reply.of(Verdict.YES, 0) : Reply.of(Verdict.LATER, RETRY_MS);
         }
         if (startupWaitNs(nowNs) > 0) {
+            if (ballot.lock().mode() == LockFields.Mode.RESTORE) {
+                restoreReservations(ballot, nowNs);
+            }
             return Reply.of(Verdict.STARTING, startupWaitNs(nowNs) / NS_PER_MS + 1);
         }
         if (ballot.kind() == Kind.RENEW_ALL) {
-            return renewAll(ballot, nowNs);
+            return grants.renewAll(ballot, nowNs);
         }
         if (difference(ballot.voters()) > 1) {
             return Reply.of(Verdict.OTHER_VOTERS, 0);
@@ -223,19 +239,24 @@ public final class Voter {
         if (ballot.tokens().values().stream().anyMatch(token -> token > bound)) {
             return Reply.of(Verdict.LATER, RETRY_MS);
         }
-        return grantEach(ballot, nowNs);
+        return grants.grantEach(ballot, nowNs);
+    }
+
+    /** A reservation grants nothing, so it can be accepted during the start, before a competitor can acquire the name. */
+    private void restoreReservations(final Ballot ballot, final long nowNs) {
+        ballot.tokens().forEach((name, token) -> {
+            if (token < MAX_TOKEN && reservations.tryMakeRoomFor(name, nowNs)) {
+                reservations.update(name, token, ballot.requester(), ballot.lock(), false, nowNs);
+            }
+        });
     }
 
     /** Returns false if the release ends a reservation whose token the voter cannot accept yet, as right after a start. */
     private boolean tryRelease(final Ballot ballot, final DutyPart part, final long token, final long nowNs) {
-        waiters.remove(part, ballot.requester());
-        if (hasRoomFor(Set.of(part))) {
-            final Grant released = grantOf(part, nowNs).release(ballot.requester(), token);
-            // A token above the bound was never granted, and remembering it could leave none for others.
-            grants.put(part, token > bound ? released : released.requiringTokenAbove(token));
-        }
+        grants.release(ballot, part, token);
         if (ballot.lock().serial() > 0) {
-            if (token > Math.max(bound, forgottenToken)) {
+            final Reservation known = reservations.get(part);
+            if (token > Math.max(bound, grants.defaultFloor()) && (known == null || token > known.token())) {
                 return false;
             }
             reservations.update(part, token, ballot.requester(), ballot.lock(), true, nowNs);
@@ -251,122 +272,9 @@ public final class Voter {
 
     private boolean tryMakeRoom(final Ballot ballot, final long nowNs) {
         final Set<DutyPart> parts = ballot.tokens().keySet();
-        if (!hasRoomFor(parts)) {
-            forget(nowNs, 0);
-        }
-        return hasRoomFor(parts)
+        return grants.tryMakeRoomFor(parts, nowNs)
                 && (!ballot.lock().changesReservation()
                         || parts.stream().allMatch(part -> reservations.tryMakeRoomFor(part, nowNs)));
-    }
-
-    private boolean hasRoomFor(final Set<DutyPart> parts) {
-        return grants.size()
-                        + parts.stream()
-                                .filter(part -> !grants.containsKey(part))
-                                .count()
-                <= MAX_GRANTS;
-    }
-
-    private Grant grantOf(final DutyPart part, final long nowNs) {
-        final Grant known = grants.get(part);
-        return known == null ? Grant.none(forgottenToken, nowNs) : known;
-    }
-
-    private Reply renewAll(final Ballot ballot, final long nowNs) {
-        if (ballot.count() <= 0) {
-            return Reply.of(Verdict.YES, 0);
-        }
-        final List<Map.Entry<DutyPart, Grant>> owned = new ArrayList<>();
-        long digest = 0;
-        for (final Map.Entry<DutyPart, Grant> entry : grants.entrySet()) {
-            final Grant grant = entry.getValue();
-            if (grant.owner() == ballot.requester() && grant.isLive(nowNs)) {
-                owned.add(entry);
-                digest += Ballot.digest(entry.getKey(), grant.token());
-            }
-        }
-        if (owned.size() != ballot.count() || Ballot.truncate(digest) != ballot.digest()) {
-            return Reply.of(Verdict.MISMATCH, 0);
-        }
-        for (final Map.Entry<DutyPart, Grant> entry : owned) {
-            final Grant grant = entry.getValue();
-            entry.setValue(grant.renew(grant.owner(), grant.token(), nowNs, times.grantNs()));
-        }
-        return Reply.of(Verdict.YES, 0);
-    }
-
-    private Reply grantEach(final Ballot ballot, final long nowNs) {
-        final Map<DutyPart, Refusal> refused = new TreeMap<>();
-        long highestToken = 0;
-        for (final Map.Entry<DutyPart, Long> entry : ballot.tokens().entrySet()) {
-            final DutyPart part = entry.getKey();
-            final Refusal refusal = ballot.kind() == Kind.ACQUIRE
-                    ? acquire(ballot, part, entry.getValue(), nowNs)
-                    : renew(ballot, part, entry.getValue(), nowNs);
-            if (refusal != null) {
-                refused.put(part, refusal);
-                highestToken = Math.max(highestToken, grantOf(part, nowNs).highestToken());
-            }
-        }
-        return new Reply(Verdict.YES, 0, highestToken, refused, 0);
-    }
-
-    /** Returns null if the lease is granted. */
-    private @Nullable Refusal acquire(final Ballot ballot, final DutyPart part, final long token, final long nowNs) {
-        Grant grant = grantOf(part, nowNs);
-        Refusal refusal = null;
-        final long ticket = Math.min(ballot.lock().ticket(), token);
-        if (!grant.isLiveFor(ballot.requester(), token, nowNs)) {
-            final Reservation reservation = reservations.get(part);
-            final long predecessor = waiters.predecessor(part, ballot.requester(), ticket, nowNs);
-            grant = reservation == null ? grant : grant.requiringTokenAbove(reservation.token());
-            if (reservation != null && reservation.isActive(reservations.clockMs(nowNs))) {
-                refusal = refusalBy(reservation, nowNs);
-            } else if (predecessor != 0 && (!grant.isLive(nowNs) || grant.owner() == ballot.requester())) {
-                // The owner's next request can overtake its release, and must not overtake the queue.
-                refusal = new Refusal(RETRY_MS, predecessor, false);
-            }
-        }
-        final Grant next = refusal == null ? grant.acquire(ballot.requester(), token, nowNs, times.grantNs()) : null;
-        if (next != null) {
-            grants.put(part, next);
-            waiters.remove(part, ballot.requester());
-            return null;
-        }
-        grants.put(part, grant.requiringTokenAbove(ticket));
-        if (ticket > 0) {
-            waiters.enqueue(part, ballot.requester(), ticket, nowNs);
-        }
-        return refusal == null ? refusalBy(grant, nowNs) : refusal;
-    }
-
-    /** Returns null if the lease is renewed. */
-    private @Nullable Refusal renew(final Ballot ballot, final DutyPart part, final long token, final long nowNs) {
-        final Reservation reservation = reservations.get(part);
-        if (reservation != null && reservation.token() > token) {
-            // A majority has granted the lock to a successor.
-            return refusalBy(reservation, nowNs);
-        }
-        final Grant grant = grantOf(part, nowNs);
-        final Grant next = grant.renew(ballot.requester(), token, nowNs, times.grantNs());
-        if (next == null) {
-            return refusalBy(grant, nowNs);
-        }
-        grants.put(part, next);
-        if (ballot.lock().changesReservation()) {
-            reservations.update(part, token, ballot.requester(), ballot.lock(), false, nowNs);
-        }
-        return null;
-    }
-
-    private static Refusal refusalBy(final Grant grant, final long nowNs) {
-        final long remainingNs = grant.remainingNs(nowNs);
-        return new Refusal((remainingNs + NS_PER_MS - 1) / NS_PER_MS, remainingNs > 0 ? grant.owner() : 0, false);
-    }
-
-    private Refusal refusalBy(final Reservation reservation, final long nowNs) {
-        final long remainingMs = reservation.blockedUntilMs() - reservations.clockMs(nowNs);
-        return new Refusal(Math.max(1, remainingMs), reservation.owner(), true);
     }
 
     // Housekeeping
@@ -377,13 +285,10 @@ public final class Voter {
      * @return whether the record has changed; if so, the caller writes the result of {@link #addTo} and then calls {@link #onWritten}
      */
     public boolean maintain(final long nowNs, final long epochMs) {
-        forget(nowNs, FORGET_NS);
+        grants.purge(nowNs, FORGET_NS);
         reservations.purge(nowNs);
-        waiters.purge(nowNs);
-        long highest = Math.max(forgottenToken, epochMs);
-        for (final Grant grant : grants.values()) {
-            highest = Math.max(highest, grant.highestToken());
-        }
+        tokens.observe(grants.highestFloor(), nowNs);
+        final long highest = tokens.current(nowNs, epochMs);
         // Not during the start: voters that start together would keep outbidding each other's bounds.
         if (startupWaitNs(nowNs) == 0 && nextBound - highest < BOUND_LEAD / 2) {
             nextBound = highest + BOUND_LEAD;
@@ -396,14 +301,6 @@ public final class Voter {
         return isDue;
     }
 
-    private void forget(final long nowNs, final long idleNs) {
-        grants.values().removeIf(grant -> {
-            final boolean isIdle = !grant.isLive(nowNs) && (idleNs == 0 || nowNs - grant.untilNs() > idleNs);
-            forgottenToken = isIdle ? Math.max(forgottenToken, grant.highestToken()) : forgottenToken;
-            return isIdle;
-        });
-    }
-
     /** Returns the member's record with the voter's fields filled in. */
     public DutyRecord addTo(final DutyRecord record, final long nowNs) {
         final Map<DutyPart, DutyRecord.Rest> holds = hasRevision0Peer ? reservations.namedHolds(nowNs) : Map.of();
@@ -413,7 +310,7 @@ public final class Voter {
                 record.away(),
                 record.held(),
                 holds,
-                Math.max(forgottenToken, nextBound),
+                Math.max(grants.defaultFloor(), nextBound),
                 Math.max(formerTimeMs(nowNs), times.grantMs()),
                 DutyRecord.REVISION);
     }

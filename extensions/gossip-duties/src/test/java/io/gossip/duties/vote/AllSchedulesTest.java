@@ -43,7 +43,7 @@ class AllSchedulesTest {
         final int from =
                 schedule.isEmpty() ? 0 : schedule.get(schedule.size() - 1).step();
         for (int step = from; step < ScheduleModel.STEPS; step++) {
-            for (final Event event : Event.values()) {
+            for (final Event event : eventsOf(subject)) {
                 final List<Injection> longer = new ArrayList<>(schedule);
                 longer.add(new Injection(step, event));
                 explore(subject, longer);
@@ -51,18 +51,33 @@ class AllSchedulesTest {
         }
     }
 
+    /** Leaves out the events that test nothing further for a subject. */
+    private static Set<Event> eventsOf(final Subject subject) {
+        return EnumSet.complementOf(
+                switch (subject) {
+                    case SHARD -> EnumSet.of(Event.RESTART_ALL_VOTERS, Event.FORCE_RELEASE, Event.LOSE_NOTIFICATIONS);
+                    case LOCK -> EnumSet.of(Event.RESTART_ALL_VOTERS, Event.FORCE_RELEASE);
+                    case RESERVED_LOCK -> EnumSet.of(Event.LOSE_NOTIFICATIONS);
+                });
+    }
+
     private static void check(final Subject subject, final List<Injection> schedule) {
         final ScheduleModel run = new ScheduleModel(subject, schedule);
         final Set<Event> events = EnumSet.noneOf(Event.class);
         schedule.forEach(injection -> events.add(injection.event()));
-        final boolean mayLoseLease = events.contains(Event.PAUSE)
-                || events.contains(Event.ISOLATE)
-                || events.contains(Event.CLOSE)
+        final boolean isAbsent =
+                events.contains(Event.PAUSE) || events.contains(Event.ISOLATE) || events.contains(Event.CLOSE);
+        final boolean mayLoseReservation =
+                events.contains(Event.FORCE_RELEASE) || (isAbsent && events.contains(Event.RESTART_ALL_VOTERS));
+        final boolean mayLoseLease = isAbsent
+                || mayLoseReservation
+                || events.contains(Event.RESTART_ALL_VOTERS)
                 || events.containsAll(Set.of(Event.CUT_LINK, Event.RESTART_VOTER));
         final boolean isReserved = subject == Subject.RESERVED_LOCK;
 
         assertFalse(run.hasTwoValidLeases(), message("two valid leases", schedule));
-        if (isReserved || !mayLoseLease) {
+        assertFalse(isReserved && run.hasRevived(), message("a lost lock was held again", schedule));
+        if (isReserved ? !mayLoseReservation : !mayLoseLease) {
             assertFalse(run.hasOverlap(), message("both were working", schedule));
         }
         // A closed member sends nothing, so its reservation runs to the end.

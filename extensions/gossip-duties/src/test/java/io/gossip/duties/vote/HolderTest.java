@@ -48,6 +48,11 @@ class HolderTest implements Holder.Effects {
     }
 
     @Override
+    public void poll(final long requester, final long number, final int voter) {
+        throw new AssertionError("shards do not wait in queues");
+    }
+
+    @Override
     public void begin(final ShardLease shard) {
         begun.put(shard.part(), shard);
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * One run of two {@link Holder}s and three {@link Voter}s, without threads or a network. The first member requests a lease and works on it
@@ -59,6 +60,12 @@ final class ScheduleModel {
         CUT_LINK,
         /** The first voter restarts without a disk. */
         RESTART_VOTER,
+        /** All voters restart without disks. */
+        RESTART_ALL_VOTERS,
+        /** An operator releases the first member's reservation by force. */
+        FORCE_RELEASE,
+        /** Notifications are lost from now on. */
+        LOSE_NOTIFICATIONS,
         /** Pause and network faults end. */
         HEAL
     }
@@ -76,11 +83,15 @@ final class ScheduleModel {
     private final Member second = new Member("second", 2);
     private final List<Message> inFlight = new ArrayList<>();
     private final List<Message> lost = new ArrayList<>();
+    /** Notifications and replies to polls on their way to the second member. */
+    private final List<Runnable> hints = new ArrayList<>();
+
     private final Set<Event> past = EnumSet.noneOf(Event.class);
     private final Set<Event> faults = EnumSet.noneOf(Event.class);
     private long nowNs;
     private boolean hasTwoValidLeases;
     private boolean hasOverlap;
+    private boolean hasRevived;
 
     ScheduleModel(final Subject subject, final List<Injection> schedule) {
         this.subject = subject;
@@ -105,6 +116,14 @@ final class ScheduleModel {
                 passSecond();
             }
         }
+        if (subject == Subject.RESERVED_LOCK && first.isWorking && second.isWorking) {
+            // The name is free again when the former holder returns.
+            second.holder.locks().release(second.lock, nowNs);
+            passSecond();
+            apply(Event.HEAL);
+            passSecond();
+            passSecond();
+        }
         apply(Event.HEAL);
         apply(Event.FINISH);
         for (int i = 0; i < RECOVERY_SECONDS && !second.isWorking; i++) {
@@ -114,6 +133,11 @@ final class ScheduleModel {
 
     boolean hasTwoValidLeases() {
         return hasTwoValidLeases;
+    }
+
+    /** Returns whether the first member's lease was valid again after the second member had held it. */
+    boolean hasRevived() {
+        return hasRevived;
     }
 
     /** Returns whether both members were working at the same time. */
@@ -151,9 +175,34 @@ final class ScheduleModel {
             case PAUSE, ISOLATE, CUT_LINK -> faults.add(event);
             case HEAL -> faults.clear();
             case RESTART_VOTER -> startVoter(0);
+            case RESTART_ALL_VOTERS -> IntStream.range(0, voters.length).forEach(this::startVoter);
+            case FORCE_RELEASE -> forceRelease();
+            case LOSE_NOTIFICATIONS -> past.add(event);
             case LEAVE, CLOSE, CANCEL, CHANGE, FINISH -> first.calls.add(event);
         }
         first.run();
+    }
+
+    /** Reaches a bare majority. */
+    private void forceRelease() {
+        if (first.lock != null && first.isWorking) {
+            final Ballot release =
+                    Ballot.forcedRelease(NAME, first.lock.token(), TimeUnit.NANOSECONDS.toMillis(HOUR_NS));
+            answer(0, release);
+            answer(1, release);
+        }
+    }
+
+    /** Only the second member waits, so it receives all notifications. */
+    private Reply answer(final int voter, final Ballot ballot) {
+        final Reply reply = voters[voter].answer(ballot, nowNs);
+        if (!past.contains(Event.LOSE_NOTIFICATIONS)) {
+            voters[voter]
+                    .notificationsAfter(ballot, nowNs)
+                    .values()
+                    .forEach(status -> hints.add(() -> second.holder.locks().onQueueStatus(status, nowNs, EPOCH_MS)));
+        }
+        return reply;
     }
 
     private void passSecond() {
@@ -167,7 +216,7 @@ final class ScheduleModel {
         }
         first.run();
         second.run();
-        while (inFlight.stream().anyMatch(this::canMove)) {
+        while (!hints.isEmpty() || inFlight.stream().anyMatch(this::canMove)) {
             hop();
         }
         check();
@@ -178,6 +227,8 @@ final class ScheduleModel {
     }
 
     private void hop() {
+        hints.forEach(Runnable::run);
+        hints.clear();
         final List<Message> moving = inFlight.stream().filter(this::canMove).toList();
         inFlight.removeIf(this::canMove);
         for (final Message message : moving) {
@@ -185,7 +236,7 @@ final class ScheduleModel {
                     && (faults.contains(Event.ISOLATE) || (faults.contains(Event.CUT_LINK) && message.voter == 2))) {
                 lost.add(message);
             } else if (message.reply == null) {
-                final Reply reply = voters[message.voter].answer(message.ballot, nowNs);
+                final Reply reply = answer(message.voter, message.ballot);
                 inFlight.add(new Message(message.member, message.ballot, message.round, message.voter, reply));
             } else {
                 message.member.holder.onReply(
@@ -200,6 +251,7 @@ final class ScheduleModel {
     private void check() {
         hasTwoValidLeases |= first.isValid() && second.isValid();
         hasOverlap |= first.isWorking && second.isWorking;
+        hasRevived |= first.isValid() && second.isWorking && first.isWorking;
     }
 
     /** A member with its application. */
@@ -240,7 +292,8 @@ final class ScheduleModel {
             } else {
                 final LockLease.Request request =
                         new LockLease.Request(HOUR_NS, 0, waitNs, subject == Subject.RESERVED_LOCK);
-                lock = holder.locks().acquire(NAME, request, this, nowNs, EPOCH_MS);
+                lock = holder.locks().acquire(NAME, request, this, nowNs);
+                holder.run(nowNs, EPOCH_MS);
             }
         }
 
@@ -304,6 +357,12 @@ final class ScheduleModel {
                     inFlight.add(new Message(this, ballot, round, i, null));
                 }
             }
+        }
+
+        @Override
+        public void poll(final long requester, final long number, final int voter) {
+            final QueueStatus status = voters[voter].poll(requester, nowNs);
+            hints.add(() -> holder.onPollReply(number, status, nowNs, EPOCH_MS));
         }
 
         @Override

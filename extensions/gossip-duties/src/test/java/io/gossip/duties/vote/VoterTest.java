@@ -72,6 +72,15 @@ class VoterTest {
         assertTrue(confirms(ASKER, TERM + 6));
     }
 
+    @Test
+    void shouldRefuseARequestThatItsReleaseHasOvertakenWithoutRaisingTheFloorForOthers() {
+        grow();
+        voter.onWritten(look());
+        ask(Kind.RELEASE, ASKER, TERM + 9, VOTERS);
+        assertFalse(confirms(ASKER, TERM + 9));
+        assertTrue(confirms(OTHER, TERM));
+    }
+
     /** The holder must repeat the release, or the voter would later copy the reservation from a peer. */
     @Test
     void shouldNotAcknowledgeTheEndOfAReservationBeforeItCanRecordIt() {

@@ -1,0 +1,60 @@
+package io.gossip.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.Gossiper;
+import io.gossip.duties.Duties;
+import io.gossip.it.process.JavaInstallation;
+import io.gossip.it.process.UserClassPath;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A JVM shuts down while a job holds a reserved lock. */
+@Tag("long")
+class UnlockAtShutdownIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldFreeTheNameOfAJobThatFinishesAndNotDelayTheExitForOneThatDoesNot() throws Exception {
+        try (Gossiper voter =
+                        Gossiper.node("v").transport("udp").bind("127.0.0.1:0").build();
+                Duties duties = Duties.of(voter, "v")) {
+            voter.start();
+            final String finished = run(voter, true);
+            assertTrue(duties.reservation("job").isEmpty(), finished);
+            final String unfinished = run(voter, false);
+            assertTrue(duties.reservation("job").isPresent(), unfinished);
+            assertTrue(finished.contains("shutdown waits for lock, node=w name='job'"), finished);
+        }
+    }
+
+    /** Returns the output of the process. */
+    private String run(final Gossiper voter, final boolean finishesJob) throws IOException, InterruptedException {
+        final List<String> command =
+                new ArrayList<>(List.of(JavaInstallation.current().launcher()));
+        command.addAll(JavaInstallation.SHORT_LIVED);
+        command.addAll(List.of("-cp", UserClassPath.duties(), ShutdownJobProcess.class.getName()));
+        command.addAll(List.of(String.valueOf(voter.address().port()), String.valueOf(finishesJob)));
+        final Path output = folder.resolve("output");
+        final Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertTrue(process.waitFor(2, TimeUnit.MINUTES));
+            assertEquals(0, process.exitValue(), Files.readString(output));
+            return Files.readString(output);
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}

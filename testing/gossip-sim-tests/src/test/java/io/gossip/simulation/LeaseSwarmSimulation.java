@@ -1,0 +1,24 @@
+package io.gossip.simulation;
+
+import io.gossip.sim.swarm.Swarm;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the {@link LeaseWorkload} under the swarm test's random settings, links and faults. */
+@Tag("long")
+class LeaseSwarmSimulation {
+    static long[] seeds() {
+        return Seeds.few(4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldGrantFreeLocksAndNeverHaveTwoHolders(final long seed) {
+        Swarm.withoutWrites()
+                .with(LeaseWorkload::new)
+                .replayedBy("./mvnw -pl testing/gossip-sim-tests -am test -Dsurefire.failIfNoSpecifiedTests=false"
+                        + " -Dtest=LeaseSwarmSimulation -Dlong -Dseeds=1 -Dseeds.first=")
+                .run(seed);
+    }
+}
