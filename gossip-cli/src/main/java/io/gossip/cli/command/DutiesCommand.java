@@ -1,10 +1,12 @@
 package io.gossip.cli.command;
 
+import io.gossip.InvalidValueException;
 import io.gossip.NodeId;
 import io.gossip.cli.query.ValueRow;
 import io.gossip.cli.report.DurationText;
 import io.gossip.cli.report.Table;
 import io.gossip.core.monitoring.export.Json;
+import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.record.DutyRecord;
 import io.gossip.duties.record.DutyTable;
 import io.gossip.duties.record.DutyTable.Row;
@@ -17,6 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 
 /** Prints who has which duty, from what members say of themselves; an agent of any release can be asked. */
 @Command(
@@ -26,8 +30,41 @@ final class DutiesCommand implements Callable<Integer> {
     @Mixin
     private AgentChoice choice;
 
+    @Option(
+            names = "--reservation",
+            paramLabel = "NAME",
+            description =
+                    "Show the reservation of this lock instead. Include the application's prefix, as in shop/nightly.")
+    private String inspected;
+
+    @Option(
+            names = "--force-release",
+            paramLabel = "NAME",
+            description = "End the reservation of this lock. A job that is still running is not stopped.")
+    private String released;
+
     @Override
     public Integer call() {
+        if (inspected != null && released != null) {
+            throw new ParameterException(choice.command(), "give either --reservation or --force-release");
+        }
+        if (inspected == null && released == null) {
+            printHolders();
+        } else {
+            new ReservationRequest(choice, lockName(released == null ? inspected : released), released != null).run();
+        }
+        return 0;
+    }
+
+    private DutyPart lockName(final String name) {
+        try {
+            return new DutyPart(name, 0);
+        } catch (final InvalidValueException e) {
+            throw new ParameterException(choice.command(), e.getMessage(), e);
+        }
+    }
+
+    private void printHolders() {
         final Map<NodeId, DutyRecord> up = new TreeMap<>();
         for (final ValueRow row : choice.agent().get(DutyRecord.KEY.name())) {
             if (row.status().countsAsUp()) {
@@ -42,7 +79,6 @@ final class DutiesCommand implements Callable<Integer> {
                                         .map(DutiesCommand::json)
                                         .toList()),
                 () -> text(DutyTable.shares(up), Instant.now()));
-        return 0;
     }
 
     private static Json json(final Row row) {

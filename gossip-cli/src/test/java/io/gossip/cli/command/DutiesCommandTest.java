@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,16 +58,19 @@ class DutiesCommandTest {
         return RunningAgent.open(settings, directory(), new NoticePrinter(to, true, Clock.systemUTC()));
     }
 
-    private String duties() {
+    private String duties(final String... options) {
         final StringWriter out = new StringWriter();
         final CommandLine command = RootCommand.commandLine(Map.of("XDG_RUNTIME_DIR", folder.toString()));
         command.setOut(new PrintWriter(out));
-        assertEquals(0, command.execute("duties"));
+        assertEquals(
+                0,
+                command.execute(
+                        Stream.concat(Stream.of("duties"), Stream.of(options)).toArray(String[]::new)));
         return out.toString();
     }
 
     @Test
-    void shouldTellWhoHasADutyThatAnAgentHasConfirmed() throws InterruptedException {
+    void shouldListHoldersAndReleaseAReservation() throws InterruptedException {
         try (RunningAgent agent = agent("voter");
                 Gossiper worker = Gossiper.builder()
                         .nodeId("worker")
@@ -101,6 +105,24 @@ class DutiesCommandTest {
                 told = duties();
             }
             assertTrue(told.matches("DUTY +PARTS +HOLDER +FOR\nreport +- +worker +[0-9]+ s\n"), told);
+
+            final Duration hour = Duration.ofHours(1);
+            duties.application("shop")
+                    .lock("job", hour)
+                    .atLeast(hour)
+                    .tryAcquire(hour)
+                    .lock()
+                    .orElseThrow()
+                    .unlock();
+            assertTrue(duties("--reservation", "shop/job").startsWith("shop/job is reserved for another "));
+            assertTrue(duties("--reservation", "shop/job", "--json").contains("\"reserved\":true"));
+            assertTrue(duties("--force-release", "shop/job").startsWith("shop/job has been released"));
+            assertEquals("shop/job is not reserved\n", duties("--force-release", "shop/job"));
+            duties.lock("shop/job", hour)
+                    .tryAcquire(Duration.ofSeconds(30))
+                    .lock()
+                    .orElseThrow()
+                    .close();
         }
     }
 
