@@ -10,17 +10,20 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /** Provides {@link Duties} and a ShedLock provider if the application has gossip-duties and exactly one node. */
-@AutoConfiguration(after = GossipAutoConfiguration.class)
+@AutoConfiguration(after = GossipAutoConfiguration.class, before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnProperty(prefix = "gossip", name = "enabled", matchIfMissing = true)
 @ConditionalOnClass(name = "io.gossip.duties.Duties")
 @ConditionalOnSingleCandidate(Gossiper.class)
@@ -45,6 +48,13 @@ public class DutyAutoConfiguration {
     @Bean
     DutyLifecycle gossipDutyLifecycle(final ConfigurableApplicationContext context) {
         return new DutyLifecycle(context);
+    }
+
+    /** Takes the place and the name of Spring Boot's own bean. */
+    @Bean
+    @ConditionalOnMissingBean(ApplicationAvailability.class)
+    ApplicationAvailabilityBean applicationAvailability(final DutyLifecycle duties) {
+        return new VoterAvailability(duties::isVoterStarting);
     }
 
     /** Creates the lazy bean if voters are configured, because this node must vote even if the application uses no lease. */

@@ -52,6 +52,10 @@ final class DutyLifecycle implements SmartLifecycle, ApplicationListener<Context
         }
     }
 
+    boolean isVoterStarting() {
+        return isRunning && existing(Duties.class).stream().anyMatch(Duties::isVoterStarting);
+    }
+
     /** Returns the beans of a type without creating lazy ones. */
     private <T> List<T> existing(final Class<T> type) {
         return Stream.of(context.getBeanNamesForType(type, false, false))

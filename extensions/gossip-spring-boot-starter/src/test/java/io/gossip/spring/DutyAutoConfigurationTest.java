@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -97,7 +99,21 @@ class DutyAutoConfigurationTest {
                             .isPresent(),
                     PATIENCE));
             lock.get().unlock();
+            assertTrue(node.await(store -> readiness(context) == ReadinessState.ACCEPTING_TRAFFIC, PATIENCE));
         }
+    }
+
+    @Test
+    void shouldRefuseTrafficWhileItsVoterIsStarting() {
+        try (ConfigurableApplicationContext context =
+                run(Plain.class, "gossip.expected-members=1", "gossip.voters=shop-1", "gossip.duty-time=10m")) {
+            assertEquals(ReadinessState.REFUSING_TRAFFIC, readiness(context));
+        }
+    }
+
+    /** Returns the state that the default readiness probe reports. */
+    private static ReadinessState readiness(final ConfigurableApplicationContext context) {
+        return context.getBean(ApplicationAvailability.class).getReadinessState();
     }
 
     @Test
