@@ -50,6 +50,9 @@ spec:
               value: /etc/gossip/keys
             - name: GOSSIP_REQUIRE_KEYS
               value: "true"
+            # Lets voters keep their fencing tokens and reservations when several restart together.
+            - name: GOSSIP_DURABLE_DIRECTORY
+              value: /var/lib/gossip/node
             # For the probes. Needs the module gossip-http.
             - name: GOSSIP_HTTP
               value: 0.0.0.0:8080
@@ -72,6 +75,8 @@ spec:
             - name: gossip-keys
               mountPath: /etc/gossip
               readOnly: true
+            - name: gossip-data
+              mountPath: /var/lib/gossip
       # Makes the key file readable for the group of the process, but not for other users.
       securityContext:
         fsGroup: 1000
@@ -80,6 +85,14 @@ spec:
           secret:
             secretName: gossip-keys
             defaultMode: 0440
+  volumeClaimTemplates:
+    - metadata:
+        name: gossip-data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 1Gi
 ---
 # For clients: it lists the pods that are ready, while the one above lists all.
 apiVersion: v1

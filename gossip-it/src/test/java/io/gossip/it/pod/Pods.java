@@ -232,8 +232,12 @@ public final class Pods implements AutoCloseable {
             builder.environment().putAll(PodEnvironment.of(name));
             environment.forEach(
                     (variable, value) -> builder.environment().put(variable, value.replace(POD_IP, address)));
-            // Stands in for the secret that the manifest mounts.
+            // Stands in for the secret and the volume that the manifest mounts.
             builder.environment().replace("GOSSIP_KEYS", keyFile().toString());
+            builder.environment()
+                    .replace(
+                            "GOSSIP_DURABLE_DIRECTORY",
+                            folder.resolve("volume-" + name).toString());
             return builder.start();
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
