@@ -112,11 +112,11 @@ public final class Duties implements AutoCloseable {
             final Set<NodeId> voters) {
         if (voters.isEmpty()) {
             throw new InvalidValueException(
-                    "no voters are configured: name three members here, by voters(…) or by GOSSIP_VOTERS, voters=[]");
+                    "no voters are configured: pass three node ids, or set voters(…) or GOSSIP_VOTERS, voters=[]");
         }
         Arguments.inRange(voters.size(), 1, MAX_VOTERS, "voters");
         if (node.isOnlooker() && voters.contains(node.store().nodeId())) {
-            throw new InvalidValueException("an onlooker confirms no duties: name members as voters, nodeId="
+            throw new InvalidValueException("an onlooker cannot be a voter: choose regular members as voters, nodeId="
                     + node.store().nodeId() + " voters=" + voters);
         }
         final DutyAgent agent = new DutyAgent(node, List.copyOf(voters), dutyTime);
@@ -133,7 +133,7 @@ public final class Duties implements AutoCloseable {
      */
     public Duties application(final String name) {
         if (Arguments.notNull(name, "application").isEmpty() || name.indexOf('/') >= 0) {
-            throw new InvalidValueException("must not be empty or have a slash, application='" + name + "'");
+            throw new InvalidValueException("must not be empty or contain a slash, application='" + name + "'");
         }
         return new Duties(context, thread, new DutyPart(name, 0).duty() + '/');
     }

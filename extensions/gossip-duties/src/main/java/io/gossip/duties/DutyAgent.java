@@ -105,12 +105,13 @@ final class DutyAgent {
                 if (voter.isPresent()) {
                     voter.get().answer(asked, publisher);
                 } else {
-                    asked.refuse("not a voter according to its own list, voters=" + voters);
+                    asked.refuse("this member is not in its own list of voters, voters=" + voters);
                 }
             }));
         } catch (final LifecycleException e) {
             throw new LifecycleException(
-                    "this node is closed or has duties already: use one Duties for all, nodeId=" + store.nodeId());
+                    "this node is closed or already has a Duties instance: share that instance, nodeId="
+                            + store.nodeId());
         }
         subscriptions.add(node.messenger().answer(QueueStatus.NOTIFY, asked -> {
             client.onNotification(asked.value());

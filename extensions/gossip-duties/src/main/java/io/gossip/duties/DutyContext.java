@@ -19,9 +19,8 @@ record DutyContext(ModuleNode node, DutyAgent agent, Waiter waiter, Duration lea
     /** Refuses observers, whose leases other members could not see. */
     void requireMember() {
         if (node.isOnlooker()) {
-            throw new LifecycleException(
-                    "an onlooker sees who has which duty, and takes none: let a member do it, nodeId="
-                            + node.store().nodeId());
+            throw new LifecycleException("an onlooker cannot hold leases: use a regular member, nodeId="
+                    + node.store().nodeId());
         }
     }
 

@@ -100,11 +100,11 @@ final class DutyProblems {
         silent.put(
                 voter,
                 switch (reason) {
-                    case NO_ANSWERER -> "has no duties";
-                    case REFUSED -> "has another list of voters";
-                    case OLDER_RELEASE -> "is of an older release";
-                    case FAILED, LEFT, NEW_LIFE -> "is not there";
-                    default -> "is silent";
+                    case NO_ANSWERER -> "does not run gossip-duties";
+                    case REFUSED -> "has a different list of voters";
+                    case OLDER_RELEASE -> "runs an older release";
+                    case FAILED, LEFT, NEW_LIFE -> "is down or unknown";
+                    default -> "does not reply";
                 });
     }
 
@@ -185,16 +185,16 @@ final class DutyProblems {
         if (!otherList.isEmpty()) {
             problems.add(new Problem(
                     VOTERS_DIFFER,
-                    "the list of voters here, " + voters + ", differs by more than one name from that of "
+                    "this member's list of voters, " + voters + ", differs by more than one name from that of "
                             + names(otherList),
-                    "name the same voters everywhere; to change them, add or remove one at a time"));
+                    "configure the same voters everywhere; to change them, add or remove one at a time"));
         }
         final List<NodeId> otherTime = votersWith(Verdict.OTHER_TIME);
         if (!otherTime.isEmpty()) {
             problems.add(new Problem(
                     DUTY_TIMES_DIFFER,
-                    "the duty time here is longer than that of " + names(otherTime),
-                    "set the same duty time everywhere; to raise it begin with the voters, to lower it end with them"));
+                    "this member's duty time is longer than that of " + names(otherTime),
+                    "set the same duty time everywhere; restart the voters first to raise it, and last to lower it"));
         }
         if (formerTimeMs > 0) {
             problems.add(new Problem(
@@ -235,7 +235,7 @@ final class DutyProblems {
         failures.forEach((part, failure) -> problems.add(new Problem(
                 DUTY_FAILS,
                 "duty " + part + " failed, cause=" + failure.cause,
-                "correct that code; another member takes this shard in the meantime")));
+                "fix the callback; another member takes this shard in the meantime")));
         callsSinceNs.forEach((part, sinceNs) -> {
             if (nowNs - sinceNs > leaseNs) {
                 problems.add(new Problem(

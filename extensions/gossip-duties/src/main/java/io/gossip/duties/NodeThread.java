@@ -98,7 +98,7 @@ final class NodeThread implements ModuleNode, AutoCloseable {
         try {
             final Object unused = protocol.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (final RejectedExecutionException e) {
-            throw new LifecycleException("these duties are closed, nodeId=" + node.nodeId());
+            throw new LifecycleException("this Duties instance is closed, nodeId=" + node.nodeId());
         }
     }
 

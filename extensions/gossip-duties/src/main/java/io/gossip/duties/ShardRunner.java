@@ -79,7 +79,7 @@ final class ShardRunner {
             final Offer previous = accepted.get(name);
             if (previous != null && (previous.election != null || offer.election != null)) {
                 throw new LifecycleException(
-                        "this member already takes part under that name: close the election or withdraw the duty first, name='"
+                        "this member already has an election or a duty of that name: close the election or withdraw the duty first, name='"
                                 + name + "'");
             }
             requireRoom(name, offer.shards);
@@ -103,10 +103,11 @@ final class ShardRunner {
                 length += other.getKey().getBytes(StandardCharsets.UTF_8).length;
             }
         }
-        Arguments.inRange(totalShards, 1, DutyPart.MAX_PARTS, "parts of all duties together");
+        Arguments.inRange(totalShards, 1, DutyPart.MAX_PARTS, "total parts of all duties");
         if (length > MAX_NAMES_LENGTH) {
-            throw new InvalidValueException("names of all duties of a member have at most " + MAX_NAMES_LENGTH
-                    + " bytes together: shorten them, or offer a duty of several parts, duty='" + name + "' duties="
+            throw new InvalidValueException("the names of this member's duties exceed " + MAX_NAMES_LENGTH
+                    + " bytes in total: shorten them, or offer one duty with several shards, duty='" + name
+                    + "' duties="
                     + accepted.size() + " length=" + length);
         }
     }

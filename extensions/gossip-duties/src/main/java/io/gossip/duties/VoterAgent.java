@@ -88,7 +88,7 @@ final class VoterAgent {
     void answer(final Asked<String, String> asked, final RecordPublisher publisher) {
         final Optional<Ballot> ballot = Ballot.read(asked.value());
         if (ballot.isEmpty()) {
-            asked.refuse("the request is of an unknown protocol revision");
+            asked.refuse("the request is malformed or uses an unknown protocol revision");
             return;
         }
         if (raiseBound(ballot.get())) {

@@ -25,7 +25,7 @@ interface Waiter {
     /** For a module that is driven by its caller, where waiting would stop time. */
     Waiter UNSUPPORTED = (future, timeout) -> {
         throw new LifecycleException(
-                "these duties run on the caller's clock and cannot wait: use takeLater or another asynchronous method");
+                "this Duties instance is driven by its caller and cannot block: use takeLater or another asynchronous method");
     };
 
     /** Returns a waiter that lets the virtual time of the node's cluster pass. */

@@ -39,7 +39,7 @@ public class DutyAutoConfiguration {
         } catch (final InvalidValueException e) {
             duties.close();
             throw new InvalidValueException(
-                    "duties cannot have the name of the application: change spring.application.name, or declare a bean"
+                    "the application name is not a valid prefix for leases: change spring.application.name, or declare a bean"
                             + " Duties.of(node).application(\"another name\"); " + e.getMessage(),
                     e);
         }

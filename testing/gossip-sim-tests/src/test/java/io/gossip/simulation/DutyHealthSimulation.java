@@ -96,7 +96,7 @@ class DutyHealthSimulation {
         assertEquals(Optional.empty(), duties.holder("report"));
         assertTrue(codes("n3").contains("voters-not-reached"), codes("n3")::toString);
         final String fact = cluster.node("n3").reportedProblems().get(0).fact();
-        assertTrue(fact.contains("n2 has no duties") && fact.contains("n1 is not there"), fact);
+        assertTrue(fact.contains("n2 does not run gossip-duties") && fact.contains("n1 is down"), fact);
     }
 
     @Test

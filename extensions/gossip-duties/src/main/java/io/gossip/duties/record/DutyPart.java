@@ -31,7 +31,7 @@ public record DutyPart(String duty, int number) implements Comparable<DutyPart> 
         }
         if (hasUnpairedSurrogate(duty)) {
             throw new InvalidValueException(
-                    "has half of a surrogate pair and cannot be sent as UTF-8: do not cut a name inside a"
+                    "the name contains an unpaired surrogate and cannot be sent as UTF-8: do not cut a name inside a"
                             + " character, duty='" + PlainText.of(duty) + "'");
         }
         Arguments.inRange(number, 0, MAX_PARTS - 1, "part");

@@ -123,7 +123,7 @@ public final class PartLines {
     }
 
     private static InvalidValueException malformed(final String line) {
-        return new InvalidValueException(
-                "no parts of a duty, line='" + PlainText.of(line.substring(0, Math.min(64, line.length()))) + "'");
+        return new InvalidValueException("malformed list of shards, line='"
+                + PlainText.of(line.substring(0, Math.min(64, line.length()))) + "'");
     }
 }
