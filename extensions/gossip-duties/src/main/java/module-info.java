@@ -1,8 +1,8 @@
-/** Duties that one member has at a time, and locks, without a server. */
+/** Leader election, locks and sharding without a coordination server. */
 @SuppressWarnings("module") // the command is compiled later
 module io.gossip.duties {
     requires transitive io.gossip.api;
-    // Where the application has it.
+    // Optional: only applications that use ShedLock need it.
     requires static net.javacrumbs.shedlock.core;
     requires static org.jspecify;
 

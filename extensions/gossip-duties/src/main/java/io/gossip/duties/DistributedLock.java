@@ -89,7 +89,7 @@ public final class DistributedLock {
     LockAttempt tryAcquire(final Duration timeout, final @Nullable Thread taker) throws InterruptedException {
         final CompletableFuture<LockAttempt> attempt = acquireAsync(timeout, taker, result -> result);
         try {
-            context.waiter().awaitDone(attempt, timeout.plus(context.operationTimeout()));
+            context.waitStrategy().awaitDone(attempt, timeout.plus(context.operationTimeout()));
         } catch (final InterruptedException | RuntimeException e) {
             if (!attempt.cancel(false)) {
                 attempt.join().lock().ifPresent(FencedLock::close);

@@ -37,11 +37,11 @@ public final class Duties implements AutoCloseable {
     private final DutyContext context;
     private final DutyAgent agent;
     /** Empty in virtual time. */
-    private final Optional<NodeThread> thread;
+    private final Optional<ThreadedModuleNode> thread;
 
     private final String prefix;
 
-    private Duties(final DutyContext context, final Optional<NodeThread> thread, final String prefix) {
+    private Duties(final DutyContext context, final Optional<ThreadedModuleNode> thread, final String prefix) {
         this.context = context;
         this.agent = context.agent();
         this.thread = thread;
@@ -66,12 +66,12 @@ public final class Duties implements AutoCloseable {
                 : NodeId.namedFor(node.nodeId(), voters);
         final Duration dutyTime = support.dutyTime().orElse(DEFAULT_TIME);
         if (support instanceof ModuleNode virtual) {
-            return open(virtual, Optional.empty(), Waiter.inVirtualTime(node), dutyTime, named);
+            return open(virtual, Optional.empty(), WaitStrategy.inVirtualTime(node), dutyTime, named);
         }
-        final NodeThread thread = new NodeThread(node);
+        final ThreadedModuleNode thread = new ThreadedModuleNode(node);
         boolean isOpen = false;
         try {
-            final Duties duties = open(thread, Optional.of(thread), Waiter.REAL_TIME, dutyTime, named);
+            final Duties duties = open(thread, Optional.of(thread), WaitStrategy.REAL_TIME, dutyTime, named);
             support.beforeLeaving(duties::handOver);
             support.postponeShutdownLeave(duties.agent.handOvers::awaitsReservedLock);
             support.onClose(duties.agent::onNodeClosed);
@@ -99,15 +99,15 @@ public final class Duties implements AutoCloseable {
         return open(
                 Arguments.notNull(node, "node"),
                 Optional.empty(),
-                Waiter.UNSUPPORTED,
+                WaitStrategy.UNSUPPORTED,
                 dutyTime,
                 NodeId.namedFor(node.store().nodeId(), voters));
     }
 
     private static Duties open(
             final ModuleNode node,
-            final Optional<NodeThread> thread,
-            final Waiter waiter,
+            final Optional<ThreadedModuleNode> thread,
+            final WaitStrategy waitStrategy,
             final Duration dutyTime,
             final Set<NodeId> voters) {
         if (voters.isEmpty()) {
@@ -121,7 +121,7 @@ public final class Duties implements AutoCloseable {
         }
         final DutyAgent agent = new DutyAgent(node, List.copyOf(voters), dutyTime);
         agent.start();
-        return new Duties(new DutyContext(node, agent, waiter, dutyTime), thread, "");
+        return new Duties(new DutyContext(node, agent, waitStrategy, dutyTime), thread, "");
     }
 
     /**
@@ -225,7 +225,7 @@ public final class Duties implements AutoCloseable {
      * Looks up the holder of a single-shard duty, the leader of an election, or the holder of a lock that has been held for at least a second.
      *
      * @param name its name
-     * @return the member as far as gossip has told this node; empty if none is known
+     * @return the member according to the local replica; empty if none is known
      */
     public Optional<NodeId> holder(final String name) {
         return holder(name, 0);
@@ -236,7 +236,7 @@ public final class Duties implements AutoCloseable {
      *
      * @param name the name of the duty
      * @param part the number of the shard
-     * @return the member as far as gossip has told this node; empty if none is known
+     * @return the member according to the local replica; empty if none is known
      */
     public Optional<NodeId> holder(final String name, final int part) {
         return DutyTable.holder(context.node().store(), part(name, part));
@@ -364,8 +364,8 @@ public final class Duties implements AutoCloseable {
     private <T> T await(final String name, final Function<String, CompletableFuture<T>> operation)
             throws InterruptedException {
         // Fails before the operation starts if this instance cannot wait.
-        context.waiter().awaitDone(CompletableFuture.completedFuture(null), Duration.ZERO);
-        return context.waiter()
+        context.waitStrategy().awaitDone(CompletableFuture.completedFuture(null), Duration.ZERO);
+        return context.waitStrategy()
                 .await(
                         operation.apply(name),
                         ReservationClient.ROUND_TIMEOUT.multipliedBy(2).plus(GRACE))
@@ -400,7 +400,7 @@ public final class Duties implements AutoCloseable {
             // Closed, so nothing is held.
             return true;
         }
-        return context.waiter().awaitTrue(left, agent.handOverTimeout().plus(GRACE));
+        return context.waitStrategy().awaitTrue(left, agent.handOverTimeout().plus(GRACE));
     }
 
     /**
@@ -421,7 +421,7 @@ public final class Duties implements AutoCloseable {
         } else {
             try {
                 handOver();
-                context.waiter().awaitTrue(agent.close(), GRACE);
+                context.waitStrategy().awaitTrue(agent.close(), GRACE);
             } finally {
                 thread.get().close();
             }
@@ -431,6 +431,6 @@ public final class Duties implements AutoCloseable {
     private void closeInBackground() {
         final Object unused = agent.leave(null)
                 .thenCompose(isIdle -> agent.close())
-                .whenComplete((done, failure) -> thread.ifPresent(NodeThread::close));
+                .whenComplete((done, failure) -> thread.ifPresent(ThreadedModuleNode::close));
     }
 }

@@ -30,7 +30,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects the parts of one member's lease machinery and runs their duty cycle. Unless a method says otherwise, it must be called from a task
+ * Connects the parts of one member's lease protocol and runs their duty cycle. Unless a method says otherwise, it must be called from a task
  * of the {@link AgentLoop}.
  */
 final class DutyAgent {
@@ -269,7 +269,7 @@ final class DutyAgent {
         if (nowNs >= housekeepingNs) {
             final boolean isStarting = voter.isPresent() && !voter.get().isVoting();
             housekeepingNs = nowNs + (isStarting ? STARTUP_HOUSEKEEPING_NS : HOUSEKEEPING_NS);
-            keepHouse(nowNs);
+            runHousekeeping(nowNs);
         }
         handOvers.run(nowNs);
         return dueNs(nowNs);
@@ -289,7 +289,7 @@ final class DutyAgent {
         }
     }
 
-    private void keepHouse(final long nowNs) {
+    private void runHousekeeping(final long nowNs) {
         voter.ifPresent(one -> one.maintain(records, publisher, problems));
         publisher.retry();
         problems.removeUpgraded(records::isUpgraded);

@@ -5,7 +5,7 @@ import io.gossip.spi.ModuleNode;
 import java.time.Duration;
 
 /** What a {@link Duties} instance shares with its views for applications, its locks and its elections. */
-record DutyContext(ModuleNode node, DutyAgent agent, Waiter waiter, Duration leaseTime) {
+record DutyContext(ModuleNode node, DutyAgent agent, WaitStrategy waitStrategy, Duration leaseTime) {
     /** The longest time that any argument may specify. */
     static final Duration LONGEST = Duration.ofDays(365);
 
@@ -25,7 +25,7 @@ record DutyContext(ModuleNode node, DutyAgent agent, Waiter waiter, Duration lea
     }
 
     /** Runs a callback of the application on another thread, and logs what it throws. */
-    void callAside(final String name, final Runnable callback) {
+    void callAsync(final String name, final Runnable callback) {
         node.runAside(() -> call(name, callback));
     }
 

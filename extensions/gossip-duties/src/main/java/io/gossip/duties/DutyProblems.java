@@ -91,7 +91,7 @@ final class DutyProblems {
         outdated.removeIf(isUpgraded);
     }
 
-    void onSilence(final NodeId voter, final @Nullable Throwable failure) {
+    void onNoReply(final NodeId voter, final @Nullable Throwable failure) {
         if (failure instanceof LimitExceededException) {
             silent.put(voter, "cannot be asked, " + failure.getMessage());
             return;

@@ -66,7 +66,7 @@ public final class LeaderElection implements AutoCloseable {
         return current != null && current.holds() ? OptionalLong.of(current.number()) : OptionalLong.empty();
     }
 
-    /** {@return the leader as far as gossip has told this member, which may lag behind; empty if none is known} */
+    /** {@return the leader according to the local replica, which may lag behind; empty if none is known} */
     public Optional<NodeId> leader() {
         final NodeId self = context.node().store().nodeId();
         return isLeader()
@@ -97,7 +97,7 @@ public final class LeaderElection implements AutoCloseable {
             }
             final Duration remaining =
                     Duration.ofNanos(Math.max(0, deadlineNs - context.node().nanoTime()));
-            if (!context.waiter().await(next, remaining).orElse(false)) {
+            if (!context.waitStrategy().await(next, remaining).orElse(false)) {
                 return isLeader();
             }
         }

@@ -93,7 +93,8 @@ final class LockHandle implements FencedLock {
 
     @Override
     public boolean extend(final Duration atMost, final Duration atLeast) {
-        final boolean isExtended = context.waiter().awaitTrue(extendAsync(atMost, atLeast), context.operationTimeout());
+        final boolean isExtended =
+                context.waitStrategy().awaitTrue(extendAsync(atMost, atLeast), context.operationTimeout());
         if (!isExtended && isLost()) {
             // The caller may try to acquire the name again at once.
             unlock();
@@ -133,7 +134,7 @@ final class LockHandle implements FencedLock {
     @Override
     public boolean unlock() {
         close();
-        return context.waiter().awaitTrue(unlocked, context.operationTimeout());
+        return context.waitStrategy().awaitTrue(unlocked, context.operationTimeout());
     }
 
     @Override
@@ -195,7 +196,7 @@ final class LockHandle implements FencedLock {
                 callbacks = List.copyOf(lossCallbacks);
                 lossCallbacks.clear();
             }
-            callbacks.forEach(callback -> context.callAside(name, callback));
+            callbacks.forEach(callback -> context.callAsync(name, callback));
             context.agent().log.onLockLost(lease, loss);
         }
 

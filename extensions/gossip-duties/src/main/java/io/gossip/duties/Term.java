@@ -16,7 +16,7 @@ public interface Term {
 
     /**
      * {@return whether the lease is valid now} It reads the clock and sends nothing. A virtual machine that its host has paused may get a wrong
-     * result until it hears from the voters.
+     * result until it receives a reply from the voters.
      */
     boolean holds();
 }

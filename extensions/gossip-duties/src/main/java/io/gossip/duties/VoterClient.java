@@ -95,8 +95,8 @@ final class VoterClient {
             problems.onReply(voters.get(index), ballot, reply.get(), nowNs);
             holder.onReply(round, index, ballot, reply.get(), nowNs, node.epochMs());
         } else {
-            problems.onSilence(voters.get(index), failure);
-            holder.onSilence(round, nowNs);
+            problems.onNoReply(voters.get(index), failure);
+            holder.onNoReply(round, nowNs);
         }
     }
 }

@@ -9,7 +9,7 @@ final class Claim {
     private final int voterCount;
     private final long validityNs;
     private long request;
-    private long askedNs;
+    private long sentNs;
     /** A bit for each voter. */
     private long grants;
 
@@ -31,7 +31,7 @@ final class Claim {
      */
     void ask(final long number, final long nowNs) {
         request = number;
-        askedNs = nowNs;
+        sentNs = nowNs;
         grants = 0;
     }
 
@@ -42,12 +42,12 @@ final class Claim {
      * @param voter the index of the voter
      * @return whether it completed the majority
      */
-    boolean onYes(final long number, final int voter, final long nowNs) {
+    boolean onGrant(final long number, final int voter, final long nowNs) {
         if (number != request) {
             return false;
         }
         grants |= 1L << voter;
-        final long untilNs = askedNs + validityNs;
+        final long untilNs = sentNs + validityNs;
         if (Long.bitCount(grants) <= voterCount / 2 || untilNs - nowNs <= 0) {
             return false;
         }

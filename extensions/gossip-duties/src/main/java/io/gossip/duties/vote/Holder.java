@@ -40,7 +40,7 @@ public final class Holder {
     /** Performs I/O and callbacks for a holder. No method may call back into the holder before it returns. */
     public interface Effects {
         /**
-         * Sends a request. For each voter asked, either {@link #onReply} or {@link #onSilence} must be called once.
+         * Sends a request. For each voter asked, either {@link #onReply} or {@link #onNoReply} must be called once.
          *
          * @param round identifies the replies
          * @param voter index of the voter, or -1 for all
@@ -139,9 +139,9 @@ public final class Holder {
     }
 
     /** Processes a request that got no reply. */
-    public void onSilence(final long round, final long nowNs) {
-        releases.onSilence(round, nowNs);
-        rounds.onSilence(round, nowNs);
+    public void onNoReply(final long round, final long nowNs) {
+        releases.onNoReply(round, nowNs);
+        rounds.onNoReply(round, nowNs);
     }
 
     /** Processes the reply to a poll, which is null if there was none. */
@@ -229,9 +229,9 @@ public final class Holder {
         }
 
         @Override
-        public void onTaken(final Lease lease, final long nowNs) {
+        public void onHeldByOther(final Lease lease, final long nowNs) {
             if (lease instanceof LockLease lock) {
-                locks.onTaken(lock, nowNs);
+                locks.onHeldByOther(lock, nowNs);
             } else if (lease.isGranted()) {
                 // The machine was paused, and none of its clocks shows it.
                 lease.claim.end();

@@ -25,9 +25,9 @@ public abstract sealed class Lease permits ShardLease, LockLease {
     long token;
     long sinceMs;
     /** When to try again if another member is listed as the holder. */
-    long nextTryNs;
+    long retryAfterExpiryNs;
     /** When to try again otherwise. */
-    long soonestTryNs;
+    long earliestRetryNs;
 
     private volatile boolean isRevoked;
 

@@ -55,7 +55,7 @@ final class LockAcquirer {
         lock.state = State.FREE;
         lock.lastResult = round.hasMajorityVoted() ? Result.CONTENDED : Result.NO_MAJORITY;
         lock.isQueued = round.hasMajorityVoted() && round.fields.mode() == Mode.NOTIFY;
-        lock.soonestTryNs = Math.min(lock.soonestTryNs, nowNs + LONGEST_PAUSE_NS);
+        lock.earliestRetryNs = Math.min(lock.earliestRetryNs, nowNs + LONGEST_PAUSE_NS);
         if (!waits && round.isReserved(lock)) {
             // A single attempt does not outwait a reservation: it would repeat the job that has just run.
             return false;
@@ -63,18 +63,18 @@ final class LockAcquirer {
         if (isTokenLow && lock.hadLowToken) {
             // Nearer members raise the floor while the request travels.
             rounds.tokens.observe(
-                    round.highestToken() + 2 * TimeUnit.NANOSECONDS.toMillis(nowNs - round.askedNs), nowNs);
+                    round.highestToken() + 2 * TimeUnit.NANOSECONDS.toMillis(nowNs - round.sentNs), nowNs);
         }
         // The lock may be free, so even the shortest wait includes one attempt with a higher token.
         final boolean isRetryOwed = isTokenLow && !lock.hadLowToken;
         lock.hadLowToken = isTokenLow;
         if (isRetryOwed) {
             wake(lock);
-        } else if (waits && round.hasMajorityVoted() && nowNs < lock.giveUpNs) {
+        } else if (waits && round.hasMajorityVoted() && nowNs < lock.deadlineNs) {
             if (!lock.isQueued || lock.isNotified || isTokenLow) {
                 wake(lock);
             } else {
-                lock.soonestTryNs = Holder.NEVER;
+                lock.earliestRetryNs = Holder.NEVER;
                 poller.park(lock, nowNs);
             }
         }
@@ -83,7 +83,7 @@ final class LockAcquirer {
 
     /** Returns when {@link #tryContinue} is due for a request that is between two attempts. */
     long dueNs(final LockLease lock) {
-        return ready.contains(lock) ? lock.giveUpNs + graceNs : Math.min(lock.soonestTryNs, lock.giveUpNs);
+        return ready.contains(lock) ? lock.deadlineNs + graceNs : Math.min(lock.earliestRetryNs, lock.deadlineNs);
     }
 
     /** Starts the attempt that is due, and returns false if the request has timed out instead. */
@@ -91,7 +91,7 @@ final class LockAcquirer {
         if (nowNs < dueNs(lock)) {
             return true;
         }
-        if (ready.contains(lock) || (nowNs >= lock.giveUpNs && !lock.isQueued)) {
+        if (ready.contains(lock) || (nowNs >= lock.deadlineNs && !lock.isQueued)) {
             return false;
         }
         wake(lock);
@@ -126,7 +126,7 @@ final class LockAcquirer {
     }
 
     private static LockFields fields(final LockLease lock, final long token, final long nowNs) {
-        final boolean isTimedOut = nowNs >= lock.giveUpNs;
+        final boolean isTimedOut = nowNs >= lock.deadlineNs;
         final boolean drawsTicket =
                 lock.ticket == 0 && !isTimedOut && lock.request.waitNs() > 0 && lock.lastResult == Result.CONTENDED;
         final long ticket = drawsTicket ? token : lock.ticket;

@@ -64,7 +64,7 @@ public final class LockLease extends Lease {
     final Request request;
     final Listener listener;
     /** When to give up the request. */
-    long giveUpNs;
+    long deadlineNs;
     /** When the last attempt was sent. Earlier requests were for other tokens. */
     long attemptNs;
     /** The outcome of the last attempt. */

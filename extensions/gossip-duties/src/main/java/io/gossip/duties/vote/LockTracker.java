@@ -73,7 +73,7 @@ public final class LockTracker {
         }
         final LockLease lock =
                 new LockLease(name, new Claim(voterCount, times.validityNs()), request, listener, ++lastSequence);
-        lock.giveUpNs = nowNs + (request.waitNs() > 0 ? request.waitNs() : times.grantNs() + ATTEMPT_MARGIN_NS);
+        lock.deadlineNs = nowNs + (request.waitNs() > 0 ? request.waitNs() : times.grantNs() + ATTEMPT_MARGIN_NS);
         if (isLeaving) {
             finish(lock, Result.ABANDONED);
         } else if (leases.get(name) == null && !queued.containsKey(name)) {
@@ -133,7 +133,7 @@ public final class LockTracker {
         } else {
             // A shorter time applies at once, because voters may record it although no reply arrives.
             lock.expireAt(Math.min(lock.expiryNs(), nowNs + atMostNs));
-            lock.giveUpNs = nowNs + times.grantNs();
+            lock.deadlineNs = nowNs + times.grantNs();
             lock.extension = isExtended -> {
                 if (isExtended) {
                     lock.expireAt(nowNs + atMostNs);
@@ -211,7 +211,7 @@ public final class LockTracker {
         schedule(lock, nowNs);
     }
 
-    void onTaken(final LockLease lock, final long nowNs) {
+    void onHeldByOther(final LockLease lock, final long nowNs) {
         if (lock.isGranted()) {
             lock.isSuperseded = true;
             lock.claim.end();
@@ -235,7 +235,7 @@ public final class LockTracker {
             fail(lock, Result.CONTENDED, nowNs);
         }
         if (lock.hasLapsed) {
-            lock.soonestTryNs = round.askedNs + RESTORE_INTERVAL_NS;
+            lock.earliestRetryNs = round.sentNs + RESTORE_INTERVAL_NS;
         }
         schedule(lock, nowNs);
     }
@@ -270,9 +270,9 @@ public final class LockTracker {
             fail(lock, localResult(lock.part()), nowNs);
         } else if (lock.state == State.FREE && !acquirer.tryContinue(lock, nowNs)) {
             fail(lock, lock.lastResult, nowNs);
-        } else if (lock.extension != null && nowNs >= lock.giveUpNs) {
+        } else if (lock.extension != null && nowNs >= lock.deadlineNs) {
             finishExtension(lock, false);
-        } else if (lock.isReserving() && nowNs >= lock.soonestTryNs) {
+        } else if (lock.isReserving() && nowNs >= lock.earliestRetryNs) {
             sendReservation(lock);
         }
         if (lock.state == State.HELD && nowNs >= lock.publishNs) {
@@ -301,17 +301,17 @@ public final class LockTracker {
 
     private long dueNs(final LockLease lock, final long nowNs) {
         if (lock.state == State.FREE) {
-            return isQueuedLocally(lock) ? lock.giveUpNs : acquirer.dueNs(lock);
+            return isQueuedLocally(lock) ? lock.deadlineNs : acquirer.dueNs(lock);
         }
         if (!lock.isGranted()) {
             return Holder.NEVER;
         }
         long dueNs = Math.min(lock.expiryNs(), lock.publishNs);
         if (lock.isReserving()) {
-            dueNs = Math.min(dueNs, lock.soonestTryNs);
+            dueNs = Math.min(dueNs, lock.earliestRetryNs);
         }
         if (lock.extension != null) {
-            dueNs = Math.min(dueNs, lock.giveUpNs);
+            dueNs = Math.min(dueNs, lock.deadlineNs);
         }
         return lock.hasLapsed ? dueNs : Math.min(dueNs, nowNs + lock.claim.remainingNs(nowNs));
     }
@@ -334,7 +334,7 @@ public final class LockTracker {
     /** The lease has lapsed between the two rounds. A waiter that has time left starts again. */
     private void onReservationFailed(final LockLease lock, final long nowNs) {
         lock.lastResult = lock.isSuperseded ? Result.CONTENDED : Result.NO_MAJORITY;
-        if (lock.request.waitNs() > 0 && nowNs < lock.giveUpNs) {
+        if (lock.request.waitNs() > 0 && nowNs < lock.deadlineNs) {
             releases.start(
                     lock.detachAttempt(new Claim(voterCount, times.validityNs())), true, isConfirmed -> {}, nowNs);
             acquirer.wake(lock);
@@ -369,7 +369,7 @@ public final class LockTracker {
     private void sendReservation(final LockLease lock) {
         // A reply to an earlier request must not count as the confirmation of this one.
         lock.claim.closeRequest();
-        lock.soonestTryNs = Holder.NEVER;
+        lock.earliestRetryNs = Holder.NEVER;
         unsentReservations.add(lock);
     }
 

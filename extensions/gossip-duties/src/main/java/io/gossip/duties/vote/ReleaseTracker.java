@@ -45,7 +45,7 @@ final class ReleaseTracker {
         /** Whether the voters still have a live grant, because the lease was valid and the release has not been sent. */
         private boolean isGrantLive;
 
-        private long giveUpNs;
+        private long deadlineNs;
         private long retryNs;
         private long acknowledged;
         /** Whether a voter has recorded the end of the reservation. The other voters copy it from there. */
@@ -60,7 +60,7 @@ final class ReleaseTracker {
             this.endsReservation = endsReservation;
             this.result = result;
             this.reportNs = reportNs;
-            this.giveUpNs = Math.max(reportNs, lock.longestReservedUntilNs);
+            this.deadlineNs = Math.max(reportNs, lock.longestReservedUntilNs);
         }
     }
 
@@ -144,15 +144,15 @@ final class ReleaseTracker {
                     window.remove(number);
                     report(release, true);
                     final boolean isComplete = release.isRecorded || count == voterCount;
-                    release.giveUpNs = Math.min(release.giveUpNs, isComplete ? nowNs : nowNs + LINGER_NS);
+                    release.deadlineNs = Math.min(release.deadlineNs, isComplete ? nowNs : nowNs + LINGER_NS);
                 }
             }
         }
-        onSilence(number, nowNs);
+        onNoReply(number, nowNs);
     }
 
     /** Counts one request as finished. */
-    void onSilence(final long number, final long nowNs) {
+    void onNoReply(final long number, final long nowNs) {
         final Transmission transmission = open.get(number);
         if (transmission == null || --transmission.outstanding > 0) {
             return;
@@ -160,7 +160,7 @@ final class ReleaseTracker {
         open.remove(number);
         window.remove(number);
         for (final Release release : transmission.releases) {
-            if (release.endsReservation && nowNs < release.giveUpNs) {
+            if (release.endsReservation && nowNs < release.deadlineNs) {
                 release.retryNs = nowNs + RETRY_NS;
                 retries.add(release);
             } else {

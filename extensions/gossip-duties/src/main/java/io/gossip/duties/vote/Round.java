@@ -23,7 +23,7 @@ final class Round {
     final Kind kind;
     final List<Lease> leases;
     final LockFields fields;
-    final long askedNs;
+    final long sentNs;
     /** The tokens of the failed acquisitions, which a minority may have granted. */
     final Map<DutyPart, Long> failed = new TreeMap<>();
 
@@ -42,23 +42,18 @@ final class Round {
     private long highestToken;
     private boolean isRepeated;
 
-    Round(
-            final Kind kind,
-            final List<Lease> leases,
-            final LockFields fields,
-            final long askedNs,
-            final int voterCount) {
+    Round(final Kind kind, final List<Lease> leases, final LockFields fields, final long sentNs, final int voterCount) {
         this.kind = kind;
         this.leases = leases;
         this.fields = fields;
-        this.askedNs = askedNs;
+        this.sentNs = sentNs;
         this.voterCount = voterCount;
         this.outstanding = voterCount;
     }
 
     /** Returns when to retransmit to silent voters, or {@link Holder#NEVER}. */
     long repeatNs() {
-        return kind == Kind.ACQUIRE && !isRepeated ? askedNs + REPEAT_NS : Holder.NEVER;
+        return kind == Kind.ACQUIRE && !isRepeated ? sentNs + REPEAT_NS : Holder.NEVER;
     }
 
     void onRepeat() {
@@ -177,8 +172,8 @@ final class Round {
                     .map(refusal -> nowNs + TimeUnit.MILLISECONDS.toNanos(refusal.remainingMs()))
                     .toList();
             // A grant can be released before it expires, but nothing shortens a voter's start.
-            lease.soonestTryNs = majorityAvailableNs(unavailableNs, nowNs) + (wasTokenTooLow(lease) ? 0 : jitterNs);
-            lease.nextTryNs = Math.max(lease.soonestTryNs, majorityAvailableNs(expiriesNs, nowNs));
+            lease.earliestRetryNs = majorityAvailableNs(unavailableNs, nowNs) + (wasTokenTooLow(lease) ? 0 : jitterNs);
+            lease.retryAfterExpiryNs = Math.max(lease.earliestRetryNs, majorityAvailableNs(expiriesNs, nowNs));
         }
     }
 

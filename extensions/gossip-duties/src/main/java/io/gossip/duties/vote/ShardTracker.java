@@ -151,7 +151,7 @@ public final class ShardTracker {
         if (shard.state != State.FREE) {
             return false;
         }
-        final long dueNs = isListed ? shard.nextTryNs : shard.soonestTryNs;
+        final long dueNs = isListed ? shard.retryAfterExpiryNs : shard.earliestRetryNs;
         nextReviewNs = nowNs < dueNs ? Math.min(nextReviewNs, dueNs) : nextReviewNs;
         return nowNs >= dueNs;
     }
@@ -189,7 +189,7 @@ public final class ShardTracker {
     }
 
     void onMissed(final ShardLease shard) {
-        nextReviewNs = Math.min(nextReviewNs, shard.soonestTryNs);
+        nextReviewNs = Math.min(nextReviewNs, shard.earliestRetryNs);
         shard.state = State.FREE;
     }
 

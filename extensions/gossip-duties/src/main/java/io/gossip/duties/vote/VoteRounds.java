@@ -36,9 +36,9 @@ final class VoteRounds {
         void onMajority(Lease lease, long nowNs, long epochMs);
 
         /** A majority has named the same other process as the owner. */
-        void onTaken(Lease lease, long nowNs);
+        void onHeldByOther(Lease lease, long nowNs);
 
-        /** An acquisition or reservation has ended without a majority. {@link Lease#soonestTryNs} says when to try again. */
+        /** An acquisition or reservation has ended without a majority. {@link Lease#earliestRetryNs} says when to try again. */
         void onMissed(Lease lease, Round round, long nowNs);
     }
 
@@ -174,7 +174,7 @@ final class VoteRounds {
                             .toList(),
                     nowNs);
         }
-        onSilence(number, nowNs);
+        onNoReply(number, nowNs);
     }
 
     private void count(
@@ -189,17 +189,17 @@ final class VoteRounds {
         if (refusal != null) {
             final boolean isObsolete = round.kind != Kind.RENEW_ALL && !lease.claim.awaits(number);
             if (round.onRefusal(lease, refusal, ballots.requester()) && !isObsolete) {
-                outcome.onTaken(lease, nowNs);
+                outcome.onHeldByOther(lease, nowNs);
             }
             return;
         }
         if (lease instanceof LockLease lock
                 && round.fields.reserveMs() > 0
                 && reply.revision() > 0
-                && round.askedNs >= lock.attemptNs) {
+                && round.sentNs >= lock.attemptNs) {
             lock.reservedBy |= 1L << voter;
         }
-        if (lease.claim.onYes(number, voter, nowNs)) {
+        if (lease.claim.onGrant(number, voter, nowNs)) {
             outcome.onMajority(lease, nowNs, epochMs);
         }
     }
@@ -213,14 +213,14 @@ final class VoteRounds {
     }
 
     /** Counts one request of a round as finished, and closes the round after the last. */
-    void onSilence(final long number, final long nowNs) {
+    void onNoReply(final long number, final long nowNs) {
         final Round round = open.get(number);
         if (round == null || !round.isLast()) {
             return;
         }
         open.remove(number);
         window.remove(number);
-        unreachableSinceNs = round.hasMajorityAnswered() ? Holder.NEVER : Math.min(unreachableSinceNs, round.askedNs);
+        unreachableSinceNs = round.hasMajorityAnswered() ? Holder.NEVER : Math.min(unreachableSinceNs, round.sentNs);
         if (round.kind != Kind.RENEW_ALL) {
             onMissed(round, undecided(round, number), nowNs);
         }

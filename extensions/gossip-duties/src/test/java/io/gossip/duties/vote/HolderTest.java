@@ -155,7 +155,7 @@ class HolderTest implements Holder.Effects {
         holder.onReply(first.round, first.voter, first.ballot, Reply.of(Verdict.STARTING, 0), nowNs, EPOCH_MS);
         final List<Question> lost = List.copyOf(open);
         open.clear();
-        lost.forEach(question -> holder.onSilence(question.round, nowNs));
+        lost.forEach(question -> holder.onNoReply(question.round, nowNs));
         assertEquals(
                 List.of(0, 1, 2), open.stream().map(question -> question.voter).toList(), "told that nobody has it");
     }

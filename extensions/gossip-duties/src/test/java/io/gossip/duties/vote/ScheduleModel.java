@@ -211,7 +211,7 @@ final class ScheduleModel {
         for (final Message message : List.copyOf(lost)) {
             if (!message.member.isPaused()) {
                 lost.remove(message);
-                message.member.holder.onSilence(message.round, nowNs);
+                message.member.holder.onNoReply(message.round, nowNs);
             }
         }
         first.run();

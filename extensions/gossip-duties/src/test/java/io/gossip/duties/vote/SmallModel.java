@@ -291,15 +291,15 @@ final class SmallModel {
         if (asker.left > 0) {
             // As it has come to have the part for so long.
             claim.ask(1, NOW_NS + asker.left * TICK_NS - trustNs);
-            claim.onYes(1, 0, NOW_NS);
-            claim.onYes(1, 1, NOW_NS);
+            claim.onGrant(1, 0, NOW_NS);
+            claim.onGrant(1, 1, NOW_NS);
         }
         claim.ask(2, without == Rule.CLOCK_IS_READ_FIRST ? NOW_NS : NOW_NS - asker.age * TICK_NS);
         boolean isMajority = false;
         for (int j = 0; j < VOTERS; j++) {
             if ((next.voters[j].yes >> i & 1) != 0) {
-                isMajority |= claim.onYes(2, j, NOW_NS);
-                isMajority |= without == Rule.VOTERS_COUNT_ONCE && claim.onYes(2, (j + 1) % VOTERS, NOW_NS);
+                isMajority |= claim.onGrant(2, j, NOW_NS);
+                isMajority |= without == Rule.VOTERS_COUNT_ONCE && claim.onGrant(2, (j + 1) % VOTERS, NOW_NS);
             }
         }
         if (isMajority) {

@@ -8,14 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class NodeThreadTest {
+class ThreadedModuleNodeTest {
     /** As the JVM does it where a process may have no more threads. */
     @Test
     void shouldCallTheUsersCodeAsSoonAsThereIsAThreadForIt() throws InterruptedException {
         final AtomicInteger asked = new AtomicInteger();
         final CountDownLatch called = new CountDownLatch(1);
         try (Gossiper node = Gossiper.builder().nodeId("a").build();
-                NodeThread threads = new NodeThread(node, task -> {
+                ThreadedModuleNode threads = new ThreadedModuleNode(node, task -> {
                     if (asked.incrementAndGet() < 3) {
                         throw new OutOfMemoryError("unable to create native thread");
                     }

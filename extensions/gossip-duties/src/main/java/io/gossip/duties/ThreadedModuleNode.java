@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /** Adapts a real node for the duties: one thread runs the lease protocol, and a pool runs the application's callbacks. */
-final class NodeThread implements ModuleNode, AutoCloseable {
+final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
     private static final int IDLE_SECONDS = 5;
     private static final Duration RETRY = Duration.ofMillis(100);
 
@@ -32,12 +32,12 @@ final class NodeThread implements ModuleNode, AutoCloseable {
     /** Seeded from the entropy of the system, so that no other process draws the same id. */
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
-    NodeThread(final Gossiper node) {
+    ThreadedModuleNode(final Gossiper node) {
         this(node, task -> thread(node, task, "-duty"));
     }
 
     /** The factory creates the threads for the application's callbacks. */
-    NodeThread(final Gossiper node, final ThreadFactory threads) {
+    ThreadedModuleNode(final Gossiper node, final ThreadFactory threads) {
         this.node = node;
         this.protocol = new ScheduledThreadPoolExecutor(1, task -> thread(node, task, "-duties"));
         this.callbacks = new ThreadPoolExecutor(

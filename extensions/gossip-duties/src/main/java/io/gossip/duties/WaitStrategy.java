@@ -12,9 +12,9 @@ import java.util.concurrent.TimeoutException;
 
 /** Lets a caller wait for a future, in real or in virtual time. */
 @FunctionalInterface
-interface Waiter {
+interface WaitStrategy {
     /** Blocks the calling thread. */
-    Waiter REAL_TIME = (future, timeout) -> {
+    WaitStrategy REAL_TIME = (future, timeout) -> {
         try {
             future.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (final ExecutionException | TimeoutException e) {
@@ -23,13 +23,13 @@ interface Waiter {
     };
 
     /** For a module that is driven by its caller, where waiting would stop time. */
-    Waiter UNSUPPORTED = (future, timeout) -> {
+    WaitStrategy UNSUPPORTED = (future, timeout) -> {
         throw new LifecycleException(
                 "this Duties instance is driven by its caller and cannot block: use takeLater or another asynchronous method");
     };
 
-    /** Returns a waiter that lets the virtual time of the node's cluster pass. */
-    static Waiter inVirtualTime(final Gossiper node) {
+    /** Returns a strategy that lets the virtual time of the node's cluster pass. */
+    static WaitStrategy inVirtualTime(final Gossiper node) {
         return (future, timeout) -> node.await(store -> future.isDone(), timeout);
     }
 
