@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
-/** What the modules of one process are given by its node. Any thread. */
+/** Implements {@link ModuleSupport} for a node in a real process. Thread-safe. */
 final class NodeSupport implements ModuleSupport {
     private final ReportedHealth health;
     private final Surroundings surroundings;
@@ -59,7 +59,7 @@ final class NodeSupport implements ModuleSupport {
         beforeLeaving.add(Arguments.notNull(task, "task"));
     }
 
-    /** Calls what is to be done before the good-bye, and returns what completes when each is done. */
+    /** Starts the tasks that precede a graceful leave, and returns their futures. */
     List<CompletableFuture<Void>> prepareLeaving(final Executor executor) {
         return beforeLeaving.stream()
                 .map(task -> CompletableFuture.runAsync(task, executor))

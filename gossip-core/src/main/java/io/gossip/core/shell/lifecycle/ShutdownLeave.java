@@ -10,9 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Lets a node say good-bye when the JVM ends, unless it is closed before. Any thread. */
+/** A shutdown hook that makes a node leave gracefully when the JVM exits. Thread-safe. */
 public final class ShutdownLeave implements Runnable {
-    /** For what follows the good-bye. */
+    /** Extra time for closing the node after it has left. */
     private static final Duration GRACE = Duration.ofSeconds(1);
 
     private static final long POLL_NS = 5_000_000;
@@ -31,7 +31,7 @@ public final class ShutdownLeave implements Runnable {
         this.timeout = timeout;
     }
 
-    /** From now on; without effect when it is so already, or the JVM is ending. */
+    /** Registers the hook, unless it is registered or the JVM is shutting down. */
     public synchronized void begin() {
         if (hook != null) {
             return;
@@ -41,7 +41,7 @@ public final class ShutdownLeave implements Runnable {
             Runtime.getRuntime().addShutdownHook(made);
             hook = made;
         } catch (final IllegalStateException e) {
-            // The JVM is ending. Who starts a node now has to stop it.
+            // The JVM is shutting down, so the application must stop this node itself.
         }
     }
 
@@ -79,7 +79,7 @@ public final class ShutdownLeave implements Runnable {
         }
     }
 
-    /** The JVM waits for this alone, so nothing of the application's runs here: it may hang, or call {@code System.exit}, which is the same by now. */
+    /** Leaves on a daemon thread with a timeout. Application code may hang, and {@code System.exit} blocks during shutdown. */
     @Override
     public void run() {
         ShutdownLogger.onJvmEnding();
@@ -89,10 +89,10 @@ public final class ShutdownLeave implements Runnable {
             leaving.start();
             awaitLeave();
         } catch (final OutOfMemoryError e) {
-            // No thread to be had.
+            // No thread could be started.
             leave();
         }
-        // The disk has its own time.
+        // Flushing the journal is not limited by the leave timeout.
         journal.ifPresent(wasPostponed && !isClosing ? JournalAgent::flush : JournalAgent::close);
     }
 
@@ -108,7 +108,7 @@ public final class ShutdownLeave implements Runnable {
         try {
             node.stop(timeout);
         } catch (final GossipException e) {
-            // It does not run, or another thread stops it.
+            // The node is not running, or another thread is stopping it.
         } finally {
             node.close();
         }
