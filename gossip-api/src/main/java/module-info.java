@@ -23,12 +23,16 @@ module io.gossip.api {
             io.gossip.services;
     exports io.gossip.spi.service to
             io.gossip.services;
+    exports io.gossip.spi.duty to
+            io.gossip.cli,
+            io.gossip.duties;
 
     uses io.gossip.spi.GossiperProvider;
     uses io.gossip.spi.ModuleReporter;
     uses io.gossip.spi.SeedSourceProvider;
 
     provides io.gossip.spi.ModuleReporter with
+            io.gossip.spi.duty.DutyReporter,
             io.gossip.spi.service.ServiceReporter;
 
     // Says how records are written as JSON. The JVM passes over annotations that are not there.

@@ -8,10 +8,4 @@ module io.gossip.duties {
 
     exports io.gossip.duties;
     exports io.gossip.duties.shedlock;
-    // Internal packages, for other modules of this project only.
-    exports io.gossip.duties.record to
-            io.gossip.cli;
-
-    provides io.gossip.spi.ModuleReporter with
-            io.gossip.duties.record.DutyReporter;
 }

@@ -2,9 +2,9 @@ package io.gossip.duties;
 
 import io.gossip.InvalidValueException;
 import io.gossip.LifecycleException;
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.LockLease;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.duty.DutyPart;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;

@@ -1,10 +1,10 @@
 package io.gossip.duties;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Lease;
 import io.gossip.duties.vote.LockLease;
 import io.gossip.spi.ModuleNode;
 import io.gossip.spi.PlainText;
+import io.gossip.spi.duty.DutyPart;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;

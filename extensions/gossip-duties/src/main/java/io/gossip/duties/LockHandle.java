@@ -1,10 +1,10 @@
 package io.gossip.duties;
 
 import io.gossip.duties.LockAttempt.Outcome;
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.LockLease;
 import io.gossip.duties.vote.LockTracker;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.duty.DutyPart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

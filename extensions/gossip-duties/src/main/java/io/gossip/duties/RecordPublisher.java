@@ -2,8 +2,8 @@ package io.gossip.duties;
 
 import io.gossip.GossipException;
 import io.gossip.LimitExceededException;
-import io.gossip.duties.record.DutyRecord;
 import io.gossip.spi.ModuleNode;
+import io.gossip.spi.duty.DutyRecord;
 import java.time.Duration;
 import java.util.Optional;
 

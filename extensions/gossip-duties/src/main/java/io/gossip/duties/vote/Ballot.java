@@ -2,8 +2,8 @@ package io.gossip.duties.vote;
 
 import io.gossip.InvalidValueException;
 import io.gossip.Question;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.PartLines;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.PartLines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
+import io.gossip.spi.duty.DutyPart;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;

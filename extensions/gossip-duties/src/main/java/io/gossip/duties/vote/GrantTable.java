@@ -1,10 +1,10 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.LockFields.Mode;
 import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
+import io.gossip.spi.duty.DutyPart;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

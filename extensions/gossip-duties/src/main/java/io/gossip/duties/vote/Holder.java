@@ -1,9 +1,9 @@
 package io.gossip.duties.vote;
 
 import io.gossip.NodeId;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.DutyRecord;
 import io.gossip.duties.vote.Lease.State;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
+import io.gossip.spi.duty.DutyPart;
 
 /** This member's lease on one shard or lock, from the first request to the release. Not thread-safe unless a method says so. */
 public abstract sealed class Lease permits ShardLease, LockLease {

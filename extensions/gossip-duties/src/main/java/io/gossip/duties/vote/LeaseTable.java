@@ -1,7 +1,7 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Lease.State;
+import io.gossip.spi.duty.DutyPart;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
+import io.gossip.spi.duty.DutyPart;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Lease.State;
 import io.gossip.duties.vote.LockLease.Loss;
 import io.gossip.duties.vote.LockLease.Result;
+import io.gossip.spi.duty.DutyPart;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

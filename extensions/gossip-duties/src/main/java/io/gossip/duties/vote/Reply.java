@@ -1,8 +1,8 @@
 package io.gossip.duties.vote;
 
 import io.gossip.InvalidValueException;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.PartLines;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.PartLines;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -1,8 +1,8 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.DutyRecord;
-import io.gossip.duties.record.ReservationStatus;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
+import io.gossip.spi.duty.ReservationStatus;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

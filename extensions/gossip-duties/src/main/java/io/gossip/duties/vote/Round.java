@@ -1,9 +1,9 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
+import io.gossip.spi.duty.DutyPart;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;

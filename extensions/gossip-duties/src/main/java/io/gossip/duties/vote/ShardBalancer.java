@@ -1,6 +1,6 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
+import io.gossip.spi.duty.DutyPart;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;

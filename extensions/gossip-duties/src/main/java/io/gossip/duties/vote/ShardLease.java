@@ -1,6 +1,6 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
+import io.gossip.spi.duty.DutyPart;
 
 /** The lease on a shard of an offered duty, with the progress of the application's callbacks. */
 public final class ShardLease extends Lease {

@@ -1,10 +1,10 @@
 package io.gossip.duties.vote;
 
 import io.gossip.NodeId;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.DutyRecord;
 import io.gossip.duties.vote.Lease.State;
 import io.gossip.duties.vote.ShardLease.Call;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

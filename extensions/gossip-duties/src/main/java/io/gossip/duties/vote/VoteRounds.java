@@ -1,10 +1,10 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Lease.State;
 import io.gossip.duties.vote.Reply.Refusal;
 import io.gossip.duties.vote.Reply.Verdict;
+import io.gossip.spi.duty.DutyPart;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

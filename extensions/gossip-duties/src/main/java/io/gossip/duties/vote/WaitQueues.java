@@ -1,6 +1,6 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
+import io.gossip.spi.duty.DutyPart;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;

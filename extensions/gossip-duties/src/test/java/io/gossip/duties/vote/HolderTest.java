@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeId;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.DutyRecord;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Reply.Verdict;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.duties.record.DutyPart;
+import io.gossip.spi.duty.DutyPart;
 import org.junit.jupiter.api.Test;
 
 class ReservationTableTest {

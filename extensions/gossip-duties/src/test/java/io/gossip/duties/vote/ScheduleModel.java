@@ -1,8 +1,8 @@
 package io.gossip.duties.vote;
 
 import io.gossip.NodeId;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.DutyRecord;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

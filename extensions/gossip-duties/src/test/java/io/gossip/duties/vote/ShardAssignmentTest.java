@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeId;
-import io.gossip.duties.record.DutyPart;
-import io.gossip.duties.record.DutyRecord;
-import io.gossip.duties.record.DutyRecord.Held;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
+import io.gossip.spi.duty.DutyRecord.Held;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;

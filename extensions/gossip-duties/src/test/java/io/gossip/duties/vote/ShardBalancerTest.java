@@ -3,7 +3,7 @@ package io.gossip.duties.vote;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.duties.record.DutyPart;
+import io.gossip.spi.duty.DutyPart;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.gossip.duties.vote;
 
-import io.gossip.duties.record.DutyPart;
 import io.gossip.duties.vote.Ballot.Kind;
 import io.gossip.duties.vote.Reply.Verdict;
+import io.gossip.spi.duty.DutyPart;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.gossip.duties.record;
+package io.gossip.spi.duty;
 
 import io.gossip.Question;
 import io.gossip.spi.Arguments;

@@ -1,4 +1,4 @@
-package io.gossip.duties.record;
+package io.gossip.spi.duty;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeId;

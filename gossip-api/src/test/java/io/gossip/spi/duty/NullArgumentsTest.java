@@ -1,4 +1,4 @@
-package io.gossip.duties.record;
+package io.gossip.spi.duty;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.gossip.duties.record;
+package io.gossip.spi.duty;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeId;
-import io.gossip.duties.record.DutyRecord.Held;
-import io.gossip.duties.record.DutyRecord.Rest;
 import io.gossip.spi.NioBuffer;
+import io.gossip.spi.duty.DutyRecord.Held;
+import io.gossip.spi.duty.DutyRecord.Rest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
