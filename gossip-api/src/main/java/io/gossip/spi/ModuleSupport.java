@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 
-/** What a running process needs of its node to build on it: a place for problems of its own, time, and a word before the good-bye. Any thread. */
+/** The services that a node provides to extension modules: health reporting, settings and a hook before a graceful leave. Thread-safe. */
 public interface ModuleSupport {
-    /** Of a node that supports no modules: it shows and calls nothing. */
+    /** An implementation that does nothing, for nodes that support no modules. */
     ModuleSupport NONE = new ModuleSupport() {};
 
     /**
-     * Shows in {@link io.gossip.Gossiper#health}, after the node's own, what a module or the application has found wrong. It stands in every
-     * phase, until it is replaced. It is also logged. It does not affect readiness; see {@link #delayReadiness}.
+     * Adds problems to {@link io.gossip.Gossiper#health}, after the node's own, and logs them. They remain until they are replaced, even
+     * while the node is stopped. They do not affect readiness; see {@link #delayReadiness}.
      *
-     * @param source whose problems these are, for example {@code gossip.duties}: they replace what was reported under this name
-     * @param problems the worst first; empty when all is well
-     * @throws io.gossip.InvalidValueException when an argument or an element is null
+     * @param source the reporter, for example {@code gossip.duties}; its earlier problems are replaced
+     * @param problems the most severe first; empty to clear them
+     * @throws io.gossip.InvalidValueException if an argument or an element is null
      */
     default void reportProblems(final String source, final List<NodeHealth.Problem> problems) {
         Arguments.notNull(source, "source");
@@ -39,22 +39,21 @@ public interface ModuleSupport {
     }
 
     /**
-     * For how long this machine has been suspended, as a laptop that is closed or a virtual machine that is saved. {@code
-     * System.nanoTime} stands still meanwhile on Linux and macOS: the sum of both goes on, for whoever measures what others wait for. Where a
-     * host pauses a virtual machine, its clocks may show nothing of it.
+     * Returns how long this machine has been suspended. {@code System.nanoTime} stops during a suspension on Linux and macOS, so add this
+     * value to it when you measure a lease or another time that peers rely on. A pause of a virtual machine by its host may go undetected.
      *
-     * @return nanoseconds since some moment, exact to hundredths of a second: only the difference of two calls means something
+     * @return nanoseconds since an arbitrary origin, accurate to hundredths of a second
      */
     default long suspendedTimeNs() {
         return 0;
     }
 
     /**
-     * Has something done before this node says good-bye, while it can still ask others: by {@link io.gossip.Gossiper#stop} with a time, and
-     * by {@link io.gossip.GossiperBuilder#leaveAtShutdown}. Both wait for it for half of that time at the most.
+     * Registers a task that runs before each graceful leave, while the node can still communicate. {@link io.gossip.Gossiper#stop} and
+     * {@link io.gossip.GossiperBuilder#leaveAtShutdown} wait for it for at most half of their timeout.
      *
-     * @param task called on a thread of its own, each time
-     * @throws io.gossip.InvalidValueException when it is null
+     * @param task runs on a separate thread
+     * @throws io.gossip.InvalidValueException if it is null
      */
     default void beforeLeaving(final Runnable task) {
         Arguments.notNull(task, "task");
@@ -81,22 +80,22 @@ public interface ModuleSupport {
         Arguments.notNull(task, "task");
     }
 
-    /** {@return who confirms duties, see {@link io.gossip.GossiperBuilder#voters}; empty when nobody is named} */
+    /** {@return the {@linkplain io.gossip.GossiperBuilder#voters voters} that grant leases; empty if none is configured} */
     default Set<NodeId> voters() {
         return Set.of();
     }
 
-    /** {@return whether this node is an {@linkplain io.gossip.GossiperBuilder#onlooker onlooker}: whatever it writes is refused} */
+    /** {@return whether this node is a {@linkplain io.gossip.GossiperBuilder#onlooker read-only observer}} */
     default boolean isOnlooker() {
         return false;
     }
 
-    /** {@return see {@link io.gossip.GossiperBuilder#dutyTime}; empty when it is not set} */
+    /** {@return the {@linkplain io.gossip.GossiperBuilder#dutyTime lease duration}; empty if it is not set} */
     default Optional<Duration> dutyTime() {
         return Optional.empty();
     }
 
-    /** {@return see {@link io.gossip.GossiperBuilder#zone}; empty when it is not set} */
+    /** {@return the node's {@linkplain io.gossip.GossiperBuilder#zone zone}; empty if it is not set} */
     default String zone() {
         return "";
     }
