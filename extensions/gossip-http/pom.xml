@@ -27,16 +27,6 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
-      <artifactId>gossip-duties</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gossip</groupId>
-      <artifactId>gossip-services</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.gossip</groupId>
       <artifactId>gossip-transport-udp</artifactId>
       <scope>test</scope>
     </dependency>

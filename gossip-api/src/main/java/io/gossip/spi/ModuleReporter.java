@@ -15,7 +15,9 @@ import org.jspecify.annotations.NullMarked;
  * Describes the replicated state of an extension to metrics and to the status page, which do not know its record formats.
  *
  * <p>Reporters are found with {@link ServiceLoader}, so a node reports on every extension that is on its class path, even if the
- * application does not use it. An implementation is stateless and thread-safe. Peers write the records that it reads, so it skips those
+ * application does not use it. The reporters of duties and services are always present.
+ *
+ * <p>An implementation is stateless and thread-safe. Peers write the records that it reads, so it skips those
  * that are malformed.
  */
 @NullMarked
