@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/** Prints who has which duty, from what members say of themselves; an agent of any release can be asked. */
+/** Lists the holders of leases from the members' records, and inspects or releases reservations. */
 @Command(
         name = "duties",
         description = "List the holder of each duty and lock, and when it began by the holder's clock.")
