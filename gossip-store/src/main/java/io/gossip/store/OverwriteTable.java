@@ -46,7 +46,7 @@ final class OverwriteTable {
     /** Smaller tables are not worth shrinking. */
     private static final int MIN_SHRUNK_CELLS = 1 << 10;
 
-    // One spare node is needed for each thread in mid-write. Powers of two.
+    // One spare node is needed for each thread in mid-write.
     private static final int MIN_SPARES = 16;
     private static final int MAX_SPARES = 1 << 12;
 
@@ -110,16 +110,15 @@ final class OverwriteTable {
     }
 
     /** Overwrites a value of the same length, given little endian. Returns false if the write has to take the lock. */
-    @SuppressWarnings("deprecation") // threadId() needs JDK 19
     boolean tryWrite(final StoreKey<?> key, final int length, final long bits) {
         final int cell = index.find(key);
         if (cell == CellIndex.ABSENT) {
             return false;
         }
-        final int first = (int) Thread.currentThread().getId();
         for (int i = 0; i < spareCount; i++) {
-            final int spare = FIRST_SPARE + ((first + i) & (spareCount - 1)) * STRIDE;
-            final int node = (int) headAndSpares.getAndSet(spare, NO_NODE);
+            final int spare = FIRST_SPARE + i * STRIDE;
+            final int node =
+                    headAndSpares.get(spare) == NO_NODE ? NO_NODE : (int) headAndSpares.getAndSet(spare, NO_NODE);
             if (node != NO_NODE) {
                 final int unused = write(key, cell, node, length, bits);
                 headAndSpares.setRelease(spare, unused);
