@@ -11,6 +11,7 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
 import io.gossip.UnknownNodeException;
+import io.gossip.core.membership.MemberSnapshot;
 import io.gossip.core.view.Declaration;
 import io.gossip.core.view.Snapshots;
 import io.gossip.spi.Arguments;
@@ -249,5 +250,11 @@ public final class Declarations {
 
     private Instant now() {
         return Instant.ofEpochMilli(clock.time());
+    }
+
+    /** Reports on a member's status; see {@link io.gossip.spi.ModuleSupport#isFailureUnconfirmed}. */
+    public boolean isFailureUnconfirmed(final NodeId node) {
+        final MemberSnapshot member = snapshots.member(Arguments.notNull(node, "member"));
+        return member != null && member.isFailureUnconfirmed();
     }
 }

@@ -2,6 +2,7 @@ package io.gossip.core.shell;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.monitoring.ReportedHealth;
 import io.gossip.core.shell.system.Surroundings;
 import io.gossip.spi.Arguments;
@@ -20,6 +21,7 @@ import java.util.function.BooleanSupplier;
 
 /** Implements {@link ModuleSupport} for a node in a real process. Thread-safe. */
 final class NodeSupport implements ModuleSupport {
+    private final NodeMemory memory;
     private final ReportedHealth health;
     private final Surroundings surroundings;
     private final Set<NodeId> voters;
@@ -30,7 +32,12 @@ final class NodeSupport implements ModuleSupport {
     private final List<BooleanSupplier> postponements = new CopyOnWriteArrayList<>();
     private final Queue<Runnable> closeTasks = new ConcurrentLinkedQueue<>();
 
-    NodeSupport(final ReportedHealth health, final Surroundings surroundings, final NodeOperations operations) {
+    NodeSupport(
+            final NodeMemory memory,
+            final ReportedHealth health,
+            final Surroundings surroundings,
+            final NodeOperations operations) {
+        this.memory = memory;
         this.health = health;
         this.surroundings = surroundings;
         this.voters = operations.voters();
@@ -47,6 +54,11 @@ final class NodeSupport implements ModuleSupport {
     @Override
     public void delayReadiness(final String source, final String reason) {
         health.delayReadiness(source, reason);
+    }
+
+    @Override
+    public boolean isFailureUnconfirmed(final NodeId member) {
+        return memory.declarations().isFailureUnconfirmed(member);
     }
 
     @Override

@@ -159,6 +159,12 @@ public final class VirtualNode implements ModuleNode {
     }
 
     @Override
+    public boolean isFailureUnconfirmed(final NodeId member) {
+        Arguments.notNull(member, "member");
+        return memory != null && memory.declarations().isFailureUnconfirmed(member);
+    }
+
+    @Override
     public boolean isOnlooker() {
         return cluster.settings().onlookers().contains(id);
     }
