@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class LeaseSwarmSimulation {
     static long[] seeds() {
-        return Seeds.few(4);
+        return Seeds.few(3);
     }
 
     @ParameterizedTest

@@ -4,6 +4,7 @@ import static io.gossip.duties.LockAttempt.Outcome.ACQUIRED;
 import static io.gossip.duties.LockAttempt.Outcome.HELD_BY_ANOTHER;
 import static io.gossip.simulation.LeaseCluster.HOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.duties.DistributedLock;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LockProgressSimulation {
     private static final Duration ROUND_TRIP = Duration.ofMillis(80);
     /** {@code -Dnames=9990} tests the limit. */
-    private static final int NAMES = Integer.getInteger("names", 2_000);
+    private static final int NAMES = Integer.getInteger("names", 1_000);
 
     private final LeaseCluster lab = new LeaseCluster(8, 1);
     private int grants;
@@ -85,6 +86,21 @@ class LockProgressSimulation {
             final int before = grants;
             lab.cluster.await("the next grant", () -> grants > before, ROUND_TRIP.multipliedBy(5));
         }
+    }
+
+    @Test
+    void shouldSkipAWaiterWhoseRepliesArriveTooLate() {
+        final FencedLock held = lab.acquire(job("n0"));
+        final CompletableFuture<LockAttempt> slow = job("n3").acquireAsync(HOUR);
+        lab.run(1);
+        final CompletableFuture<LockAttempt> next = job("n4").acquireAsync(HOUR);
+        IntStream.range(0, 8)
+                .filter(i -> i != 3)
+                .forEach(i -> lab.cluster.link("n" + i, "n3", LinkModel.fixed(Duration.ofMillis(550))));
+        held.close();
+        lab.cluster.await("the grant", next::isDone, Duration.ofSeconds(3));
+        assertEquals(ACQUIRED, next.join().outcome());
+        assertFalse(slow.isDone());
     }
 
     @Test

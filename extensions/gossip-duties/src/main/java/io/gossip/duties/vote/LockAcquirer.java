@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  * waiters with short timeouts could each give up just before their notification arrives, and a free lock would never be granted.
  */
 final class LockAcquirer {
-    /** Keeps a request in the queues of the reachable voters while no majority votes. */
+    /** The longest pause between two attempts while no majority votes. */
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final VoteRounds rounds;
@@ -56,6 +56,10 @@ final class LockAcquirer {
         lock.lastResult = round.hasMajorityVoted() ? Result.CONTENDED : Result.NO_MAJORITY;
         lock.isQueued = round.hasMajorityVoted() && round.fields.mode() == Mode.NOTIFY;
         lock.earliestRetryNs = Math.min(lock.earliestRetryNs, nowNs + LONGEST_PAUSE_NS);
+        if (!round.hasMajorityVoted()) {
+            // A waiter whose requests arrive but whose replies do not would block the head of the queue forever.
+            lock.ticket = 0;
+        }
         if (!waits && round.isReserved(lock)) {
             // A single attempt does not outwait a reservation: it would repeat the job that has just run.
             return false;

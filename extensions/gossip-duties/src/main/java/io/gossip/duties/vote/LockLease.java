@@ -145,6 +145,8 @@ public final class LockLease extends Lease {
         claim.end();
         state = State.FREE;
         serial = 0;
+        ticket = 0;
+        isQueued = false;
         reservedBy = 0;
         isSuperseded = false;
         return failed;
