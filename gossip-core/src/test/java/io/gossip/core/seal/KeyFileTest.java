@@ -91,6 +91,7 @@ class KeyFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a path cannot contain a line break")
     void shouldStayOnALineAndOneWordInCommandsWhateverItsPath() throws IOException {
         final KeyFile missing = new KeyFile(Path.of("gossip\new keys"));
         final String message =

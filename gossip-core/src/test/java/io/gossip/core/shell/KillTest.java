@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -76,7 +77,7 @@ final class KillTest {
             process.destroyForcibly();
         }
         assertTrue(process.waitFor(60, TimeUnit.SECONDS));
-        assertEquals(128 + 9, process.exitValue());
+        assertEquals(OS.WINDOWS.isCurrentOs() ? 1 : 128 + 9, process.exitValue());
     }
 
     private static void kill(final Process process, final int delayMs) {

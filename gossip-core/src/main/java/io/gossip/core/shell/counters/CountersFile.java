@@ -86,11 +86,13 @@ public final class CountersFile implements AutoCloseable {
                 final FileImage file = Uninterrupted.call(() -> write(draft, target, header(node, owner, nowMs)));
                 final Object identity = identityOf(draft);
                 Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                // Opens an unmapped file now, while the name certainly refers to it.
+                file.publish(0, 0);
                 return new CountersFile(target, identity, file);
             } finally {
                 Files.deleteIfExists(draft);
             }
-        } catch (final IOException e) {
+        } catch (final IOException | UncheckedIOException e) {
             throw new CountersFileException(
                     "cannot create the counters file, countersFile='" + path + "' cause=" + e, e);
         }

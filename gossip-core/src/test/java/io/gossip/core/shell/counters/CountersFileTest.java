@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +109,7 @@ class CountersFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the simulated dead process still has the file open")
     void shouldNotReplaceTheFileOfARunningProcessButThatOfADeadOne() throws IOException {
         final CountersFile first = CountersFile.create(path(), NODE, 0);
         final String message = assertThrows(
@@ -152,6 +155,7 @@ class CountersFileTest {
     /** As when a supervisor starts it again at once; files of the first release do not tell the container. */
     @ParameterizedTest
     @ValueSource(longs = {0, 7})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the simulated dead process still has the file open")
     void shouldReplaceAFreshFileThatIsWrittenNoMore(final long space) throws IOException {
         final CountersFile dead = CountersFile.create(path(), NODE, 0);
         dead.copy(Map.of(), 10_000);
@@ -188,6 +192,7 @@ class CountersFileTest {
     void shouldKnowAnotherProcessAgainAfterTheClockWasSetRight(
             final boolean isOwn, final long movedMs, final boolean isAlive) throws IOException {
         final ProcessHandle own = ProcessHandle.current();
+        assumeTrue(isOwn || own.parent().isPresent(), "this process has no parent");
         final ProcessHandle process = isOwn ? own : own.parent().orElseThrow();
         final long startMs = process.info().startInstant().orElseThrow().toEpochMilli();
         try (CountersFile file = CountersFile.create(path(), NODE, 0)) {
