@@ -25,7 +25,7 @@ final class EventReader implements EntryVisitor, ViewVisitor {
     private static final int FIRST_CAPACITY = 16;
 
     private final OwnerReader reader;
-    private final Map<NodeId, Mark> marks;
+    private final Map<NodeId, Position> positions;
 
     // Of the owner that is being read.
     private final List<Entry> found = new ArrayList<>();
@@ -58,7 +58,7 @@ final class EventReader implements EntryVisitor, ViewVisitor {
     }
 
     /** How far an owner was read. */
-    static final class Mark {
+    static final class Position {
         private long counter;
         private long nonce;
         private long version;
@@ -87,30 +87,30 @@ final class EventReader implements EntryVisitor, ViewVisitor {
      */
     EventReader(final OwnerReader reader, final int maxOwners) {
         this.reader = reader;
-        this.marks = new LinkedHashMap<>(FIRST_CAPACITY, LOAD_FACTOR, true) {
+        this.positions = new LinkedHashMap<>(FIRST_CAPACITY, LOAD_FACTOR, true) {
             private static final long serialVersionUID = 1L;
 
             @Override
-            protected boolean removeEldestEntry(final Map.Entry<NodeId, Mark> eldest) {
+            protected boolean removeEldestEntry(final Map.Entry<NodeId, Position> eldest) {
                 return size() > maxOwners;
             }
         };
     }
 
     /** @return how far the owner was read, null when it was not */
-    Mark markOrNull(final NodeId owner) {
-        return marks.get(owner);
+    Position positionOrNull(final NodeId owner) {
+        return positions.get(owner);
     }
 
     /** Nobody is remembered any more. */
     void forgetAll() {
-        marks.clear();
+        positions.clear();
     }
 
     /** What the owner has published until now is read. @return how far that is */
-    Mark pass(final NodeId owner) {
+    Position skip(final NodeId owner) {
         next(owner);
-        return marks.computeIfAbsent(owner, unseen -> new Mark());
+        return positions.computeIfAbsent(owner, unseen -> new Position());
     }
 
     /** @return what the owner has published since it was read last, in its order; all that is there of one that was not */
@@ -118,15 +118,15 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         if (!reader.look(owner, this)) {
             return List.of();
         }
-        final Mark known = marks.get(owner);
+        final Position known = positions.get(owner);
         final long readVersion = known == null ? 0 : known.versionOf(counter, nonce);
         if (readVersion == version) {
             return List.of();
         }
         read(owner, readVersion);
-        final Mark now = known == null ? new Mark() : known;
+        final Position now = known == null ? new Position() : known;
         if (known == null) {
-            marks.put(owner, now);
+            positions.put(owner, now);
         }
         // The position moves last, so that a read that fails for lack of memory can be repeated.
         final List<Event> events = found.isEmpty() ? List.of() : take(now, known == null);
@@ -136,10 +136,10 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         return events;
     }
 
-    private List<Event> take(final Mark mark, final boolean isFirst) {
+    private List<Event> take(final Position position, final boolean isFirst) {
         final List<Event> events = new ArrayList<>();
-        long last = mark.last;
-        if (run != mark.run && mark.run != 0) {
+        long last = position.last;
+        if (run != position.run && position.run != 0) {
             events.add(Event.REPLACED);
             last = 0;
         } else if (isFirst) {
@@ -152,8 +152,8 @@ final class EventReader implements EntryVisitor, ViewVisitor {
                 last = entry.number;
             }
         }
-        mark.run = run;
-        mark.last = last;
+        position.run = run;
+        position.last = last;
         return events;
     }
 
@@ -213,12 +213,12 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         final int topicOffset = valueOffset + EventDescriptor.TOPIC_OFFSET + 1;
         final int topicLength = buffer.getByte(topicOffset - 1) & MAX_TOPIC;
         final int length = valueOffset + valueLength - topicOffset - topicLength;
-        final boolean isSound = length >= 0;
+        final boolean isWellFormed = length >= 0;
         found.add(new Entry(
                 number,
                 false,
-                isSound ? copy(buffer, topicOffset, topicLength) : null,
-                isSound ? copy(buffer, topicOffset + topicLength, length) : null));
+                isWellFormed ? copy(buffer, topicOffset, topicLength) : null,
+                isWellFormed ? copy(buffer, topicOffset + topicLength, length) : null));
     }
 
     private static byte[] copy(final DirectBuffer buffer, final int offset, final int length) {

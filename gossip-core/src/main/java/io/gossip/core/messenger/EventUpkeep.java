@@ -20,7 +20,7 @@ public final class EventUpkeep implements TimedTask {
 
     private final SelfWriter self;
     private final EventLog events;
-    private final Census census;
+    private final ReplicationCheck replicationCheck;
     private final long heldNs;
     private final long keepNs;
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
@@ -37,13 +37,13 @@ public final class EventUpkeep implements TimedTask {
 
     /** Asks all members whether they hold what this node has written until now. */
     @FunctionalInterface
-    public interface Census {
+    public interface ReplicationCheck {
         /**
          * @param limitNs longest wait
          * @param end called once: with true as soon as all hold it, the failed not counted; else with false
          * @return how many members are asked
          */
-        int begin(long limitNs, Consumer<Boolean> end);
+        int checkReplication(long limitNs, Consumer<Boolean> end);
     }
 
     /** Events up to a number were there at that time. */
@@ -51,14 +51,15 @@ public final class EventUpkeep implements TimedTask {
 
     /**
      * @param self this node's record
-     * @param census asks the others
+     * @param replicationCheck asks the others
      * @param tickNs length of a gossip round
      * @param keepNs how long after the last event all are cleaned up
      */
-    public EventUpkeep(final SelfWriter self, final Census census, final long tickNs, final long keepNs) {
+    public EventUpkeep(
+            final SelfWriter self, final ReplicationCheck replicationCheck, final long tickNs, final long keepNs) {
         this.self = self;
         this.events = self.events();
-        this.census = census;
+        this.replicationCheck = replicationCheck;
         this.heldNs = HELD_TICKS * tickNs;
         this.keepNs = keepNs;
     }
@@ -81,7 +82,7 @@ public final class EventUpkeep implements TimedTask {
         asked = upToNumber;
         askedNs = nowNs;
         askingUntilNs = nowNs + heldNs;
-        final int members = census.begin(heldNs, areHeld -> onCounted(areHeld, upToNumber));
+        final int members = replicationCheck.checkReplication(heldNs, areHeld -> onChecked(areHeld, upToNumber));
         earliestAskNs = nowNs + members * PAUSE_NS_EACH;
     }
 
@@ -89,7 +90,7 @@ public final class EventUpkeep implements TimedTask {
         return asked == seen ? NEVER : Math.max(askingUntilNs, earliestAskNs);
     }
 
-    private void onCounted(final boolean areHeld, final long upToNumber) {
+    private void onChecked(final boolean areHeld, final long upToNumber) {
         askingUntilNs = Long.MIN_VALUE;
         if (areHeld) {
             events.release(upToNumber);

@@ -5,7 +5,7 @@ import io.gossip.NodeId;
 import java.util.function.Consumer;
 
 /** Waits until all who were asked hold a version, or one will not say so any more. Protocol thread only. */
-final class HeldByAll implements Hearer {
+final class HeldByAll implements ResponseListener {
     private final Consumer<Boolean> end;
     private int open;
     private boolean areHeld = true;
@@ -27,18 +27,18 @@ final class HeldByAll implements Hearer {
     }
 
     @Override
-    public void onAnswer(final NodeId from, final byte[] value) {
+    public void onResponse(final NodeId from, final byte[] value) {
         close(true);
     }
 
     /** Nobody waits for the dead. */
     @Override
-    public void onNone(final NodeId from, final NoAnswer reason, final String words) {
+    public void onFailure(final NodeId from, final NoAnswer reason, final String detail) {
         close(reason == NoAnswer.FAILED || reason == NoAnswer.LEFT);
     }
 
     @Override
-    public void onEnd(final String fact) {
+    public void onAbort(final String cause) {
         close(false);
     }
 }

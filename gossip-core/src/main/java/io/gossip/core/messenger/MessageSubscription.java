@@ -29,7 +29,7 @@ final class MessageSubscription<T> extends SerialSubscription {
     /** The approximate heap size of a queued event, without its value. */
     private static final int EVENT_OVERHEAD = 100;
 
-    private final Interest<T> filter;
+    private final TopicFilter<T> filter;
     private final MessageListener<T> listener;
     private final boolean wantsEarlier;
     private final MessageDispatch dispatcher;
@@ -47,7 +47,7 @@ final class MessageSubscription<T> extends SerialSubscription {
     private long directBytes;
 
     MessageSubscription(
-            final Interest<T> filter,
+            final TopicFilter<T> filter,
             final MessageListener<T> listener,
             final boolean wantsEarlier,
             final MessageDispatch dispatcher) {
@@ -60,7 +60,7 @@ final class MessageSubscription<T> extends SerialSubscription {
     }
 
     /** Queues the retained events of an owner up to a position, if the listener has asked for earlier events. */
-    void replay(final NodeId owner, final EventReader.Mark until) {
+    void replay(final NodeId owner, final EventReader.Position until) {
         if (wantsEarlier && until.last() > 0) {
             tasks.add(new Replay(owner, until.run(), until.last()));
         }
@@ -103,7 +103,7 @@ final class MessageSubscription<T> extends SerialSubscription {
     }
 
     /** Queues a direct message, or drops and counts it if the queue is full. */
-    void onTold(final NodeId from, final byte[] topic, final byte[] value) {
+    void onDirectMessage(final NodeId from, final byte[] topic, final byte[] value) {
         if (!filter.includes(topic)) {
             return;
         }

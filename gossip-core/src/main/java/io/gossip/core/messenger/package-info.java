@@ -1,7 +1,7 @@
 /**
  * Delivers the application's events, direct messages and queries.
  * Events stand in their publisher's own record and spread with it; what one node sends another, or asks it,
- * goes in packets of its own. {@link io.gossip.core.messenger.Letters} is for any thread, {@link io.gossip.core.messenger.Desk} is its other
+ * goes in packets of its own. {@link io.gossip.core.messenger.Letters} is for any thread, {@link io.gossip.core.messenger.UnicastProtocol} is its other
  * end in one run of the node.
  *
  * <p>Event <i>n</i> is an entry in slot <i>n</i> modulo {@code eventSlots} of the publisher's record, so every replica has the last events of

@@ -256,8 +256,8 @@ final class PacketReceiver implements MessageHandler {
             final boolean isSame = rootHash == parts.rootHash.getAsLong();
             parts.antiEntropy.onRootHash(member, isSame);
             if (isSame) {
-                parts.catchUp.onAgreement();
-                parts.desk.onAgreement(member);
+                parts.initialSync.onAgreement();
+                parts.unicast.onAgreement(member);
             }
         }
     }
@@ -468,7 +468,7 @@ final class PacketReceiver implements MessageHandler {
     public void onLetter(final PacketOrigin from, final LetterDecoder letter) {
         final Member member = isFirst(LetterDecoder.TEMPLATE_ID) ? presentSender(from) : null;
         if (member != null) {
-            parts.desk.onLetter(Letter.read(letter), member, nowNs);
+            parts.unicast.onLetter(Letter.read(letter), member, nowNs);
         }
     }
 

@@ -93,7 +93,7 @@ final class WritePickup implements TimedTask {
     private void spread(final boolean isNewGeneration, final long nowNs) {
         final long fromVersionExclusive = isNewGeneration ? 0 : version;
         signal.announce();
-        parts.events.onWrite(nowNs);
+        parts.eventRetention.onWrite(nowNs);
         if (parts.zones.lookAtSelf()) {
             parts.broadcaster.onJoined(nowNs);
         }

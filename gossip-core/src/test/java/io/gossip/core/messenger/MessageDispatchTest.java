@@ -37,7 +37,7 @@ class MessageDispatchTest {
     private final OwnerStore store =
             OwnerStore.create(SELF, new Generation(1, 7), KeyedHash.of("orders", "v1"), StoreLimits.defaults(), 3);
     private final ListenerScheduler scheduler = new ListenerScheduler(new NodeCounters());
-    private final MessageDispatch dispatch =
+    private final MessageDispatch dispatcher =
             new MessageDispatch(store.self(), store.reader(), scheduler, 10, shown -> true, () -> {});
 
     MessageDispatchTest() {
@@ -47,13 +47,13 @@ class MessageDispatchTest {
     private void publish(final long value) {
         store.self().publish(TOPIC, value);
         store.self().events().release(value);
-        dispatch.onOwnWrite();
+        dispatcher.onOwnWrite();
     }
 
     private long bytesForPlainWrites(final int count) {
         final long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < count; i++) {
-            dispatch.onLog(SELF, true);
+            dispatcher.onLog(SELF, true);
         }
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
@@ -62,7 +62,7 @@ class MessageDispatchTest {
     @Test
     void shouldCostNothingWhileNothingIsPublished() {
         for (int i = 0; i < 100; i++) {
-            dispatch.subscribe(Interest.in(Topic.int64("t" + i)), message -> {}, false);
+            dispatcher.subscribe(TopicFilter.of(Topic.int64("t" + i)), message -> {}, false);
         }
         for (long i = 1; i <= SLOTS; i++) {
             publish(i);
@@ -80,7 +80,7 @@ class MessageDispatchTest {
         final AtomicBoolean isDone = new AtomicBoolean();
         final CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
             while (!isDone.get()) {
-                dispatch.onOwnWrite();
+                dispatcher.onOwnWrite();
             }
         });
         try {
@@ -101,8 +101,8 @@ class MessageDispatchTest {
         scheduler.runOn(later::add, failure -> {});
         final List<Long> heard = new ArrayList<>();
         final List<Long> missed = new ArrayList<>();
-        final Subscription subscription = dispatch.subscribe(
-                Interest.in(TOPIC),
+        final Subscription subscription = dispatcher.subscribe(
+                TopicFilter.of(TOPIC),
                 new MessageListener<>() {
                     @Override
                     public void onMessage(final Message<Long> message) {

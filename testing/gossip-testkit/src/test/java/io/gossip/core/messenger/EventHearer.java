@@ -25,7 +25,7 @@ final class EventHearer implements MessageListener<Long> {
     private final long publisherHash;
     private final OwnerStore store;
     private final MessageDispatch dispatch;
-    private final CatchUp catchUp;
+    private final InitialSyncTracker catchUp;
     private final OwnerDigest digest = new OwnerDigest();
     /** How many events it has heard, missed, or not to hear since they were there before. */
     private long accounted;
@@ -34,7 +34,7 @@ final class EventHearer implements MessageListener<Long> {
     private long missed;
     private String mistake;
 
-    EventHearer(final String id, final NodeId publisher, final KeyedHash hash, final CatchUp catchUp) {
+    EventHearer(final String id, final NodeId publisher, final KeyedHash hash, final InitialSyncTracker catchUp) {
         this.publisher = publisher;
         this.publisherHash = hash.of(publisher);
         this.catchUp = catchUp;
@@ -47,7 +47,7 @@ final class EventHearer implements MessageListener<Long> {
                 MAX_OWNERS,
                 shown -> true,
                 () -> {});
-        dispatch.subscribe(Interest.in(Topic.int64(EventRun.TOPIC)), this, false);
+        dispatch.subscribe(TopicFilter.of(Topic.int64(EventRun.TOPIC)), this, false);
     }
 
     /** It joins, and soon has what there was before. */

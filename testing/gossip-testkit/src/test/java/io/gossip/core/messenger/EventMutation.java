@@ -29,7 +29,7 @@ enum EventMutation {
     }
 
     /** @return a newcomer's */
-    CatchUp catchUp(final long tickNs) {
-        return new CatchUp(this == NO_CATCHING_UP ? 0 : tickNs);
+    InitialSyncTracker catchUp(final long tickNs) {
+        return new InitialSyncTracker(this == NO_CATCHING_UP ? 0 : tickNs);
     }
 }

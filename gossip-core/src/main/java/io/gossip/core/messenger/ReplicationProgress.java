@@ -13,9 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** Who holds what this node had written. Any thread. */
-final class Reach implements Spread, Hearer {
+final class ReplicationProgress implements Spread, ResponseListener {
     private final Executor futures;
-    private final Waiters<Boolean> waiters = new Waiters<>();
+    private final ConditionalFutures<Boolean> waiters = new ConditionalFutures<>();
 
     // Under the lock of this object.
 
@@ -23,8 +23,8 @@ final class Reach implements Spread, Hearer {
     private final Set<NodeId> open;
     private int heldCount;
 
-    Reach(final Letters letters, final Collection<NodeId> asked) {
-        this.futures = letters.newFutures();
+    ReplicationProgress(final Letters unicast, final Collection<NodeId> asked) {
+        this.futures = unicast.newFutures();
         this.missing = new TreeSet<>(asked);
         this.open = new HashSet<>(asked);
     }
@@ -54,7 +54,7 @@ final class Reach implements Spread, Hearer {
     }
 
     @Override
-    public void onAnswer(final NodeId from, final byte[] value) {
+    public void onResponse(final NodeId from, final byte[] value) {
         synchronized (this) {
             if (open.remove(from)) {
                 missing.remove(from);
@@ -66,7 +66,7 @@ final class Reach implements Spread, Hearer {
 
     /** Who has gone does not count. */
     @Override
-    public void onNone(final NodeId from, final NoAnswer reason, final String words) {
+    public void onFailure(final NodeId from, final NoAnswer reason, final String detail) {
         synchronized (this) {
             open.remove(from);
             if (reason == NoAnswer.FAILED || reason == NoAnswer.LEFT || reason == NoAnswer.NOT_SENT) {
@@ -77,7 +77,7 @@ final class Reach implements Spread, Hearer {
     }
 
     @Override
-    public void onEnd(final String fact) {
+    public void onAbort(final String cause) {
         synchronized (this) {
             open.clear();
         }

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each question and each message is heard once, however late it comes again; and that takes the largest number that was forgotten. */
-class QuestionMutationTest {
+class DeduplicationMutationTest {
     private static final int RUNS = 10;
 
     @ParameterizedTest
@@ -16,13 +16,13 @@ class QuestionMutationTest {
     void shouldHearEachOnceM7(final LetterKind kind) {
         for (long seed = 0; seed < RUNS; seed++) {
             final long failed = seed;
-            assertNull(new QuestionRun(seed, kind, false).run(), () -> "seed=" + failed);
+            assertNull(new DeduplicationRun(seed, kind, false).run(), () -> "seed=" + failed);
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"ASKED", "TOLD"})
     void shouldHearSomeAgainWhenTheLargestNumberIsForgotten(final LetterKind kind) {
-        assertNotNull(new QuestionRun(0, kind, true).run());
+        assertNotNull(new DeduplicationRun(0, kind, true).run());
     }
 }

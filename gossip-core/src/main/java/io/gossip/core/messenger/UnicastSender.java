@@ -14,7 +14,7 @@ import java.util.ArrayDeque;
  * The way of letters out, at their own expense: they delay nothing else, and nothing else delays them. Those of this node to itself
  * take a short cut. Protocol thread only.
  */
-final class Post {
+final class UnicastSender {
     /** When to try again what there was no room for. */
     static final long RETRY_NS = 5_000_000;
 
@@ -22,7 +22,7 @@ final class Post {
     private final MemberTable table;
     private final Outbox outbox;
     private final TokenBucket budget;
-    private final ArrayDeque<Letter> toSelf = new ArrayDeque<>();
+    private final ArrayDeque<Letter> loopback = new ArrayDeque<>();
 
     /**
      * @param own hash of this node
@@ -30,7 +30,7 @@ final class Post {
      * @param outbox the way out
      * @param bytesPerSecond of letters; as much is saved up
      */
-    Post(final long own, final MemberTable table, final Outbox outbox, final long bytesPerSecond) {
+    UnicastSender(final long own, final MemberTable table, final Outbox outbox, final long bytesPerSecond) {
         this.own = own;
         this.table = table;
         this.outbox = outbox;
@@ -55,7 +55,7 @@ final class Post {
      */
     boolean trySend(final Letter letter, final long via) {
         if (via == own) {
-            toSelf.addLast(letter);
+            loopback.addLast(letter);
             return true;
         }
         if (!hasRoom()) {
@@ -81,7 +81,7 @@ final class Post {
     }
 
     /** It is for somebody else, whom its sender does not reach, maybe. */
-    void passOn(final Letter letter) {
+    void forward(final Letter letter) {
         final Member target = table.find(letter.way().target());
         if (target != null && target.isPresent() && trySend(letter)) {
             outbox.counters().incrementRelease(NodeCounter.MESSAGES_FORWARDED);
@@ -89,12 +89,12 @@ final class Post {
     }
 
     /** @return whether there is something of this node to itself */
-    boolean hasOwn() {
-        return !toSelf.isEmpty();
+    boolean hasLoopback() {
+        return !loopback.isEmpty();
     }
 
     /** @return the next of these, or null */
-    Letter takeOwnOrNull() {
-        return toSelf.pollFirst();
+    Letter pollLoopback() {
+        return loopback.pollFirst();
     }
 }

@@ -4,22 +4,22 @@ package io.gossip.core.messenger;
  * Whether a node that has just started knows by now what there was before: then the events of somebody who was unknown to it are news.
  * That is so when another node holds the same, or some time after it met the first. Protocol thread only.
  */
-public final class CatchUp {
+public final class InitialSyncTracker {
     private static final int MAX_TICKS = 15;
-    private static final long NOBODY = Long.MAX_VALUE;
+    private static final long NOT_STARTED = Long.MAX_VALUE;
 
     private final long tickNs;
-    private long endNs = NOBODY;
+    private long endNs = NOT_STARTED;
     private boolean isOver;
 
     /** @param tickNs length of a gossip round */
-    public CatchUp(final long tickNs) {
+    public InitialSyncTracker(final long tickNs) {
         this.tickNs = tickNs;
     }
 
     /** Somebody is there. */
     public void onMember(final long nowNs) {
-        if (endNs == NOBODY) {
+        if (endNs == NOT_STARTED) {
             endNs = nowNs + MAX_TICKS * tickNs;
         }
     }

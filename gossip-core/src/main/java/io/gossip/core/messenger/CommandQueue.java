@@ -6,41 +6,41 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /** What other threads want done on the protocol thread, while there is one that does it. Any thread. */
-final class Errands {
+final class CommandQueue {
     private final Runnable wake;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private volatile boolean isEmpty = true;
     private long bytes;
     /** Null while it is open. */
-    private String shutFact;
+    private String closedCause;
 
     /** An errand, and the bytes that it takes until it is done. */
-    private record Waiting(Errand errand, int length) {}
+    private record Waiting(Command command, int length) {}
 
     /**
      * @param wake called after each errand
-     * @param fact why it is shut at first
+     * @param cause why it is shut at first
      */
-    Errands(final Runnable wake, final String fact) {
+    CommandQueue(final Runnable wake, final String cause) {
         this.wake = wake;
-        this.shutFact = fact;
+        this.closedCause = cause;
     }
 
     /** @throws LifecycleException when nobody does it */
-    void put(final Errand errand, final int length) {
-        final String fact = putOrFact(errand, length);
-        if (fact != null) {
-            throw new LifecycleException(fact);
+    void put(final Command command, final int length) {
+        final String cause = putOrGetCause(command, length);
+        if (cause != null) {
+            throw new LifecycleException(cause);
         }
     }
 
     /** @return null, or why nobody does it */
-    String putOrFact(final Errand errand, final int length) {
+    String putOrGetCause(final Command command, final int length) {
         synchronized (waiting) {
-            if (shutFact != null) {
-                return shutFact;
+            if (closedCause != null) {
+                return closedCause;
             }
-            waiting.add(new Waiting(errand, length));
+            waiting.add(new Waiting(command, length));
             bytes += length;
             isEmpty = false;
         }
@@ -60,7 +60,7 @@ final class Errands {
     }
 
     /** @return the next, or null */
-    Errand takeOrNull() {
+    Command poll() {
         synchronized (waiting) {
             final Waiting next = waiting.poll();
             isEmpty = waiting.isEmpty();
@@ -68,23 +68,23 @@ final class Errands {
                 return null;
             }
             bytes -= next.length();
-            return next.errand();
+            return next.command();
         }
     }
 
     void open() {
         synchronized (waiting) {
-            shutFact = null;
+            closedCause = null;
         }
     }
 
     /** Ends what waits. */
-    void shut(final String fact) {
+    void close(final String cause) {
         synchronized (waiting) {
-            shutFact = fact;
+            closedCause = cause;
         }
-        for (Errand left = takeOrNull(); left != null; left = takeOrNull()) {
-            left.end(fact);
+        for (Command left = poll(); left != null; left = poll()) {
+            left.end(cause);
         }
     }
 }

@@ -1,14 +1,14 @@
 package io.gossip.core.messenger;
 
 /** Something that another thread wants done on the protocol thread. */
-interface Errand {
+interface Command {
     /** Protocol thread. */
-    void run(Desk desk, long nowNs);
+    void run(UnicastProtocol protocol, long nowNs);
 
     /**
      * It will not be done.
      *
-     * @param fact why
+     * @param cause why
      */
-    default void end(final String fact) {}
+    default void end(final String cause) {}
 }

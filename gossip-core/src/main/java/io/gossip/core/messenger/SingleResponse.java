@@ -11,28 +11,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /** The answer of one member. */
-final class OneAnswer<A> implements Hearer {
-    private final Letters letters;
+final class SingleResponse<A> implements ResponseListener {
+    private final Letters unicast;
     private final Question<?, A> question;
     private final NodeId node;
     private final Executor futures;
-    final CompletableFuture<A> future = new Awaited();
+    final CompletableFuture<A> future = new CancellableFuture();
 
-    OneAnswer(final Letters letters, final NodeId node, final Question<?, A> question) {
-        this.letters = letters;
+    SingleResponse(final Letters unicast, final NodeId node, final Question<?, A> question) {
+        this.unicast = unicast;
         this.question = question;
         this.node = node;
-        this.futures = letters.newFutures();
+        this.futures = unicast.newFutures();
     }
 
     /** The member is told when nobody waits any more. */
-    private final class Awaited extends CompletableFuture<A> {
+    private final class CancellableFuture extends CompletableFuture<A> {
         @Override
         public boolean cancel(final boolean mayInterruptIfRunning) {
             final boolean wasOpen = !isDone();
             final boolean isCancelled = super.cancel(mayInterruptIfRunning);
             if (wasOpen && isCancelled) {
-                letters.cancel(OneAnswer.this);
+                unicast.cancel(SingleResponse.this);
             }
             return isCancelled;
         }
@@ -43,7 +43,7 @@ final class OneAnswer<A> implements Hearer {
     }
 
     @Override
-    public void onAnswer(final NodeId from, final byte[] value) {
+    public void onResponse(final NodeId from, final byte[] value) {
         futures.execute(() -> read(value));
     }
 
@@ -53,7 +53,7 @@ final class OneAnswer<A> implements Hearer {
             answer = Encoding.decode(question.answers(), value);
         } catch (final RuntimeException e) {
             final NoAnswerException failure =
-                    new NoAnswerException(fact(NoAnswer.ANSWER_LOST, "it cannot be read here"), NoAnswer.ANSWER_LOST);
+                    new NoAnswerException(cause(NoAnswer.ANSWER_LOST, "it cannot be read here"), NoAnswer.ANSWER_LOST);
             failure.initCause(e);
             future.completeExceptionally(failure);
             return;
@@ -65,17 +65,17 @@ final class OneAnswer<A> implements Hearer {
     }
 
     @Override
-    public void onNone(final NodeId from, final NoAnswer reason, final String words) {
-        futures.execute(() -> future.completeExceptionally(new NoAnswerException(fact(reason, words), reason)));
+    public void onFailure(final NodeId from, final NoAnswer reason, final String detail) {
+        futures.execute(() -> future.completeExceptionally(new NoAnswerException(cause(reason, detail), reason)));
     }
 
-    private String fact(final NoAnswer reason, final String words) {
+    private String cause(final NoAnswer reason, final String detail) {
         return "no answer, nodeId=" + node + " question=" + question + " reason=" + reason
-                + (words.isEmpty() ? "" : " words='" + words + "'");
+                + (detail.isEmpty() ? "" : " words='" + detail + "'");
     }
 
     @Override
-    public void onEnd(final String fact) {
-        futures.execute(() -> future.completeExceptionally(new LifecycleException(fact)));
+    public void onAbort(final String cause) {
+        futures.execute(() -> future.completeExceptionally(new LifecycleException(cause)));
     }
 }

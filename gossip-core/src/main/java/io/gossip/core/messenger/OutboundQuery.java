@@ -3,13 +3,13 @@ package io.gossip.core.messenger;
 import io.gossip.NodeId;
 
 /** One member that was asked, until it is known what becomes of that. In the order of what is due first. Protocol thread only. */
-final class AskedQuestion implements Comparable<AskedQuestion> {
-    final AskedQuestions.Inquiry inquiry;
+final class OutboundQuery implements Comparable<OutboundQuery> {
+    final QueryClient.Request request;
     final NodeId id;
     final long target;
     final long number;
     /** Short hash of the life that is asked. */
-    final int life;
+    final int generationTag;
 
     final long endNs;
     /** When to do something about it. */
@@ -18,26 +18,26 @@ final class AskedQuestion implements Comparable<AskedQuestion> {
     long waitNs;
 
     int sentCount;
-    boolean isAtWork;
+    boolean isInProgress;
     boolean isOver;
 
-    AskedQuestion(
-            final AskedQuestions.Inquiry inquiry,
+    OutboundQuery(
+            final QueryClient.Request request,
             final NodeId id,
             final long target,
             final long number,
-            final int life,
+            final int generationTag,
             final long endNs) {
-        this.inquiry = inquiry;
+        this.request = request;
         this.id = id;
         this.target = target;
         this.number = number;
-        this.life = life;
+        this.generationTag = generationTag;
         this.endNs = endNs;
     }
 
     @Override
-    public int compareTo(final AskedQuestion other) {
+    public int compareTo(final OutboundQuery other) {
         return Long.compare(nextNs, other.nextNs);
     }
 }

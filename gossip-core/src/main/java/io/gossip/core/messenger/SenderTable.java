@@ -5,11 +5,11 @@ import java.util.Set;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Who has asked this process what, and in which of its lives it may be asked. Outlives runs. Protocol thread only. */
-final class Askers {
-    private static final int MAX_LIVES = 64;
+final class SenderTable {
+    private static final int MAX_GENERATIONS = 64;
 
     final Long2ObjectHashMap<Asker> byHash = new Long2ObjectHashMap<>();
-    private final Set<Integer> lives = new LinkedHashSet<>();
+    private final Set<Integer> generationTags = new LinkedHashSet<>();
 
     Asker of(final long hash) {
         return byHash.computeIfAbsent(hash, unknown -> new Asker());
@@ -20,15 +20,15 @@ final class Askers {
         byHash.remove(hash);
     }
 
-    /** @param life short hash of the present life of this node */
-    void onLife(final int life) {
-        if (lives.add(life) && lives.size() > MAX_LIVES) {
-            lives.remove(lives.iterator().next());
+    /** @param generationTag short hash of the present life of this node */
+    void onGeneration(final int generationTag) {
+        if (generationTags.add(generationTag) && generationTags.size() > MAX_GENERATIONS) {
+            generationTags.remove(generationTags.iterator().next());
         }
     }
 
     /** @return whether it is one of this process */
-    boolean isOwn(final int life) {
-        return lives.contains(life);
+    boolean isOwnGeneration(final int generationTag) {
+        return generationTags.contains(generationTag);
     }
 }

@@ -17,28 +17,28 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param <Q> type of what is asked
  * @param <A> type of the answers
  */
-final class AnswerQueue<Q, A> extends SerialSubscription {
-    private final Letters letters;
+final class AnswererSubscription<Q, A> extends SerialSubscription {
+    private final Letters unicast;
     private final Question<Q, A> question;
     private final Answerer<Q, A> answerer;
-    private final Queue<HeardQuestion> queries = new ConcurrentLinkedQueue<>();
+    private final Queue<InboundQuery> queries = new ConcurrentLinkedQueue<>();
     private final AtomicLong dropped = new AtomicLong();
 
-    AnswerQueue(final Letters letters, final Question<Q, A> question, final Answerer<Q, A> answerer) {
-        super(letters.listeners);
-        this.letters = letters;
+    AnswererSubscription(final Letters unicast, final Question<Q, A> question, final Answerer<Q, A> answerer) {
+        super(unicast.listeners);
+        this.unicast = unicast;
         this.question = question;
         this.answerer = answerer;
     }
 
     /** Queues a query, and returns false if the subscription is closed. */
-    boolean tryPut(final HeardQuestion asked) {
+    boolean tryPut(final InboundQuery query) {
         if (isClosed()) {
             return false;
         }
         // The server limits only the open queries, so expired ones must not pile up behind a blocked answerer.
-        queries.removeIf(HeardQuestion::isCancelled);
-        queries.add(asked);
+        queries.removeIf(InboundQuery::isCancelled);
+        queries.add(query);
         signal();
         if (isClosed()) {
             refuseQueued();
@@ -48,27 +48,27 @@ final class AnswerQueue<Q, A> extends SerialSubscription {
 
     @Override
     protected boolean deliverNext() {
-        final HeardQuestion asked = queries.poll();
-        if (asked != null) {
-            answer(asked);
+        final InboundQuery query = queries.poll();
+        if (query != null) {
+            answer(query);
         }
-        return asked != null;
+        return query != null;
     }
 
-    private void answer(final HeardQuestion asked) {
-        if (asked.isCancelled()) {
+    private void answer(final InboundQuery query) {
+        if (query.isCancelled()) {
             return;
         }
         final Q value;
         try {
-            value = Encoding.decode(question.topic().codec(), asked.letter.value());
+            value = Encoding.decode(question.topic().codec(), query.letter.value());
         } catch (final RuntimeException e) {
-            letters.counters.increment(NodeCounter.VALUES_UNDECODED);
-            new Call<>(letters, asked, question, null)
+            unicast.counters.increment(NodeCounter.VALUES_UNDECODED);
+            new QueryHandle<>(unicast, query, question, null)
                     .refuse("the question cannot be read there, question=" + question);
             return;
         }
-        final Call<Q, A> call = new Call<>(letters, asked, question, value);
+        final QueryHandle<Q, A> call = new QueryHandle<>(unicast, query, question, value);
         try {
             answerer.onQuestion(call);
         } catch (final Throwable e) {
@@ -79,14 +79,15 @@ final class AnswerQueue<Q, A> extends SerialSubscription {
 
     @Override
     protected void onClose() {
-        letters.answerers.remove(question.topic().name(), this);
+        unicast.answerers.remove(question.topic().name(), this);
         refuseQueued();
     }
 
     private void refuseQueued() {
-        for (HeardQuestion asked = queries.poll(); asked != null; asked = queries.poll()) {
+        for (InboundQuery query = queries.poll(); query != null; query = queries.poll()) {
             dropped.incrementAndGet();
-            new Call<>(letters, asked, question, null).reply(LetterKind.NONE, Refusal.NO_ANSWERER.code(), new byte[0]);
+            new QueryHandle<>(unicast, query, question, null)
+                    .reply(LetterKind.NONE, Refusal.NO_ANSWERER.code(), new byte[0]);
         }
     }
 

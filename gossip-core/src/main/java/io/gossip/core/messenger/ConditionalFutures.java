@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  *
  * @param <T> type of what they get
  */
-final class Waiters<T> {
+final class ConditionalFutures<T> {
     private final Queue<Waiter<T>> waiting = new ConcurrentLinkedQueue<>();
 
     private record Waiter<T>(Supplier<T> resultOrNull, CompletableFuture<T> future) {

@@ -4,7 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.core.wire.Letter;
 
 /** A question of a member that has come here, with its reply as soon as there is one. */
-final class HeardQuestion {
+final class InboundQuery {
     final Asker asker;
     final Letter letter;
     final NodeId from;
@@ -27,7 +27,7 @@ final class HeardQuestion {
      * @param endNs until when it waits for an answer, by the clock of the protocol
      * @param endMs the same by the wall clock, for the one who answers
      */
-    HeardQuestion(final Asker asker, final Letter letter, final NodeId from, final long endNs, final long endMs) {
+    InboundQuery(final Asker asker, final Letter letter, final NodeId from, final long endNs, final long endMs) {
         this.asker = asker;
         this.letter = letter;
         this.from = from;

@@ -18,7 +18,7 @@ import java.util.SplittableRandom;
  * One random run: a member asks one question after the other, or tells one thing after the other, and the network loses them, repeats them, changes their order and holds some
  * back for a minute. Some are answered, some late, some never. Everything follows from the seed.
  */
-final class QuestionRun {
+final class DeduplicationRun {
     private static final Question<String, String> ECHO = Question.utf8("echo");
     private static final int QUESTIONS = 2_000;
     private static final long STEP_NS = 10 * Cluster.MS;
@@ -31,9 +31,9 @@ final class QuestionRun {
     private final LetterKind kind;
     private final boolean forgetsLargest;
     private final Parts parts = new Parts().withMembers(1);
-    private final Letters letters;
-    private final Desk desk;
-    private final int life;
+    private final Letters unicast;
+    private final UnicastProtocol protocol;
+    private final int generationTag;
     /** How often the answerer or the listener was called with each. */
     private final Map<String, Integer> calls = new HashMap<>();
     /** Numbers on their way, by the step in which they arrive. */
@@ -43,13 +43,13 @@ final class QuestionRun {
      * @param kind of the letters: asked or told
      * @param forgetsLargest whether only the letters that are remembered count as known, and not all numbers below them
      */
-    QuestionRun(final long seed, final LetterKind kind, final boolean forgetsLargest) {
+    DeduplicationRun(final long seed, final LetterKind kind, final boolean forgetsLargest) {
         this.random = new SplittableRandom(seed);
         this.kind = kind;
         this.forgetsLargest = forgetsLargest;
-        letters = new Letters(
+        unicast = new Letters(
                 parts.store.self(), new ListenerScheduler(parts.counters), () -> 0, new OneMember(), () -> {});
-        final DeskParts deskParts = new DeskParts(
+        final UnicastContext context = new UnicastContext(
                 parts.identity,
                 Cluster.HASH,
                 parts.table,
@@ -58,9 +58,9 @@ final class QuestionRun {
                 parts.store.replica(),
                 parts.random,
                 Cluster.MS);
-        desk = new Desk(letters, deskParts);
-        life = deskParts.life();
-        letters.answer(ECHO, asked -> {
+        protocol = new UnicastProtocol(unicast, context);
+        generationTag = context.generationTag();
+        unicast.answer(ECHO, asked -> {
             calls.merge(asked.value(), 1, Integer::sum);
             if (random.nextInt(5) > 0) {
                 asked.answer(asked.value());
@@ -81,7 +81,7 @@ final class QuestionRun {
         }
 
         @Override
-        public void onTold(final NodeId from, final byte[] topic, final byte[] value) {
+        public void onDirectMessage(final NodeId from, final byte[] topic, final byte[] value) {
             calls.merge(new String(value, StandardCharsets.UTF_8), 1, Integer::sum);
         }
     }
@@ -98,7 +98,7 @@ final class QuestionRun {
             if (arrived != null) {
                 arrived.forEach(number -> arrive(number, nowNs));
             }
-            desk.run(nowNs);
+            protocol.run(nowNs);
         }
         for (int i = 0; i < QUESTIONS; i++) {
             final String value = Long.toString(FIRST + i);
@@ -123,16 +123,16 @@ final class QuestionRun {
     }
 
     private void arrive(final long number, final long nowNs) {
-        final Letter.Way way = new Letter.Way(number, Cluster.hash(1), Cluster.hash(0), life);
+        final Letter.Way way = new Letter.Way(number, Cluster.hash(1), Cluster.hash(0), generationTag);
         final byte[] value = Long.toString(number).getBytes(StandardCharsets.UTF_8);
         final byte[] topic = ECHO.topic().toUtf8();
         final Letter letter = kind == LetterKind.TOLD
                 ? Letter.telling(way, topic, value)
                 : Letter.asking(kind, way, LEFT_MS, 0, topic, value);
-        desk.onLetter(letter, parts.member(1), nowNs);
+        protocol.onLetter(letter, parts.member(1), nowNs);
         if (forgetsLargest) {
-            letters.askers.of(Cluster.hash(1)).asked.forgottenUpTo = -1;
-            letters.askers.of(Cluster.hash(1)).told.forgottenUpTo = -1;
+            unicast.senders.of(Cluster.hash(1)).asked.forgottenUpTo = -1;
+            unicast.senders.of(Cluster.hash(1)).told.forgottenUpTo = -1;
         }
     }
 }

@@ -13,25 +13,25 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A question as its answerer sees it. Any thread. */
-final class Call<Q, A> implements Asked<Q, A> {
-    private static final int MAX_WORDS = 1_000;
+final class QueryHandle<Q, A> implements Asked<Q, A> {
+    private static final int MAX_REASON_LENGTH = 1_000;
 
-    private final Letters letters;
-    private final HeardQuestion asked;
+    private final Letters unicast;
+    private final InboundQuery query;
     private final Question<Q, A> question;
     private final Q value;
     private final AtomicBoolean isDone = new AtomicBoolean();
 
-    Call(final Letters letters, final HeardQuestion asked, final Question<Q, A> question, final Q value) {
-        this.letters = letters;
-        this.asked = asked;
+    QueryHandle(final Letters unicast, final InboundQuery query, final Question<Q, A> question, final Q value) {
+        this.unicast = unicast;
+        this.query = query;
         this.question = question;
         this.value = value;
     }
 
     @Override
     public NodeId from() {
-        return asked.from;
+        return query.from;
     }
 
     @Override
@@ -41,28 +41,31 @@ final class Call<Q, A> implements Asked<Q, A> {
 
     @Override
     public Duration left() {
-        final long leftMs = asked.endMs - letters.clock.time();
-        return asked.isCancelled() || leftMs <= 0 ? Duration.ZERO : Duration.ofMillis(leftMs);
+        final long leftMs = query.endMs - unicast.clock.time();
+        return query.isCancelled() || leftMs <= 0 ? Duration.ZERO : Duration.ofMillis(leftMs);
     }
 
     @Override
     public boolean answer(final A answer) {
-        final byte[] bytes = letters.encode(question.answers(), Arguments.notNull(answer, "answer"), "answer");
+        final byte[] bytes = unicast.encode(question.answers(), Arguments.notNull(answer, "answer"), "answer");
         return reply(LetterKind.ANSWER, 0, bytes);
     }
 
     @Override
     public boolean refuse(final String reason) {
-        final byte[] words = Arguments.notNull(reason, "reason").getBytes(StandardCharsets.UTF_8);
-        return reply(LetterKind.NONE, Refusal.REFUSED.code(), Arrays.copyOf(words, Math.min(words.length, MAX_WORDS)));
+        final byte[] detail = Arguments.notNull(reason, "reason").getBytes(StandardCharsets.UTF_8);
+        return reply(
+                LetterKind.NONE,
+                Refusal.REFUSED.code(),
+                Arrays.copyOf(detail, Math.min(detail.length, MAX_REASON_LENGTH)));
     }
 
     boolean reply(final LetterKind kind, final int reason, final byte[] bytes) {
         final boolean isFirst = isDone.compareAndSet(false, true);
         if (isFirst) {
             // When nobody takes it, the asker has been told of the stop, or will be.
-            final Letter reply = asked.letter.reply(kind, reason, bytes);
-            letters.errands.putOrFact((desk, nowNs) -> desk.heard.finish(asked, reply, nowNs), 0);
+            final Letter reply = query.letter.reply(kind, reason, bytes);
+            unicast.commands.putOrGetCause((protocol, nowNs) -> protocol.server.finish(query, reply, nowNs), 0);
         }
         return isFirst;
     }

@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param <T> type of the values
  */
-final class Interest<T> {
+final class TopicFilter<T> {
     private static final ValueCodec<String> TEXT = ValueCodec.utf8();
 
     /** In UTF-8; null for all. */
@@ -20,17 +20,17 @@ final class Interest<T> {
 
     private final Function<byte[], Topic<T>> topics;
 
-    private Interest(final byte[] name, final Function<byte[], Topic<T>> topics) {
+    private TopicFilter(final byte[] name, final Function<byte[], Topic<T>> topics) {
         this.name = name;
         this.topics = topics;
     }
 
-    static <T> Interest<T> in(final Topic<T> topic) {
-        return new Interest<>(Arguments.notNull(topic, "topic").toUtf8(), found -> topic);
+    static <T> TopicFilter<T> of(final Topic<T> topic) {
+        return new TopicFilter<>(Arguments.notNull(topic, "topic").toUtf8(), found -> topic);
     }
 
-    static Interest<byte[]> inAll() {
-        return new Interest<>(null, found -> Topic.bytes(TEXT.decode(NioBuffer.wrapping(found), 0, found.length)));
+    static TopicFilter<byte[]> all() {
+        return new TopicFilter<>(null, found -> Topic.bytes(TEXT.decode(NioBuffer.wrapping(found), 0, found.length)));
     }
 
     /** @return whether a topic of that name is wanted */

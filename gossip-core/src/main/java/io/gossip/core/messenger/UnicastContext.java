@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * @param random spreads answers
  * @param ceilingNs longest wait for the first answer
  */
-public record DeskParts(
+public record UnicastContext(
         LocalIdentity self,
         KeyedHash keyed,
         MemberTable table,
@@ -41,16 +41,16 @@ public record DeskParts(
     }
 
     /** @return short hash of this node's present life */
-    int life() {
-        return lifeTag(self.incarnation().generation());
+    int generationTag() {
+        return tagOf(self.incarnation().generation());
     }
 
     /** @return short hash of the life of a member that is held here */
-    int lifeOf(final Member member) {
-        return lifeTag(member.incarnation().generation());
+    int generationTagOf(final Member member) {
+        return tagOf(member.incarnation().generation());
     }
 
-    private int lifeTag(final Generation generation) {
+    private int tagOf(final Generation generation) {
         return keyed.ofLife(generation.counter(), generation.nonce());
     }
 }

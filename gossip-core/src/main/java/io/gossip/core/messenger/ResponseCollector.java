@@ -22,12 +22,12 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
 /** What several members answer, and who has not. Any thread; what comes in is dealt with in order. */
-final class AnswerSheet<A> implements Answers<A>, Hearer {
-    private final Letters letters;
+final class ResponseCollector<A> implements Answers<A>, ResponseListener {
+    private final Letters unicast;
     private final Question<?, A> question;
     private final Executor futures;
     private final List<BiConsumer<? super NodeId, ? super A>> consumers = new ArrayList<>();
-    private final Waiters<Map<NodeId, A>> waiters = new Waiters<>();
+    private final ConditionalFutures<Map<NodeId, A>> waiters = new ConditionalFutures<>();
 
     // Under the lock of this object.
 
@@ -35,10 +35,10 @@ final class AnswerSheet<A> implements Answers<A>, Hearer {
     private final Map<NodeId, NoAnswer> missing = new TreeMap<>();
     private final Set<NodeId> open;
 
-    AnswerSheet(final Letters letters, final Question<?, A> question, final Collection<NodeId> asked) {
-        this.letters = letters;
+    ResponseCollector(final Letters unicast, final Question<?, A> question, final Collection<NodeId> asked) {
+        this.unicast = unicast;
         this.question = question;
-        this.futures = letters.newFutures();
+        this.futures = unicast.newFutures();
         this.open = new HashSet<>(asked);
         asked.forEach(node -> missing.put(node, NoAnswer.SILENT));
     }
@@ -83,12 +83,12 @@ final class AnswerSheet<A> implements Answers<A>, Hearer {
 
     @Override
     public void close() {
-        letters.cancel(this);
-        futures.execute(this::endAll);
+        unicast.cancel(this);
+        futures.execute(this::abortAll);
     }
 
     @Override
-    public void onAnswer(final NodeId from, final byte[] value) {
+    public void onResponse(final NodeId from, final byte[] value) {
         futures.execute(() -> read(from, value));
     }
 
@@ -97,7 +97,7 @@ final class AnswerSheet<A> implements Answers<A>, Hearer {
         try {
             answer = Encoding.decode(question.answers(), value);
         } catch (final RuntimeException e) {
-            letters.counters.increment(NodeCounter.VALUES_UNDECODED);
+            unicast.counters.increment(NodeCounter.VALUES_UNDECODED);
             end(from, NoAnswer.ANSWER_LOST);
             return;
         }
@@ -116,7 +116,7 @@ final class AnswerSheet<A> implements Answers<A>, Hearer {
     }
 
     @Override
-    public void onNone(final NodeId from, final NoAnswer reason, final String words) {
+    public void onFailure(final NodeId from, final NoAnswer reason, final String detail) {
         futures.execute(() -> end(from, reason));
     }
 
@@ -130,11 +130,11 @@ final class AnswerSheet<A> implements Answers<A>, Hearer {
     }
 
     @Override
-    public void onEnd(final String fact) {
-        futures.execute(this::endAll);
+    public void onAbort(final String cause) {
+        futures.execute(this::abortAll);
     }
 
-    private void endAll() {
+    private void abortAll() {
         synchronized (this) {
             open.forEach(node -> missing.put(node, NoAnswer.CANCELLED));
             open.clear();
