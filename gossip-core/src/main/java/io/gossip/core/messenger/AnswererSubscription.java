@@ -4,12 +4,14 @@ import io.gossip.Answerer;
 import io.gossip.NodeCounter;
 import io.gossip.Question;
 import io.gossip.core.callback.Encoding;
+import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.Refusal;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.EpochClock;
 
 /**
  * One answerer's registration, which is given one question after the other. Any thread.
@@ -18,15 +20,25 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param <A> type of the answers
  */
 final class AnswererSubscription<Q, A> extends SerialSubscription {
-    private final Letters unicast;
+    private final AnswererRegistry registry;
+    private final CommandQueue commands;
+    private final EpochClock clock;
     private final Question<Q, A> question;
     private final Answerer<Q, A> answerer;
     private final Queue<InboundQuery> queries = new ConcurrentLinkedQueue<>();
     private final AtomicLong dropped = new AtomicLong();
 
-    AnswererSubscription(final Letters unicast, final Question<Q, A> question, final Answerer<Q, A> answerer) {
-        super(unicast.listeners);
-        this.unicast = unicast;
+    AnswererSubscription(
+            final Question<Q, A> question,
+            final Answerer<Q, A> answerer,
+            final AnswererRegistry registry,
+            final ListenerScheduler scheduler,
+            final CommandQueue commands,
+            final EpochClock clock) {
+        super(scheduler);
+        this.registry = registry;
+        this.commands = commands;
+        this.clock = clock;
         this.question = question;
         this.answerer = answerer;
     }
@@ -63,12 +75,12 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
         try {
             value = Encoding.decode(question.topic().codec(), query.letter.value());
         } catch (final RuntimeException e) {
-            unicast.counters.increment(NodeCounter.VALUES_UNDECODED);
-            new QueryHandle<>(unicast, query, question, null)
+            scheduler.counters().increment(NodeCounter.VALUES_UNDECODED);
+            new QueryHandle<>(commands, clock, query, question, null)
                     .refuse("the question cannot be read there, question=" + question);
             return;
         }
-        final QueryHandle<Q, A> call = new QueryHandle<>(unicast, query, question, value);
+        final QueryHandle<Q, A> call = new QueryHandle<>(commands, clock, query, question, value);
         try {
             answerer.onQuestion(call);
         } catch (final Throwable e) {
@@ -79,15 +91,14 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
 
     @Override
     protected void onClose() {
-        unicast.answerers.remove(question.topic().name(), this);
+        registry.remove(question.topic().name(), this);
         refuseQueued();
     }
 
     private void refuseQueued() {
         for (InboundQuery query = queries.poll(); query != null; query = queries.poll()) {
             dropped.incrementAndGet();
-            new QueryHandle<>(unicast, query, question, null)
-                    .reply(LetterKind.NONE, Refusal.NO_ANSWERER.code(), new byte[0]);
+            commands.reply(query, LetterKind.NONE, Refusal.NO_ANSWERER.code(), new byte[0]);
         }
     }
 

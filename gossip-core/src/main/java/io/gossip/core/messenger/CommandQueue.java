@@ -2,6 +2,8 @@ package io.gossip.core.messenger;
 
 import io.gossip.LifecycleException;
 import io.gossip.MessageLimits;
+import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
@@ -13,6 +15,12 @@ final class CommandQueue {
     private long bytes;
     /** Null while it is open. */
     private String closedCause;
+
+    interface Command {
+        void run(UnicastProtocol protocol, long nowNs);
+
+        default void end(final String cause) {}
+    }
 
     /** An errand, and the bytes that it takes until it is done. */
     private record Waiting(Command command, int length) {}
@@ -46,6 +54,15 @@ final class CommandQueue {
         }
         wake.run();
         return null;
+    }
+
+    void cancel(final ResponseListener listener) {
+        putOrGetCause((protocol, nowNs) -> protocol.client.cancel(listener), 0);
+    }
+
+    void reply(final InboundQuery query, final LetterKind kind, final int reason, final byte[] value) {
+        final Letter reply = query.letter.reply(kind, reason, value);
+        putOrGetCause((protocol, nowNs) -> protocol.server.finish(query, reply, nowNs), 0);
     }
 
     boolean isEmpty() {

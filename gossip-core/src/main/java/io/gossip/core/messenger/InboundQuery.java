@@ -10,6 +10,7 @@ final class InboundQuery {
     final NodeId from;
     final long endNs;
     final long endMs;
+    final int maxAnswerLength;
     private volatile boolean isCancelled;
 
     // Protocol thread only.
@@ -27,12 +28,19 @@ final class InboundQuery {
      * @param endNs until when it waits for an answer, by the clock of the protocol
      * @param endMs the same by the wall clock, for the one who answers
      */
-    InboundQuery(final Asker asker, final Letter letter, final NodeId from, final long endNs, final long endMs) {
+    InboundQuery(
+            final Asker asker,
+            final Letter letter,
+            final NodeId from,
+            final long endNs,
+            final long endMs,
+            final int maxAnswerLength) {
         this.asker = asker;
         this.letter = letter;
         this.from = from;
         this.endNs = endNs;
         this.endMs = endMs;
+        this.maxAnswerLength = maxAnswerLength;
     }
 
     /** Nobody waits any more; any thread. */

@@ -36,7 +36,7 @@ final class QueryClient implements TimedTask {
 
     private static final long JITTER_US_PER_MEMBER = 20;
 
-    private final Letters unicast;
+    private final SequenceNumbers numbers;
     private final UnicastSender sender;
     private final UnicastContext context;
     private final NodeCounters counters;
@@ -46,7 +46,7 @@ final class QueryClient implements TimedTask {
     private int replicationQueryCount;
 
     /** What an application asks one member or several. */
-    static final class Request implements Command {
+    static final class Request implements CommandQueue.Command {
         final LetterKind kind;
         final List<NodeId> nodes;
         final byte[] topic;
@@ -80,8 +80,8 @@ final class QueryClient implements TimedTask {
         }
     }
 
-    QueryClient(final Letters unicast, final UnicastSender sender, final UnicastContext context) {
-        this.unicast = unicast;
+    QueryClient(final SequenceNumbers numbers, final UnicastSender sender, final UnicastContext context) {
+        this.numbers = numbers;
         this.sender = sender;
         this.context = context;
         this.counters = context.outbox().counters();
@@ -117,7 +117,7 @@ final class QueryClient implements TimedTask {
     private void open(
             final Request request, final NodeId id, final long target, final int generationTag, final long nowNs) {
         final OutboundQuery query =
-                new OutboundQuery(request, id, target, unicast.nextNumber(), generationTag, nowNs + request.limitNs);
+                new OutboundQuery(request, id, target, numbers.next(), generationTag, nowNs + request.limitNs);
         byNumber.put(query.number, query);
         count(request, NodeCounter.QUESTIONS_ASKED);
         final Member member = context.table().find(target);

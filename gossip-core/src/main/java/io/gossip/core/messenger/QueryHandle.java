@@ -3,7 +3,7 @@ package io.gossip.core.messenger;
 import io.gossip.Asked;
 import io.gossip.NodeId;
 import io.gossip.Question;
-import io.gossip.core.wire.Letter;
+import io.gossip.core.callback.Encoding;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.Refusal;
 import io.gossip.spi.Arguments;
@@ -11,19 +11,27 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.agrona.concurrent.EpochClock;
 
 /** A question as its answerer sees it. Any thread. */
 final class QueryHandle<Q, A> implements Asked<Q, A> {
     private static final int MAX_REASON_LENGTH = 1_000;
 
-    private final Letters unicast;
+    private final CommandQueue commands;
+    private final EpochClock clock;
     private final InboundQuery query;
     private final Question<Q, A> question;
     private final Q value;
     private final AtomicBoolean isDone = new AtomicBoolean();
 
-    QueryHandle(final Letters unicast, final InboundQuery query, final Question<Q, A> question, final Q value) {
-        this.unicast = unicast;
+    QueryHandle(
+            final CommandQueue commands,
+            final EpochClock clock,
+            final InboundQuery query,
+            final Question<Q, A> question,
+            final Q value) {
+        this.commands = commands;
+        this.clock = clock;
         this.query = query;
         this.question = question;
         this.value = value;
@@ -41,13 +49,14 @@ final class QueryHandle<Q, A> implements Asked<Q, A> {
 
     @Override
     public Duration left() {
-        final long leftMs = query.endMs - unicast.clock.time();
+        final long leftMs = query.endMs - clock.time();
         return query.isCancelled() || leftMs <= 0 ? Duration.ZERO : Duration.ofMillis(leftMs);
     }
 
     @Override
     public boolean answer(final A answer) {
-        final byte[] bytes = unicast.encode(question.answers(), Arguments.notNull(answer, "answer"), "answer");
+        final byte[] bytes = Encoding.encode(
+                question.answers(), Arguments.notNull(answer, "answer"), query.maxAnswerLength, "question=" + question);
         return reply(LetterKind.ANSWER, 0, bytes);
     }
 
@@ -60,12 +69,10 @@ final class QueryHandle<Q, A> implements Asked<Q, A> {
                 Arrays.copyOf(detail, Math.min(detail.length, MAX_REASON_LENGTH)));
     }
 
-    boolean reply(final LetterKind kind, final int reason, final byte[] bytes) {
+    private boolean reply(final LetterKind kind, final int reason, final byte[] bytes) {
         final boolean isFirst = isDone.compareAndSet(false, true);
         if (isFirst) {
-            // When nobody takes it, the asker has been told of the stop, or will be.
-            final Letter reply = query.letter.reply(kind, reason, bytes);
-            unicast.commands.putOrGetCause((protocol, nowNs) -> protocol.server.finish(query, reply, nowNs), 0);
+            commands.reply(query, kind, reason, bytes);
         }
         return isFirst;
     }

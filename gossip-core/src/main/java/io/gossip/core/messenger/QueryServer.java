@@ -9,6 +9,7 @@ import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.Refusal;
 import java.util.ArrayDeque;
 import java.util.PriorityQueue;
+import org.agrona.concurrent.EpochClock;
 
 /**
  * What members ask here: each question goes to its answerer once at the most, and each repeat gets the same reply. Replies are kept until
@@ -25,7 +26,10 @@ final class QueryServer implements TimedTask {
     /** No member may take more than that part of the room for questions. */
     private static final int MEMBER_SHARE = 2;
 
-    private final Letters unicast;
+    private final SenderTable senders;
+    private final AnswererRegistry answerers;
+    private final MessageLimits limits;
+    private final EpochClock clock;
     private final UnicastSender sender;
     private final UnicastContext context;
     private final PriorityQueue<Deadline> deadlines = new PriorityQueue<>();
@@ -42,8 +46,17 @@ final class QueryServer implements TimedTask {
         }
     }
 
-    QueryServer(final Letters unicast, final UnicastSender sender, final UnicastContext context) {
-        this.unicast = unicast;
+    QueryServer(
+            final SenderTable senders,
+            final AnswererRegistry answerers,
+            final MessageLimits limits,
+            final EpochClock clock,
+            final UnicastSender sender,
+            final UnicastContext context) {
+        this.senders = senders;
+        this.answerers = answerers;
+        this.limits = limits;
+        this.clock = clock;
         this.sender = sender;
         this.context = context;
     }
@@ -55,15 +68,15 @@ final class QueryServer implements TimedTask {
      */
     void onQuery(final Letter letter, final NodeId from, final long via, final long nowNs) {
         final Letter.Way way = letter.way();
-        final Asker asker = unicast.senders.of(way.source());
+        final Asker asker = senders.of(way.source());
         final InboundQuery known = asker.findOrNull(way.number());
         if (known != null) {
             known.via = via;
             send(known, known.reply == null ? letter.reply(LetterKind.AT_WORK, 0, EMPTY) : known.reply);
             return;
         }
-        unicast.senders.onGeneration(context.generationTag());
-        if (!unicast.senders.isOwnGeneration(way.life())) {
+        senders.onGeneration(context.generationTag());
+        if (!senders.isOwnGeneration(way.life())) {
             refuse(letter, Refusal.NEW_LIFE);
             return;
         }
@@ -72,12 +85,12 @@ final class QueryServer implements TimedTask {
             return;
         }
         final long leftMs = Math.min(MAX_LEFT_MS, letter.leftMs());
-        final InboundQuery query =
-                new InboundQuery(asker, letter, from, nowNs + leftMs * NS_PER_MS, unicast.clock.time() + leftMs);
+        final InboundQuery query = new InboundQuery(
+                asker, letter, from, nowNs + leftMs * NS_PER_MS, clock.time() + leftMs, limits.maxLength());
         query.via = via;
         open(query);
         final Refusal failure =
-                isOverLimit(asker) ? Refusal.BUSY : unicast.tryAnswer(query) ? null : Refusal.NO_ANSWERER;
+                isOverLimit(asker) ? Refusal.BUSY : answerers.tryDispatch(query) ? null : Refusal.NO_ANSWERER;
         if (failure == null) {
             context.outbox().counters().incrementRelease(NodeCounter.QUESTIONS_HEARD);
         } else {
@@ -96,7 +109,7 @@ final class QueryServer implements TimedTask {
     }
 
     private boolean isOverLimit(final Asker asker) {
-        final MessageLimits limits = unicast.limits();
+
         return openCount > limits.queueLength()
                 || openBytes > limits.queueBytes()
                 || asker.openCount > Math.max(1, limits.queueLength() / MEMBER_SHARE)
@@ -110,12 +123,15 @@ final class QueryServer implements TimedTask {
 
     /** Nobody waits for the answer any more. */
     void onCancelled(final Letter letter) {
-        final InboundQuery query = unicast.senders
-                .of(letter.way().source())
-                .findOrNull(letter.way().number());
+        final InboundQuery query =
+                senders.of(letter.way().source()).findOrNull(letter.way().number());
         if (query != null) {
             query.cancel();
         }
+    }
+
+    void onRemoved(final long memberHash) {
+        senders.forget(memberHash);
     }
 
     /** There is a reply. */
@@ -133,8 +149,8 @@ final class QueryServer implements TimedTask {
         } else {
             deadlines.add(new Deadline(nowNs + context.random().nextLong(spreadUs * NS_PER_US), query));
         }
-        while (replied.size() > CACHED_REPLIES_PER_SLOT * unicast.limits().queueLength()
-                || (repliedBytes > unicast.limits().queueBytes() && replied.size() > 1)) {
+        while (replied.size() > CACHED_REPLIES_PER_SLOT * limits.queueLength()
+                || (repliedBytes > limits.queueBytes() && replied.size() > 1)) {
             forget(replied.peekFirst());
         }
     }

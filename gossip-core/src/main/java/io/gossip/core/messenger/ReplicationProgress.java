@@ -23,8 +23,8 @@ final class ReplicationProgress implements Spread, ResponseListener {
     private final Set<NodeId> open;
     private int heldCount;
 
-    ReplicationProgress(final Letters unicast, final Collection<NodeId> asked) {
-        this.futures = unicast.newFutures();
+    ReplicationProgress(final Executor futures, final Collection<NodeId> asked) {
+        this.futures = futures;
         this.missing = new TreeSet<>(asked);
         this.open = new HashSet<>(asked);
     }

@@ -7,6 +7,7 @@ import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.Question;
 import io.gossip.core.callback.Encoding;
+import io.gossip.core.counters.NodeCounters;
 import io.gossip.spi.Arguments;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +24,8 @@ import java.util.function.BiConsumer;
 
 /** What several members answer, and who has not. Any thread; what comes in is dealt with in order. */
 final class ResponseCollector<A> implements Answers<A>, ResponseListener {
-    private final Letters unicast;
+    private final CommandQueue commands;
+    private final NodeCounters counters;
     private final Question<?, A> question;
     private final Executor futures;
     private final List<BiConsumer<? super NodeId, ? super A>> consumers = new ArrayList<>();
@@ -35,10 +37,16 @@ final class ResponseCollector<A> implements Answers<A>, ResponseListener {
     private final Map<NodeId, NoAnswer> missing = new TreeMap<>();
     private final Set<NodeId> open;
 
-    ResponseCollector(final Letters unicast, final Question<?, A> question, final Collection<NodeId> asked) {
-        this.unicast = unicast;
+    ResponseCollector(
+            final Executor futures,
+            final CommandQueue commands,
+            final NodeCounters counters,
+            final Question<?, A> question,
+            final Collection<NodeId> asked) {
+        this.commands = commands;
+        this.counters = counters;
         this.question = question;
-        this.futures = unicast.newFutures();
+        this.futures = futures;
         this.open = new HashSet<>(asked);
         asked.forEach(node -> missing.put(node, NoAnswer.SILENT));
     }
@@ -83,7 +91,7 @@ final class ResponseCollector<A> implements Answers<A>, ResponseListener {
 
     @Override
     public void close() {
-        unicast.cancel(this);
+        commands.cancel(this);
         futures.execute(this::abortAll);
     }
 
@@ -97,7 +105,7 @@ final class ResponseCollector<A> implements Answers<A>, ResponseListener {
         try {
             answer = Encoding.decode(question.answers(), value);
         } catch (final RuntimeException e) {
-            unicast.counters.increment(NodeCounter.VALUES_UNDECODED);
+            counters.increment(NodeCounter.VALUES_UNDECODED);
             end(from, NoAnswer.ANSWER_LOST);
             return;
         }

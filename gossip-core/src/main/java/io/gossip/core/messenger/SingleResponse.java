@@ -12,17 +12,18 @@ import java.util.concurrent.Executor;
 
 /** The answer of one member. */
 final class SingleResponse<A> implements ResponseListener {
-    private final Letters unicast;
+    private final CommandQueue commands;
     private final Question<?, A> question;
     private final NodeId node;
     private final Executor futures;
     final CompletableFuture<A> future = new CancellableFuture();
 
-    SingleResponse(final Letters unicast, final NodeId node, final Question<?, A> question) {
-        this.unicast = unicast;
+    SingleResponse(
+            final Executor futures, final CommandQueue commands, final NodeId node, final Question<?, A> question) {
+        this.commands = commands;
         this.question = question;
         this.node = node;
-        this.futures = unicast.newFutures();
+        this.futures = futures;
     }
 
     /** The member is told when nobody waits any more. */
@@ -32,7 +33,7 @@ final class SingleResponse<A> implements ResponseListener {
             final boolean wasOpen = !isDone();
             final boolean isCancelled = super.cancel(mayInterruptIfRunning);
             if (wasOpen && isCancelled) {
-                unicast.cancel(SingleResponse.this);
+                commands.cancel(SingleResponse.this);
             }
             return isCancelled;
         }

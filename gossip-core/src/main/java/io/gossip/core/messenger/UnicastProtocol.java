@@ -1,14 +1,12 @@
 package io.gossip.core.messenger;
 
 import io.gossip.NoAnswer;
-import io.gossip.NodeCounter;
 import io.gossip.NodeId;
+import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
-import io.gossip.spi.NioBuffer;
-import io.gossip.store.KeyedHash;
 import io.gossip.store.OwnerDigest;
 import java.util.List;
 import java.util.function.Consumer;
@@ -17,29 +15,27 @@ import java.util.function.Consumer;
 public final class UnicastProtocol implements TimedTask, EventUpkeep.ReplicationCheck {
     private static final byte[] EMPTY = new byte[0];
 
-    private final Letters unicast;
+    private final CommandQueue commands;
     private final UnicastContext context;
     private final UnicastSender sender;
+    final DirectMessages messages;
     final QueryClient client;
     final QueryServer server;
     private final OwnerDigest visible = new OwnerDigest();
 
-    /**
-     * @param unicast the other end, for all threads
-     * @param context of the running node
-     */
-    public UnicastProtocol(final Letters unicast, final UnicastContext context) {
-        this.unicast = unicast;
+    UnicastProtocol(
+            final UnicastContext context,
+            final CommandQueue commands,
+            final UnicastSender sender,
+            final DirectMessages messages,
+            final QueryClient client,
+            final QueryServer server) {
         this.context = context;
-        this.sender = new UnicastSender(
-                context.hash(),
-                context.table(),
-                context.outbox(),
-                unicast.limits().bytesPerSecond());
-        this.client = new QueryClient(unicast, sender, context);
-        this.server = new QueryServer(unicast, sender, context);
-        unicast.senders.onGeneration(context.generationTag());
-        unicast.commands.open();
+        this.commands = commands;
+        this.sender = sender;
+        this.messages = messages;
+        this.client = client;
+        this.server = server;
     }
 
     /**
@@ -61,7 +57,7 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
 
     private void read(final Letter letter, final NodeId source, final long via, final long nowNs) {
         switch (letter.kind()) {
-            case TOLD -> onDirectMessage(letter, source);
+            case TOLD -> messages.onMessage(letter, source);
             case ASKED -> server.onQuery(letter, source, via, nowNs);
             case HELD -> onReplicationQuery(letter);
             case CANCELLED -> server.onCancelled(letter);
@@ -69,26 +65,10 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
         }
     }
 
-    /** Once at the most: whoever copies a packet can have any member pass it on. Only the first releases send letters without number. */
-    private void onDirectMessage(final Letter letter, final NodeId source) {
-        final Letter.Way way = letter.way();
-        unicast.senders.onGeneration(context.generationTag());
-        if (way.number() == 0
-                || (unicast.senders.isOwnGeneration(way.life())
-                        && unicast.senders.of(way.source()).told.tryAdd(way.number()))) {
-            unicast.onDirectMessage(source, letter);
-        } else {
-            context.outbox().counters().incrementRelease(NodeCounter.MESSAGES_DROPPED);
-        }
-    }
-
     /** Who does not have it is silent, and asked again. */
     private void onReplicationQuery(final Letter letter) {
-        final byte[] value = letter.value();
-        if (value.length == OwnVersion.LENGTH
-                && context.replica().visible(letter.way().source(), visible)
-                && visible.lifeTag() != KeyedHash.NO_LIFE
-                && OwnVersion.isHeld(NioBuffer.wrapping(value), visible)) {
+        if (context.replica().visible(letter.way().source(), visible)
+                && ReplicationQuery.isReplicated(letter.value(), visible)) {
             sender.trySend(letter.reply(LetterKind.ANSWER, 0, EMPTY));
         }
     }
@@ -101,31 +81,12 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
             end.accept(true);
             return 0;
         }
-        // In this order: of a life that begins meanwhile the old version is less than what it has.
-        final long version = context.self().version();
-        final byte[] written = OwnVersion.toBytes(context.self().incarnation().generation(), version);
-        final ResponseListener listener = new HeldByAll(others.size(), end);
+        final ResponseListener listener = new ReplicationQuery.AllConfirmed(others.size(), end);
+        final LocalIdentity self = context.self();
         client.ask(
-                new QueryClient.Request(LetterKind.HELD, others, EMPTY, written, limitNs, listener),
+                ReplicationQuery.request(self.version(), self.incarnation().generation(), others, limitNs, listener),
                 context.outbox().nowNs());
         return others.size();
-    }
-
-    /** Sends something that has no answer. */
-    void tell(final NodeId node, final byte[] topic, final byte[] value) {
-        final Letter.Way way = wayOrNull(node);
-        final boolean isSent = way != null && sender.trySend(Letter.telling(way, topic, value));
-        context.outbox().counters().incrementRelease(isSent ? NodeCounter.MESSAGES_TOLD : NodeCounter.MESSAGES_DROPPED);
-    }
-
-    private Letter.Way wayOrNull(final NodeId node) {
-        if (node.equals(context.id())) {
-            return new Letter.Way(unicast.nextNumber(), context.hash(), context.hash(), context.generationTag());
-        }
-        final Member member = context.table().find(node);
-        return member == null
-                ? null
-                : new Letter.Way(unicast.nextNumber(), context.hash(), member.hash(), context.generationTagOf(member));
     }
 
     /** A member has failed. */
@@ -141,7 +102,7 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
     /** A member is not in the table any more. */
     public void onRemoved(final Member member) {
         client.onGone(member, NoAnswer.LEFT);
-        unicast.senders.forget(member.hash());
+        server.onRemoved(member.hash());
     }
 
     /** A member holds exactly what this node holds. */
@@ -155,21 +116,21 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
      * @param cause why
      */
     public void end(final String cause) {
-        unicast.commands.close(cause);
+        commands.close(cause);
         client.abortAll(cause);
         server.abortAll();
     }
 
     @Override
     public long deadlineNs() {
-        return unicast.commands.isEmpty() && !sender.hasLoopback()
+        return commands.isEmpty() && !sender.hasLoopback()
                 ? Math.min(client.deadlineNs(), server.deadlineNs())
                 : context.outbox().nowNs();
     }
 
     @Override
     public void run(final long nowNs) {
-        for (Command command = unicast.commands.poll(); command != null; command = unicast.commands.poll()) {
+        for (CommandQueue.Command command = commands.poll(); command != null; command = commands.poll()) {
             try {
                 command.run(this, nowNs);
             } catch (final Throwable e) {

@@ -58,7 +58,7 @@ final class DeduplicationRun {
                 parts.store.replica(),
                 parts.random,
                 Cluster.MS);
-        protocol = new UnicastProtocol(unicast, context);
+        protocol = unicast.startProtocol(context);
         generationTag = context.generationTag();
         unicast.answer(ECHO, asked -> {
             calls.merge(asked.value(), 1, Integer::sum);
@@ -131,8 +131,8 @@ final class DeduplicationRun {
                 : Letter.asking(kind, way, LEFT_MS, 0, topic, value);
         protocol.onLetter(letter, parts.member(1), nowNs);
         if (forgetsLargest) {
-            unicast.senders.of(Cluster.hash(1)).asked.forgottenUpTo = -1;
-            unicast.senders.of(Cluster.hash(1)).told.forgottenUpTo = -1;
+            unicast.senders().of(Cluster.hash(1)).asked.forgottenUpTo = -1;
+            unicast.senders().of(Cluster.hash(1)).told.forgottenUpTo = -1;
         }
     }
 }

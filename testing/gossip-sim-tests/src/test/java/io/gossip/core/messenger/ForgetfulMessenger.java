@@ -8,6 +8,6 @@ public final class ForgetfulMessenger {
 
     /** It does not know any more what members have told it. */
     public static void forget(final Messenger messenger) {
-        ((NodeMessenger) messenger).letters().senders.byHash.clear();
+        ((NodeMessenger) messenger).letters().senders().byHash.clear();
     }
 }
