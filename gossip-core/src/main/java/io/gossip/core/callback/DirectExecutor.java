@@ -6,9 +6,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * Runs what hears messages where they come up, and counts what it throws: for a node that nobody has given threads for it.
+ * Runs callbacks on the calling thread and counts their exceptions. A node uses it until it is given an executor.
  *
- * @param counters of the node
+ * @param counters the node's counters
  */
 public record DirectExecutor(NodeCounters counters) implements Executor, Consumer<Throwable> {
     @Override

@@ -11,7 +11,7 @@ import io.gossip.spi.UserCode;
 import java.lang.ref.Reference;
 import org.agrona.DirectBuffer;
 
-/** Values of letters to bytes and back, by codecs of the application. */
+/** Encodes and decodes values with the application's codecs, which may throw anything. */
 public final class Encoding {
     /** If this many bytes can be allocated, the heap is not full. */
     private static final int HEAP_PROBE_LENGTH = 256 << 10;
@@ -19,9 +19,11 @@ public final class Encoding {
     private Encoding() {}
 
     /**
-     * @param what names it in errors
-     * @throws InvalidValueException when the codec is at fault
-     * @throws LimitExceededException when it is longer than that
+     * Encodes the payload of a message.
+     *
+     * @param what identifies the topic in error messages
+     * @throws InvalidValueException if the codec reports a wrong length
+     * @throws LimitExceededException if the value is longer than {@code maxLength}
      */
     public static <T> byte[] encode(final ValueCodec<T> codec, final T value, final int maxLength, final String what) {
         final int length = codec.encodedLength(value);

@@ -14,10 +14,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * One answerer's registration, which is given one question after the other. Any thread.
+ * Queues the queries of one topic, and passes them to the application's answerer one at a time. Thread-safe.
  *
- * @param <Q> type of what is asked
- * @param <A> type of the answers
+ * @param <Q> the type of the queries
+ * @param <A> the type of the responses
  */
 final class AnswererSubscription<Q, A> extends SerialSubscription {
     private final AnswererRegistry registry;

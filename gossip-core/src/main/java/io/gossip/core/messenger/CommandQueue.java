@@ -7,34 +7,37 @@ import io.gossip.core.wire.LetterKind;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** What other threads want done on the protocol thread, while there is one that does it. Any thread. */
+/** Passes commands from application threads to the protocol thread. It is open only while the protocol runs. Thread-safe. */
 final class CommandQueue {
     private final Runnable wake;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private volatile boolean isEmpty = true;
     private long bytes;
-    /** Null while it is open. */
+    /** Why the queue is closed, or null while it is open. */
     private String closedCause;
 
+    /** An action for the protocol thread. */
     interface Command {
         void run(UnicastProtocol protocol, long nowNs);
 
+        /** Called if the command is discarded or has thrown. */
         default void end(final String cause) {}
     }
 
-    /** An errand, and the bytes that it takes until it is done. */
+    /** A command and the bytes that it counts against the limit. */
     private record Waiting(Command command, int length) {}
 
-    /**
-     * @param wake called after each errand
-     * @param cause why it is shut at first
-     */
+    /** Creates a queue that is closed for the given cause, and calls {@code wake} after each command that it accepts. */
     CommandQueue(final Runnable wake, final String cause) {
         this.wake = wake;
         this.closedCause = cause;
     }
 
-    /** @throws LifecycleException when nobody does it */
+    /**
+     * Queues a command.
+     *
+     * @throws LifecycleException if the queue is closed
+     */
     void put(final Command command, final int length) {
         final String cause = putOrGetCause(command, length);
         if (cause != null) {
@@ -42,7 +45,7 @@ final class CommandQueue {
         }
     }
 
-    /** @return null, or why nobody does it */
+    /** Queues a command and returns null, or returns why the queue is closed. */
     String putOrGetCause(final Command command, final int length) {
         synchronized (waiting) {
             if (closedCause != null) {
@@ -56,10 +59,12 @@ final class CommandQueue {
         return null;
     }
 
+    /** Cancels the queries of a listener. If the queue is closed, they have been aborted already. */
     void cancel(final ResponseListener listener) {
         putOrGetCause((protocol, nowNs) -> protocol.client.cancel(listener), 0);
     }
 
+    /** Sends a response. If the queue is closed, the requester learns that this node has stopped. */
     void reply(final InboundQuery query, final LetterKind kind, final int reason, final byte[] value) {
         final Letter reply = query.letter.reply(kind, reason, value);
         putOrGetCause((protocol, nowNs) -> protocol.server.finish(query, reply, nowNs), 0);
@@ -69,14 +74,14 @@ final class CommandQueue {
         return isEmpty;
     }
 
-    /** @return whether there is room for an errand that nobody waits for */
+    /** Returns whether a direct message fits into the queue. */
     boolean hasRoom(final MessageLimits limits) {
         synchronized (waiting) {
             return waiting.size() < limits.queueLength() && bytes < limits.queueBytes();
         }
     }
 
-    /** @return the next, or null */
+    /** Returns the next command, or null. */
     Command poll() {
         synchronized (waiting) {
             final Waiting next = waiting.poll();
@@ -95,7 +100,7 @@ final class CommandQueue {
         }
     }
 
-    /** Ends what waits. */
+    /** Refuses further commands, and ends the queued ones. */
     void close(final String cause) {
         synchronized (waiting) {
             closedCause = cause;

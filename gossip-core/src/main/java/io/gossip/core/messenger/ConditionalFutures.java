@@ -6,9 +6,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
 /**
- * Those who wait until enough has come in, each for as much as it wants. Any thread.
+ * Holds futures that each complete when their own condition yields a result. Thread-safe.
  *
- * @param <T> type of what they get
+ * @param <T> the type of the results
  */
 final class ConditionalFutures<T> {
     private final Queue<Waiter<T>> waiting = new ConcurrentLinkedQueue<>();
@@ -24,14 +24,14 @@ final class ConditionalFutures<T> {
         }
     }
 
-    /** @param resultOrNull what somebody gets, null while there is not enough */
+    /** Returns a future for the first result of the supplier that is not null. */
     CompletableFuture<T> add(final Supplier<T> resultOrNull) {
         final Waiter<T> waiter = new Waiter<>(resultOrNull, new CompletableFuture<>());
         waiting.add(waiter);
         return waiter.future();
     }
 
-    /** More may have come in. */
+    /** Evaluates the conditions of all pending futures. */
     void complete() {
         waiting.removeIf(Waiter::tryComplete);
     }

@@ -3,7 +3,8 @@ package io.gossip.core.messenger;
 import java.util.Arrays;
 
 /**
- * Which letters have come from one member: the last ones by their numbers, and of the others how far they went, since numbers rise. So none is taken for a new one, however late it comes again. Protocol thread only.
+ * Detects repeated sequence numbers of one sender. It stores the latest numbers, and rejects all up to the highest evicted one, so a
+ * duplicate is detected however late it arrives. Protocol thread only.
  */
 final class DeduplicationWindow {
     private static final int INITIAL_CAPACITY = 4;
@@ -12,15 +13,15 @@ final class DeduplicationWindow {
     private long[] seen = new long[INITIAL_CAPACITY];
     private int count;
     private int next;
-    /** The largest number that is not among them any more. */
+    /** The highest evicted number. */
     long forgottenUpTo = -1;
 
-    /** @param capacity letters that are remembered one by one: one that is overtaken by more counts as seen */
+    /** Creates a window in which a number counts as a duplicate if more than {@code capacity} others have overtaken it. */
     DeduplicationWindow(final int capacity) {
         this.capacity = capacity;
     }
 
-    /** @return whether the letter is certain to be new; from now on it is not */
+    /** Records a number, and returns whether it is certainly new. */
     boolean tryAdd(final long number) {
         if (number <= forgottenUpTo) {
             return false;

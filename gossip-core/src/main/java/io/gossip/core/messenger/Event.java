@@ -1,17 +1,17 @@
 package io.gossip.core.messenger;
 
-/** An event as it was read, once for all who listen. Immutable: nobody writes to the arrays. */
+/** An event or direct message, shared by all subscriptions. Its arrays must not be modified. */
 final class Event {
-    /** Another process publishes under the same id: nobody knows how many of the last one's were missed. */
+    /** Marks a restart of the publisher, after which the number of missed events is unknown. */
     static final Event REPLACED = new Event(0, 0, null, null);
 
-    /** Which of its publisher's it is, from 1. */
+    /** The publisher's sequence number, from 1, or 0 for a direct message. */
     final long number;
-    /** How many before it nobody can read any more, itself included when it was cleaned up. */
+    /** The number of preceding events that can no longer be read, plus one if this event has been cleared. */
     final long lost;
-    /** Its name as it was written; null when there is nothing to tell. */
+    /** The name of the topic in UTF-8, or null if there is nothing to deliver. */
     final byte[] topic;
-    /** As it was encoded. */
+
     final byte[] value;
 
     Event(final long number, final long lost, final byte[] topic, final byte[] value) {

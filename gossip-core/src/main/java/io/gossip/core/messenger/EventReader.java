@@ -14,11 +14,11 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Reads the events in the records of all owners, each once however many listen. Of an owner that has written something else only that is
- * looked at. How far each was read is remembered; bounded, and who was read least lately is forgotten. One thread at a time.
+ * Reads the new events in members' records, once for all subscriptions. It keeps a read position for a bounded number of owners,
+ * and evicts the least recently used. Not thread-safe.
  */
 final class EventReader implements EntryVisitor, ViewVisitor {
-    /** Longer ones than any topic can be count as other ones. */
+    /** The length of a topic is one unsigned byte. */
     private static final int MAX_TOPIC = 255;
 
     private static final float LOAD_FACTOR = 0.75f;
@@ -27,19 +27,19 @@ final class EventReader implements EntryVisitor, ViewVisitor {
     private final OwnerReader reader;
     private final Map<NodeId, Position> positions;
 
-    // Of the owner that is being read.
+    // The state of the current read.
     private final List<Entry> found = new ArrayList<>();
     private long run;
     private long counter;
     private long nonce;
     private long version;
 
-    /** What is in one slot. */
+    /** The contents of one event slot. */
     private static final class Entry implements Comparable<Entry> {
         private final long number;
-        /** Whether it was cleaned up, and nobody can tell its topic any more. */
+        /** Whether the event has been cleared, so that only its number is left. */
         private final boolean isGone;
-        /** Null when there is none, or none that could be read. */
+        /** Null if the event is cleared or malformed. */
         private final byte[] topic;
 
         private final byte[] value;
@@ -57,17 +57,15 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         }
     }
 
-    /** How far an owner was read. */
+    /** How far an owner's record has been read. {@code run} identifies the publishing process, and is 0 before its first event. */
     static final class Position {
         private long counter;
         private long nonce;
         private long version;
-        /** Tells processes of one owner apart; 0 while it has published nothing. */
         private long run;
-        /** Number of its last event. */
+        /** The number of the last event read. */
         private long last;
 
-        /** @return up to which version that life was read */
         private long versionOf(final long ofCounter, final long ofNonce) {
             return counter == ofCounter && nonce == ofNonce ? version : 0;
         }
@@ -81,10 +79,6 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         }
     }
 
-    /**
-     * @param reader of everybody's record
-     * @param maxOwners that are remembered
-     */
     EventReader(final OwnerReader reader, final int maxOwners) {
         this.reader = reader;
         this.positions = new LinkedHashMap<>(FIRST_CAPACITY, LOAD_FACTOR, true) {
@@ -97,23 +91,21 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         };
     }
 
-    /** @return how far the owner was read, null when it was not */
     Position positionOrNull(final NodeId owner) {
         return positions.get(owner);
     }
 
-    /** Nobody is remembered any more. */
     void forgetAll() {
         positions.clear();
     }
 
-    /** What the owner has published until now is read. @return how far that is */
+    /** Moves past the owner's existing events, and returns the new position. */
     Position skip(final NodeId owner) {
         next(owner);
         return positions.computeIfAbsent(owner, unseen -> new Position());
     }
 
-    /** @return what the owner has published since it was read last, in its order; all that is there of one that was not */
+    /** Returns the owner's events since the last read, in order. The first read returns all retained events. */
     List<Event> next(final NodeId owner) {
         if (!reader.look(owner, this)) {
             return List.of();
@@ -157,7 +149,7 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         return events;
     }
 
-    /** @return those that are still there of that run up to a number, in their order */
+    /** Returns the retained events of one process up to a number, in order. */
     List<Event> earlier(final NodeId owner, final long ofRun, final long upTo) {
         read(owner, 0);
         final List<Event> events = new ArrayList<>();
@@ -183,7 +175,6 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         version = ofVersion;
     }
 
-    /** What is no event is passed over, whoever wrote it. */
     @Override
     public void onEntry(
             final long ofVersion,
@@ -201,8 +192,8 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         if (number <= 0) {
             return;
         }
+        // Entries are visited by rising version, so those found so far would belong to an earlier process.
         if (ofRun != run) {
-            // Later writes come later: what was before is of an earlier process.
             found.clear();
             run = ofRun;
         }

@@ -7,15 +7,15 @@ import java.util.ArrayDeque;
 import java.util.function.Consumer;
 
 /**
- * Frees the places of this node's events: as soon as all members say that they hold them, or when all had the time to get them. Cleans
- * the events up when there was none for long. Protocol thread only.
+ * Releases the slots of this node's events once all members have replicated them, or after a timeout. It also clears the events
+ * when none has been published for the retention time. Protocol thread only.
  */
 public final class EventUpkeep implements TimedTask {
-    /** Ticks that an event keeps its place at the most. */
+    /** The maximum number of gossip rounds for which an event blocks its slot. */
     public static final int HELD_TICKS = 15;
 
     private static final long RETRY_NS = 1_000_000;
-    /** Between two censuses, for each member that was asked, unless half of the room is taken. Questions cost as much as the events. */
+    /** The pause between two checks, per member, because a check costs as much as an event. A half-full log skips the pause. */
     private static final long PAUSE_NS_EACH = 10_000_000;
 
     private final SelfWriter self;
@@ -24,37 +24,34 @@ public final class EventUpkeep implements TimedTask {
     private final long heldNs;
     private final long keepNs;
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
-    /** While an answer to the last question may come. */
+    /** The deadline of the check in progress. */
     private long askingUntilNs = Long.MIN_VALUE;
 
     private long askedNs;
     private long earliestAskNs = Long.MIN_VALUE;
-    /** Number of the last event that members were asked for, or whose time is over. */
+    /** The number of the last event that a check has covered or that has timed out. */
     private long asked;
 
     private long seen;
     private long cleanNs = NEVER;
 
-    /** Asks all members whether they hold what this node has written until now. */
+    /** Queries whether all members have replicated this node's writes so far. */
     @FunctionalInterface
     public interface ReplicationCheck {
         /**
-         * @param limitNs longest wait
-         * @param end called once: with true as soon as all hold it, the failed not counted; else with false
-         * @return how many members are asked
+         * Starts a check.
+         *
+         * @param limitNs the timeout
+         * @param end called once, with whether all members that are still present have confirmed
+         * @return the number of members queried
          */
         int checkReplication(long limitNs, Consumer<Boolean> end);
     }
 
-    /** Events up to a number were there at that time. */
+    /** The time by which the events up to a number had been published. */
     private record Step(long upToNumber, long atNs) {}
 
-    /**
-     * @param self this node's record
-     * @param replicationCheck asks the others
-     * @param tickNs length of a gossip round
-     * @param keepNs how long after the last event all are cleaned up
-     */
+    /** Creates a task that clears all events {@code keepNs} after the last one. */
     public EventUpkeep(
             final SelfWriter self, final ReplicationCheck replicationCheck, final long tickNs, final long keepNs) {
         this.self = self;
@@ -64,7 +61,7 @@ public final class EventUpkeep implements TimedTask {
         this.keepNs = keepNs;
     }
 
-    /** Own writes are being told to others. */
+    /** Notes that this node's latest writes are being disseminated. */
     public void onWrite(final long nowNs) {
         final long last = events.last();
         if (last != seen) {

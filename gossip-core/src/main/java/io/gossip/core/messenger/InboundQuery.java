@@ -3,31 +3,25 @@ package io.gossip.core.messenger;
 import io.gossip.NodeId;
 import io.gossip.core.wire.Letter;
 
-/** A question of a member that has come here, with its reply as soon as there is one. */
+/** A query that this node has received, with its response once there is one. Any thread may read its final fields and cancel it. */
 final class InboundQuery {
     final Asker asker;
     final Letter letter;
     final NodeId from;
+    /** The requester's deadline, by the monotonic clock. */
     final long endNs;
+    /** The same deadline by the wall clock, for the answerer. */
     final long endMs;
+
     final int maxAnswerLength;
     private volatile boolean isCancelled;
 
-    // Protocol thread only.
-
-    /** Hash of the member that passed the question on, 0 when it came directly. */
+    /** The hash of the member that relayed the query, or 0. This and the following fields are confined to the protocol thread. */
     long via;
 
     Letter reply;
     boolean isOver;
 
-    /**
-     * @param asker what else is known of who asks
-     * @param letter as it came
-     * @param from who asks
-     * @param endNs until when it waits for an answer, by the clock of the protocol
-     * @param endMs the same by the wall clock, for the one who answers
-     */
     InboundQuery(
             final Asker asker,
             final Letter letter,
@@ -43,7 +37,6 @@ final class InboundQuery {
         this.maxAnswerLength = maxAnswerLength;
     }
 
-    /** Nobody waits any more; any thread. */
     void cancel() {
         isCancelled = true;
     }
@@ -52,7 +45,7 @@ final class InboundQuery {
         return isCancelled;
     }
 
-    /** @return bytes that it takes */
+    /** Returns the bytes that this query counts against the queue's limit. */
     int length() {
         return letter.topic().length + letter.value().length;
     }

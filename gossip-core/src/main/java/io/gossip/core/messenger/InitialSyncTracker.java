@@ -1,8 +1,8 @@
 package io.gossip.core.messenger;
 
 /**
- * Whether a node that has just started knows by now what there was before: then the events of somebody who was unknown to it are news.
- * That is so when another node holds the same, or some time after it met the first. Protocol thread only.
+ * Tracks whether a starting node has received the records that existed before it joined. Events in those records count as earlier
+ * events. The synchronisation is over when a peer has the same state, or 15 rounds after the first peer joined. Protocol thread only.
  */
 public final class InitialSyncTracker {
     private static final int MAX_TICKS = 15;
@@ -12,24 +12,22 @@ public final class InitialSyncTracker {
     private long endNs = NOT_STARTED;
     private boolean isOver;
 
-    /** @param tickNs length of a gossip round */
     public InitialSyncTracker(final long tickNs) {
         this.tickNs = tickNs;
     }
 
-    /** Somebody is there. */
+    /** Notes that a peer has joined. */
     public void onMember(final long nowNs) {
         if (endNs == NOT_STARTED) {
             endNs = nowNs + MAX_TICKS * tickNs;
         }
     }
 
-    /** Somebody holds exactly what this node holds. */
+    /** Notes that a peer has exactly the same state as this node. */
     public void onAgreement() {
         isOver = true;
     }
 
-    /** @return whether it is over */
     public boolean isOver(final long nowNs) {
         isOver |= nowNs >= endNs;
         return isOver;

@@ -2,19 +2,19 @@ package io.gossip.core.messenger;
 
 import io.gossip.NodeId;
 
-/** One member that was asked, until it is known what becomes of that. In the order of what is due first. Protocol thread only. */
+/** The retransmission state of a query to one member, ordered by its next deadline. Protocol thread only. */
 final class OutboundQuery implements Comparable<OutboundQuery> {
     final QueryClient.Request request;
     final NodeId id;
     final long target;
     final long number;
-    /** Short hash of the life that is asked. */
+    /** The short hash of the generation to which the query is addressed. */
     final int generationTag;
 
     final long endNs;
-    /** When to do something about it. */
+    /** The time of the next transmission or of the timeout. */
     long nextNs;
-    /** How long to wait for an answer to the next letter. */
+    /** The current retransmission timeout. */
     long waitNs;
 
     int sentCount;

@@ -19,19 +19,19 @@ import java.util.function.Consumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * What this node has asked, until each is answered, refused or out of time. A question without a reply is sent again, ever more seldom,
- * and by way of others, too. Protocol thread only.
+ * Tracks this node's queries until each is answered, refused or timed out. It retransmits with exponential backoff, both directly
+ * and through another member. Protocol thread only.
  */
 final class QueryClient implements TimedTask {
-    /** Who speaks an older schema does not know what a letter is. */
+    /** The first wire version that has letters. */
     private static final int SCHEMA_VERSION = 1;
 
     private static final long MIN_WAIT_NS = 5_000_000;
     private static final long MAX_WAIT_NS = 1_000_000_000;
     private static final long NS_PER_MS = 1_000_000;
-    /** A write takes about so long to get everywhere. */
+    /** About the time in which a write reaches all members. A replication query waits that long first. */
     private static final long REPLICATION_DELAY_NS = 10_000_000;
-    /** From so many on, answers would come faster than they are read. */
+    /** More simultaneous responses than this would arrive faster than they are read. */
     private static final int MAX_MEMBERS_WITHOUT_JITTER = 32;
 
     private static final long JITTER_US_PER_MEMBER = 20;
@@ -42,10 +42,9 @@ final class QueryClient implements TimedTask {
     private final NodeCounters counters;
     private final Long2ObjectHashMap<OutboundQuery> byNumber = new Long2ObjectHashMap<>();
     private final PriorityQueue<OutboundQuery> byTime = new PriorityQueue<>();
-    /** Questions whether somebody holds a version of this node's record. */
     private int replicationQueryCount;
 
-    /** What an application asks one member or several. */
+    /** A query to one or more members. */
     static final class Request implements CommandQueue.Command {
         final LetterKind kind;
         final List<NodeId> nodes;
@@ -124,7 +123,7 @@ final class QueryClient implements TimedTask {
         query.waitNs = member == null ? MAX_WAIT_NS : member.link().timeoutNs(MIN_WAIT_NS, context.ceilingNs());
         if (request.kind == LetterKind.HELD) {
             replicationQueryCount++;
-            // A near member that is silent lacks the version, and may have it in a moment.
+            // If a member of the local region does not respond, it lacks the version and may have it in a moment.
             final boolean isNear = member == null || member.link().isNear();
             query.waitNs = isNear ? MIN_WAIT_NS : context.outbox().waitNs(member, query.waitNs);
             query.nextNs = Math.min(query.endNs, nowNs + REPLICATION_DELAY_NS);
@@ -134,14 +133,14 @@ final class QueryClient implements TimedTask {
         send(query, nowNs);
     }
 
-    /** The counters are about the application's questions. Silence is a usual reply to the others. */
+    /** Counts only the application's queries, because a replication query often has no response. */
     private void count(final Request request, final NodeCounter counter) {
         if (request.kind != LetterKind.HELD) {
             counters.incrementRelease(counter);
         }
     }
 
-    /** Puts it back among those that wait. */
+    /** Attempts a transmission, and schedules the next one even if that throws. */
     private void send(final OutboundQuery query, final long nowNs) {
         try {
             trySend(query, nowNs);
@@ -170,7 +169,7 @@ final class QueryClient implements TimedTask {
         return member != null && member.knowsSchema(SCHEMA_VERSION);
     }
 
-    /** Links may work one way only: somebody else may reach it, and be reached by it. */
+    /** The direct link may have failed in one direction while another member still reaches the target. */
     private void sendIndirectly(final OutboundQuery query, final long nowNs) {
         final List<Member> others = context.sampler().draw(1, query.target);
         if (query.target != context.hash()
@@ -194,7 +193,7 @@ final class QueryClient implements TimedTask {
                 request.value);
     }
 
-    /** @param letter answer, refusal, or that it is worked at */
+    /** Handles an answer, a refusal, or the notice that the query is in progress. */
     void onReply(final Letter letter) {
         final OutboundQuery query = byNumber.get(letter.way().number());
         if (query == null || query.target != letter.way().source()) {
@@ -211,12 +210,12 @@ final class QueryClient implements TimedTask {
         }
     }
 
-    /** Once its hearer knows: one that could not be told, for want of memory, is told another time. */
+    /** Callers notify the listener first where a notification that fails for lack of memory must be repeated. */
     private void close(final OutboundQuery query) {
         query.isOver = true;
         byNumber.remove(query.number);
         replicationQueryCount -= query.request.kind == LetterKind.HELD ? 1 : 0;
-        // Nobody is to be woken for those.
+        // Finished queries must not wake the protocol thread.
         while (!byTime.isEmpty() && byTime.peek().isOver) {
             byTime.poll();
         }
@@ -228,7 +227,7 @@ final class QueryClient implements TimedTask {
         close(query);
     }
 
-    /** A member is not there any more. */
+    /** Fails the queries to a member that has failed or left. */
     void onGone(final Member member, final NoAnswer reason) {
         forEach(query -> {
             if (query.target == member.hash()) {
@@ -237,7 +236,7 @@ final class QueryClient implements TimedTask {
         });
     }
 
-    /** A member holds exactly what this node holds, so all that this node has written. */
+    /** Completes the replication queries to a member that has exactly the same state as this node. */
     void onAgreement(final Member member) {
         if (replicationQueryCount > 0) {
             forEach(query -> {
@@ -249,7 +248,6 @@ final class QueryClient implements TimedTask {
         }
     }
 
-    /** Nobody waits for these answers any more. */
     void cancel(final ResponseListener listener) {
         forEach(query -> {
             if (query.request.listener == listener) {
@@ -262,7 +260,7 @@ final class QueryClient implements TimedTask {
         });
     }
 
-    /** In the order of their numbers: no result depends on that of a hash map. */
+    /** Visits the open queries by sequence number, so that no result depends on the order of a hash map. */
     private void forEach(final Consumer<OutboundQuery> action) {
         if (byNumber.isEmpty()) {
             return;

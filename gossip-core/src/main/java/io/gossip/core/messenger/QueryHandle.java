@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.concurrent.EpochClock;
 
-/** A question as its answerer sees it. Any thread. */
+/** The handle through which an answerer reads a query and responds to it once. Thread-safe. */
 final class QueryHandle<Q, A> implements Asked<Q, A> {
     private static final int MAX_REASON_LENGTH = 1_000;
 

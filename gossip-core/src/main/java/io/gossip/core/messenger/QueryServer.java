@@ -12,8 +12,8 @@ import java.util.PriorityQueue;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * What members ask here: each question goes to its answerer once at the most, and each repeat gets the same reply. Replies are kept until
- * nobody waits for them any more, or there are too many. Protocol thread only.
+ * Passes each incoming query to its answerer at most once, and repeats the response when the query is retransmitted. A response is
+ * cached until its query times out or the cache is full. Protocol thread only.
  */
 final class QueryServer implements TimedTask {
     private static final byte[] EMPTY = new byte[0];
@@ -21,9 +21,9 @@ final class QueryServer implements TimedTask {
     private static final long NS_PER_US = 1_000;
     private static final long MAX_LEFT_MS = 3_600_000;
     private static final long MAX_JITTER_US = 1_000_000;
-    /** Replies that are kept for each question that may wait. */
+    /** The size of the response cache, as a multiple of {@code queueLength}. */
     private static final int CACHED_REPLIES_PER_SLOT = 4;
-    /** No member may take more than that part of the room for questions. */
+    /** One member may use the queue's limits divided by this number. */
     private static final int MEMBER_SHARE = 2;
 
     private final SenderTable senders;
@@ -38,7 +38,7 @@ final class QueryServer implements TimedTask {
     private int openCount;
     private long openBytes;
 
-    /** Something is to be done about a question. */
+    /** The time at which a query expires or its response is to be sent. */
     private record Deadline(long atNs, InboundQuery query) implements Comparable<Deadline> {
         @Override
         public int compareTo(final Deadline other) {
@@ -62,9 +62,9 @@ final class QueryServer implements TimedTask {
     }
 
     /**
-     * @param letter what came
-     * @param from who asks
-     * @param via hash of the member that passed it on, 0 when it came directly
+     * Handles a new or retransmitted query.
+     *
+     * @param via the hash of the member that relayed it, or 0
      */
     void onQuery(final Letter letter, final NodeId from, final long via, final long nowNs) {
         final Letter.Way way = letter.way();
@@ -121,7 +121,6 @@ final class QueryServer implements TimedTask {
         sender.trySend(letter.reply(LetterKind.NONE, refusal.code(), EMPTY));
     }
 
-    /** Nobody waits for the answer any more. */
     void onCancelled(final Letter letter) {
         final InboundQuery query =
                 senders.of(letter.way().source()).findOrNull(letter.way().number());
@@ -134,7 +133,7 @@ final class QueryServer implements TimedTask {
         senders.forget(memberHash);
     }
 
-    /** There is a reply. */
+    /** Caches and sends the first response to a query, after the jitter that the requester asked for. */
     void finish(final InboundQuery query, final Letter reply, final long nowNs) {
         if (query.isOver || query.reply != null) {
             return;
@@ -168,7 +167,7 @@ final class QueryServer implements TimedTask {
         }
     }
 
-    /** Back the way that the question came, and directly. */
+    /** Sends a response directly, and also through the query's relay if it had one. */
     private boolean send(final InboundQuery query, final Letter reply) {
         final boolean isSent = sender.trySend(reply);
         if (isSent && query.via != 0) {
@@ -209,7 +208,6 @@ final class QueryServer implements TimedTask {
         }
     }
 
-    /** This node answers nobody any more. */
     void abortAll() {
         for (final Deadline deadline : deadlines) {
             forget(deadline.query());

@@ -12,13 +12,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Who holds what this node had written. Any thread. */
+/** Tracks which members have confirmed that they hold this node's writes. Members that fail or leave do not count. Thread-safe. */
 final class ReplicationProgress implements Spread, ResponseListener {
     private final Executor futures;
     private final ConditionalFutures<Boolean> waiters = new ConditionalFutures<>();
 
-    // Under the lock of this object.
-
+    // Guarded by this object's lock.
     private final Set<NodeId> missing;
     private final Set<NodeId> open;
     private int heldCount;
@@ -39,7 +38,7 @@ final class ReplicationProgress implements Spread, ResponseListener {
         return future;
     }
 
-    /** @return whether that share of the members holds it, null while that may still change */
+    /** Returns whether this fraction of the members has confirmed, or null while that is undecided. */
     private synchronized Boolean isReachedOrNull(final double share) {
         final int count = heldCount + missing.size();
         if (count == 0 || (double) heldCount / count >= share) {
@@ -64,7 +63,6 @@ final class ReplicationProgress implements Spread, ResponseListener {
         futures.execute(waiters::complete);
     }
 
-    /** Who has gone does not count. */
     @Override
     public void onFailure(final NodeId from, final NoAnswer reason, final String detail) {
         synchronized (this) {

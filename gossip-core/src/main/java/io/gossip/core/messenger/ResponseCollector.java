@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 
-/** What several members answer, and who has not. Any thread; what comes in is dealt with in order. */
+/** Collects the responses of several members to one query, and tracks which are missing. Thread-safe; responses are handled in order. */
 final class ResponseCollector<A> implements Answers<A>, ResponseListener {
     private final CommandQueue commands;
     private final NodeCounters counters;
@@ -31,8 +31,7 @@ final class ResponseCollector<A> implements Answers<A>, ResponseListener {
     private final List<BiConsumer<? super NodeId, ? super A>> consumers = new ArrayList<>();
     private final ConditionalFutures<Map<NodeId, A>> waiters = new ConditionalFutures<>();
 
-    // Under the lock of this object.
-
+    // Guarded by this object's lock.
     private final Map<NodeId, A> answers = new LinkedHashMap<>();
     private final Map<NodeId, NoAnswer> missing = new TreeMap<>();
     private final Set<NodeId> open;
@@ -70,7 +69,7 @@ final class ResponseCollector<A> implements Answers<A>, ResponseListener {
         return future;
     }
 
-    /** @return all that are there, null while these are not enough */
+    /** Returns the responses so far, or null while there are too few and more may arrive. */
     private synchronized Map<NodeId, A> answersOrNull(final int count) {
         return open.isEmpty() || answers.size() >= count ? copy() : null;
     }

@@ -3,17 +3,13 @@ package io.gossip.core.messenger;
 import io.gossip.NoAnswer;
 import io.gossip.NodeId;
 
-/** Hears what becomes of a question: of each member that was asked one of these, unless all of it ends. Protocol thread. */
+/** Receives one response or failure for each queried member, unless the whole query is aborted. Called on the protocol thread. */
 interface ResponseListener {
     void onResponse(NodeId from, byte[] value);
 
-    /** @param detail about the reason, in the words of that member; may be empty */
+    /** Reports that a member gives no response. The detail is the text of its refusal, or empty. */
     void onFailure(NodeId from, NoAnswer reason, String detail);
 
-    /**
-     * This node asks nobody any more.
-     *
-     * @param cause why
-     */
+    /** Reports that this node has abandoned the query, usually because it has stopped. */
     void onAbort(String cause);
 }

@@ -4,7 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** Who has asked this process what, and in which of its lives it may be asked. Outlives runs. Protocol thread only. */
+/**
+ * Holds the deduplication state of each sender, and the generations of this process for which that state is valid. Survives a stop
+ * and start. Protocol thread only.
+ */
 final class SenderTable {
     private static final int MAX_GENERATIONS = 64;
 
@@ -15,19 +18,18 @@ final class SenderTable {
         return byHash.computeIfAbsent(hash, unknown -> new Asker());
     }
 
-    /** The member is forgotten: it will come back as somebody new, if at all. */
+    /** Drops the state of a removed member, which can return only in a new generation. */
     void forget(final long hash) {
         byHash.remove(hash);
     }
 
-    /** @param generationTag short hash of the present life of this node */
+    /** Records the short hash of this node's current generation. */
     void onGeneration(final int generationTag) {
         if (generationTags.add(generationTag) && generationTags.size() > MAX_GENERATIONS) {
             generationTags.remove(generationTags.iterator().next());
         }
     }
 
-    /** @return whether it is one of this process */
     boolean isOwnGeneration(final int generationTag) {
         return generationTags.contains(generationTag);
     }

@@ -10,7 +10,7 @@ import io.gossip.core.callback.Encoding;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** The answer of one member. */
+/** Completes a future with the response of one member. */
 final class SingleResponse<A> implements ResponseListener {
     private final CommandQueue commands;
     private final Question<?, A> question;
@@ -26,7 +26,7 @@ final class SingleResponse<A> implements ResponseListener {
         this.futures = futures;
     }
 
-    /** The member is told when nobody waits any more. */
+    /** Notifies the member when the application cancels the future. */
     private final class CancellableFuture extends CompletableFuture<A> {
         @Override
         public boolean cancel(final boolean mayInterruptIfRunning) {

@@ -8,14 +8,14 @@ import java.util.Arrays;
 import java.util.function.Function;
 
 /**
- * What a listener wants to hear of: one topic, or all of them as bytes. Immutable.
+ * Selects the topics of a subscription: either one typed topic, or all topics as bytes. Immutable.
  *
- * @param <T> type of the values
+ * @param <T> the type of the values
  */
 final class TopicFilter<T> {
     private static final ValueCodec<String> TEXT = ValueCodec.utf8();
 
-    /** In UTF-8; null for all. */
+    /** The name in UTF-8, or null for all topics. */
     private final byte[] name;
 
     private final Function<byte[], Topic<T>> topics;
@@ -33,15 +33,14 @@ final class TopicFilter<T> {
         return new TopicFilter<>(null, found -> Topic.bytes(TEXT.decode(NioBuffer.wrapping(found), 0, found.length)));
     }
 
-    /** @return whether a topic of that name is wanted */
     boolean includes(final byte[] topic) {
         return name == null || Arrays.equals(name, topic);
     }
 
     /**
-     * @param found name of a topic that is wanted
-     * @return the topic
-     * @throws io.gossip.GossipException when it can be none: a peer may write anything
+     * Returns the topic for a name that this filter includes.
+     *
+     * @throws io.gossip.GossipException if a peer has sent an invalid name
      */
     Topic<T> topicOf(final byte[] found) {
         return topics.apply(found);

@@ -12,16 +12,16 @@ import io.gossip.store.Replica;
 import java.util.random.RandomGenerator;
 
 /**
- * What of a running node letters need.
+ * The components of a running node that direct messages and queries use.
  *
- * @param self this node
- * @param keyed makes short hashes of lives
- * @param table who is there
- * @param sampler draws members
- * @param outbox the way out
- * @param replica what is held of others
- * @param random spreads answers
- * @param ceilingNs longest wait for the first answer
+ * @param self this node's identity
+ * @param keyed computes the tags of generations
+ * @param table the members
+ * @param sampler picks relays
+ * @param outbox sends packets
+ * @param replica the peers' records
+ * @param random draws the jitter of responses
+ * @param ceilingNs the upper bound of the first retransmission timeout
  */
 public record UnicastContext(
         LocalIdentity self,
@@ -40,12 +40,11 @@ public record UnicastContext(
         return self.hash();
     }
 
-    /** @return short hash of this node's present life */
+    /** Returns the short hash of this node's generation. */
     int generationTag() {
         return tagOf(self.incarnation().generation());
     }
 
-    /** @return short hash of the life of a member that is held here */
     int generationTagOf(final Member member) {
         return tagOf(member.incarnation().generation());
     }

@@ -11,7 +11,7 @@ import io.gossip.store.OwnerDigest;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Letters in and out while a node takes part in the network. Protocol thread only. */
+/** Routes incoming direct messages, queries and responses, and runs the application's commands. Protocol thread only. */
 public final class UnicastProtocol implements TimedTask, EventUpkeep.ReplicationCheck {
     private static final byte[] EMPTY = new byte[0];
 
@@ -39,8 +39,9 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
     }
 
     /**
-     * @param letter for this node, or to be passed on
-     * @param neighbor the present member that has sent it
+     * Handles a letter for this node, or forwards one for another member.
+     *
+     * @param neighbor the member whose packet carried it, which is its source or a relay
      */
     public void onLetter(final Letter letter, final Member neighbor, final long nowNs) {
         final Letter.Way way = letter.way();
@@ -65,7 +66,7 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
         }
     }
 
-    /** Who does not have it is silent, and asked again. */
+    /** A node that lacks the version does not respond, and the query is retransmitted. */
     private void onReplicationQuery(final Letter letter) {
         if (context.replica().visible(letter.way().source(), visible)
                 && ReplicationQuery.isReplicated(letter.value(), visible)) {
@@ -89,32 +90,25 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
         return others.size();
     }
 
-    /** A member has failed. */
     public void onFailed(final Member member) {
         client.onGone(member, NoAnswer.FAILED);
     }
 
-    /** A member has left. */
     public void onLeft(final Member member) {
         client.onGone(member, NoAnswer.LEFT);
     }
 
-    /** A member is not in the table any more. */
     public void onRemoved(final Member member) {
         client.onGone(member, NoAnswer.LEFT);
         server.onRemoved(member.hash());
     }
 
-    /** A member holds exactly what this node holds. */
+    /** Notes that a member has exactly the same state as this node. */
     public void onAgreement(final Member member) {
         client.onAgreement(member);
     }
 
-    /**
-     * Nobody is asked or answered any more.
-     *
-     * @param cause why
-     */
+    /** Aborts all queries in both directions, and refuses further commands with this cause. */
     public void end(final String cause) {
         commands.close(cause);
         client.abortAll(cause);

@@ -11,11 +11,11 @@ import io.gossip.spi.Lane;
 import java.util.ArrayDeque;
 
 /**
- * The way of letters out, at their own expense: they delay nothing else, and nothing else delays them. Those of this node to itself
- * take a short cut. Protocol thread only.
+ * Sends direct messages and queries. They have their own token bucket and do not consume the gossip budget. Letters to this node
+ * itself go through a local queue. Protocol thread only.
  */
 final class UnicastSender {
-    /** When to try again what there was no room for. */
+    /** The delay before another attempt when the token bucket is empty. */
     static final long RETRY_NS = 5_000_000;
 
     private final long own;
@@ -24,12 +24,6 @@ final class UnicastSender {
     private final TokenBucket budget;
     private final ArrayDeque<Letter> loopback = new ArrayDeque<>();
 
-    /**
-     * @param own hash of this node
-     * @param table who is there
-     * @param outbox the way out
-     * @param bytesPerSecond of letters; as much is saved up
-     */
     UnicastSender(final long own, final MemberTable table, final Outbox outbox, final long bytesPerSecond) {
         this.own = own;
         this.table = table;
@@ -37,22 +31,17 @@ final class UnicastSender {
         this.budget = new TokenBucket(bytesPerSecond, bytesPerSecond);
     }
 
-    /** @return whether something may be sent now */
     boolean hasRoom() {
         budget.refill(outbox.nowNs());
         return budget.tokens() > 0;
     }
 
-    /** @return whether it has left, or can never get there; not when there is no room for it now */
+    /** Sends a letter directly, or discards it if the member is unknown. Returns false only if the token bucket is empty. */
     boolean trySend(final Letter letter) {
         return trySend(letter, letter.way().target());
     }
 
-    /**
-     * The same by a detour.
-     *
-     * @param via hash of a member that passes it on
-     */
+    /** Does the same through the member with the hash {@code via}. */
     boolean trySend(final Letter letter, final long via) {
         if (via == own) {
             loopback.addLast(letter);
@@ -80,7 +69,7 @@ final class UnicastSender {
         return outbox.sendUncharged(lane, member.address(), packet.buffer(), packet.end());
     }
 
-    /** It is for somebody else, whom its sender does not reach, maybe. */
+    /** Relays a letter between two other members. */
     void forward(final Letter letter) {
         final Member target = table.find(letter.way().target());
         if (target != null && target.isPresent() && trySend(letter)) {
@@ -88,12 +77,11 @@ final class UnicastSender {
         }
     }
 
-    /** @return whether there is something of this node to itself */
     boolean hasLoopback() {
         return !loopback.isEmpty();
     }
 
-    /** @return the next of these, or null */
+    /** Returns the next letter of this node to itself, or null. */
     Letter pollLoopback() {
         return loopback.pollFirst();
     }

@@ -7,7 +7,7 @@ import io.gossip.core.wire.LetterKind;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each question and each message is heard once, however late it comes again; and that takes the largest number that was forgotten. */
+/** Each query and direct message is delivered once, which requires remembering the highest evicted sequence number. */
 class DeduplicationMutationTest {
     private static final int RUNS = 10;
 

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * One random run: a member asks one question after the other, or tells one thing after the other, and the network loses them, repeats them, changes their order and holds some
- * back for a minute. Some are answered, some late, some never. Everything follows from the seed.
+ * One seeded run in which a member sends queries or direct messages. The network duplicates and reorders them, and delays some
+ * by up to a minute. Not all queries are answered.
  */
 final class DeduplicationRun {
     private static final Question<String, String> ECHO = Question.utf8("echo");
@@ -34,15 +34,12 @@ final class DeduplicationRun {
     private final Letters unicast;
     private final UnicastProtocol protocol;
     private final int generationTag;
-    /** How often the answerer or the listener was called with each. */
+    /** The number of deliveries of each value. */
     private final Map<String, Integer> calls = new HashMap<>();
-    /** Numbers on their way, by the step in which they arrive. */
+    /** The sequence numbers in flight, by their step of arrival. */
     private final Map<Integer, List<Long>> net = new HashMap<>();
 
-    /**
-     * @param kind of the letters: asked or told
-     * @param forgetsLargest whether only the letters that are remembered count as known, and not all numbers below them
-     */
+    /** Creates a run. {@code forgetsLargest} is the mutation: the window forgets its highest evicted number. */
     DeduplicationRun(final long seed, final LetterKind kind, final boolean forgetsLargest) {
         this.random = new SplittableRandom(seed);
         this.kind = kind;
@@ -68,7 +65,6 @@ final class DeduplicationRun {
         });
     }
 
-    /** The one who asks comes by itself. */
     private final class OneMember implements Letters.Members {
         @Override
         public boolean isShown(final NodeId node) {
@@ -86,7 +82,7 @@ final class DeduplicationRun {
         }
     }
 
-    /** @return null, or the first letter that did not get through once */
+    /** Returns a description of the first letter that was not delivered exactly once, or null. */
     String run() {
         for (int step = 0; step < QUESTIONS + LATE; step++) {
             if (step < QUESTIONS) {
@@ -109,7 +105,7 @@ final class DeduplicationRun {
         return null;
     }
 
-    /** One arrives soon, as the asker repeats it until it does; there may be others. */
+    /** One copy arrives soon, as retransmission ensures. Others may follow at any time. */
     private void send(final int step) {
         final long number = FIRST + step;
         put(step + random.nextInt(SOON), number);

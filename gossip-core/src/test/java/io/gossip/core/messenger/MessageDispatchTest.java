@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** What listeners cost, and what one hears that has no time for long. */
+/** The cost of subscriptions, and the delivery to a slow listener. */
 class MessageDispatchTest {
     private static final NodeId SELF = NodeId.of("a");
     private static final Topic<Long> TOPIC = Topic.int64("count");
@@ -58,7 +58,6 @@ class MessageDispatchTest {
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
 
-    /** The look at what was written is free of garbage, and the same for any number of listeners. */
     @Test
     void shouldCostNothingWhileNothingIsPublished() {
         for (int i = 0; i < 100; i++) {
@@ -94,7 +93,6 @@ class MessageDispatchTest {
         assertEquals(50_000, scheduler.counters().value(NodeCounter.EVENTS_PUBLISHED));
     }
 
-    /** Events are kept for it, not only those that still have their place in the record. */
     @Test
     void shouldTellASlowListenerAllThatFitsAndCountTheRest() {
         final Queue<Runnable> later = new ArrayDeque<>();
