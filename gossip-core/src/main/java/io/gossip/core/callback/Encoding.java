@@ -28,17 +28,18 @@ public final class Encoding {
     public static <T> byte[] encode(final ValueCodec<T> codec, final T value, final int maxLength, final String what) {
         final int length = codec.encodedLength(value);
         if (length < 0) {
-            throw new InvalidValueException("codec gave a negative length, " + what + " length=" + length);
+            throw new InvalidValueException("the codec returned a negative length, " + what + " length=" + length);
         }
         if (length > maxLength) {
             throw new LimitExceededException(
-                    "too long for a message, " + what + " length=" + length + " maxLength=" + maxLength);
+                    "the value is too long for a message, " + what + " length=" + length + " maxLength=" + maxLength);
         }
         final byte[] bytes = new byte[length];
         try {
             codec.encode(value, NioBuffer.wrapping(bytes), 0);
         } catch (final IndexOutOfBoundsException e) {
-            throw new InvalidValueException("codec wrote beyond the length it gave, " + what + " length=" + length, e);
+            throw new InvalidValueException(
+                    "the codec wrote more bytes than its encodedLength, " + what + " length=" + length, e);
         }
         return bytes;
     }
@@ -56,7 +57,7 @@ public final class Encoding {
             throw UserCode.failure(e);
         }
         if (value == null) {
-            throw new CodecException("codec decoded to null");
+            throw new CodecException("the codec returned null");
         }
         return value;
     }

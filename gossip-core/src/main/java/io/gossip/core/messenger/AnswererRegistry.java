@@ -30,11 +30,12 @@ final class AnswererRegistry {
         subscription.open();
         if (byTopic.putIfAbsent(question.topic().name(), subscription) != null) {
             subscription.close();
-            throw new LifecycleException("answered already, close that registration first, question=" + question);
+            throw new LifecycleException(
+                    "an answerer is already registered, question=" + question + ": close its subscription first");
         }
         if (isClosed) {
             subscription.close();
-            throw new LifecycleException("closed");
+            throw new LifecycleException("the node is closed, question=" + question);
         }
         return subscription;
     }

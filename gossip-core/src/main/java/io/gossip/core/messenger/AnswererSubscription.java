@@ -77,14 +77,14 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
         } catch (final RuntimeException e) {
             scheduler.counters().increment(NodeCounter.VALUES_UNDECODED);
             new QueryHandle<>(commands, clock, query, question, null)
-                    .refuse("the question cannot be read there, question=" + question);
+                    .refuse("the member cannot decode the query, question=" + question);
             return;
         }
         final QueryHandle<Q, A> call = new QueryHandle<>(commands, clock, query, question, value);
         try {
             answerer.onQuestion(call);
         } catch (final Throwable e) {
-            call.refuse("its answerer failed, question=" + question);
+            call.refuse("the member's answerer threw an exception, question=" + question);
             scheduler.onFailure(e);
         }
     }

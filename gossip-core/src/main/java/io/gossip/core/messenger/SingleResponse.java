@@ -53,8 +53,8 @@ final class SingleResponse<A> implements ResponseListener {
         try {
             answer = Encoding.decode(question.answers(), value);
         } catch (final RuntimeException e) {
-            final NoAnswerException failure =
-                    new NoAnswerException(cause(NoAnswer.ANSWER_LOST, "it cannot be read here"), NoAnswer.ANSWER_LOST);
+            final NoAnswerException failure = new NoAnswerException(
+                    cause(NoAnswer.ANSWER_LOST, "the response cannot be decoded"), NoAnswer.ANSWER_LOST);
             failure.initCause(e);
             future.completeExceptionally(failure);
             return;

@@ -128,7 +128,7 @@ public final class UnicastProtocol implements TimedTask, EventUpkeep.Replication
             try {
                 command.run(this, nowNs);
             } catch (final Throwable e) {
-                command.end("it could not be begun, cause=" + e);
+                command.end("the query could not be started, cause=" + e);
                 throw e;
             }
         }
