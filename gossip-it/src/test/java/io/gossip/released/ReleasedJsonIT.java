@@ -131,6 +131,8 @@ class ReleasedJsonIT {
         // What was not heard of yet is null.
         WAIT.until(() -> !command().run("members" + TO_AGENT).out().contains("\"wireVersion\":null"));
         WAIT.until(() -> !command().run("keys" + TO_AGENT).out().contains("null"));
+        // This counter exists only once a probe has been answered.
+        WAIT.until(() -> command().run("stat" + TO_AGENT).out().contains("round trip to " + PEER));
         for (final String line : List.of(
                 "members",
                 "keys",
