@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -138,6 +139,7 @@ class BadInputTest {
             entry(ThreadFactory.class, (ThreadFactory) Thread::new),
             entry(Executor.class, (Executor) Runnable::run),
             entry(Runnable.class, (Runnable) () -> {}),
+            entry(BooleanSupplier.class, (BooleanSupplier) () -> false),
             entry(NodeConfig.class, NodeConfig.builder(Samples.A).build()),
             entry(GossiperBuilder.class, Gossiper.builder()),
             entry(GossipStoreBuilder.class, GossipStore.builder()),
