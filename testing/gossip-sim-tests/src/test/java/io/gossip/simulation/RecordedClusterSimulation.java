@@ -10,7 +10,7 @@ import io.gossip.NodeStatus;
 import io.gossip.Question;
 import io.gossip.Retention;
 import io.gossip.Topic;
-import io.gossip.core.messenger.ForgetfulMessenger;
+import io.gossip.core.messenger.unicast.ForgetfulMessenger;
 import io.gossip.core.seal.SealKey;
 import io.gossip.sim.ObservedEvent;
 import io.gossip.sim.VirtualCluster;

@@ -1,0 +1,220 @@
+package io.gossip.core.messenger.event;
+
+import io.gossip.NodeId;
+import io.gossip.store.EntryKind;
+import io.gossip.store.EntryVisitor;
+import io.gossip.store.EventDescriptor;
+import io.gossip.store.OwnerReader;
+import io.gossip.store.ViewVisitor;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.agrona.DirectBuffer;
+
+/**
+ * Reads the new events in members' records, once for all subscriptions. It keeps a read position for a bounded number of owners,
+ * and evicts the least recently used. Not thread-safe.
+ */
+final class EventReader implements EntryVisitor, ViewVisitor {
+    /** The length of a topic is one unsigned byte. */
+    private static final int MAX_TOPIC = 255;
+
+    private static final float LOAD_FACTOR = 0.75f;
+    private static final int FIRST_CAPACITY = 16;
+
+    private final OwnerReader reader;
+    private final Map<NodeId, Position> positions;
+
+    // The state of the current read.
+    private final List<Entry> found = new ArrayList<>();
+    private long run;
+    private long counter;
+    private long nonce;
+    private long version;
+
+    /** The contents of one event slot. */
+    private static final class Entry implements Comparable<Entry> {
+        private final long number;
+        /** Whether the event has been cleared, so that only its number is left. */
+        private final boolean isGone;
+        /** Null if the event is cleared or malformed. */
+        private final byte[] topic;
+
+        private final byte[] value;
+
+        private Entry(final long number, final boolean isGone, final byte[] topic, final byte[] value) {
+            this.number = number;
+            this.isGone = isGone;
+            this.topic = topic;
+            this.value = value;
+        }
+
+        @Override
+        public int compareTo(final Entry other) {
+            return Long.compare(number, other.number);
+        }
+    }
+
+    /** How far an owner's record has been read. {@code run} identifies the publishing process, and is 0 before its first event. */
+    static final class Position {
+        private long counter;
+        private long nonce;
+        private long version;
+        private long run;
+        /** The number of the last event read. */
+        private long last;
+
+        private long versionOf(final long ofCounter, final long ofNonce) {
+            return counter == ofCounter && nonce == ofNonce ? version : 0;
+        }
+
+        long run() {
+            return run;
+        }
+
+        long last() {
+            return last;
+        }
+    }
+
+    EventReader(final OwnerReader reader, final int maxOwners) {
+        this.reader = reader;
+        this.positions = new LinkedHashMap<>(FIRST_CAPACITY, LOAD_FACTOR, true) {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            protected boolean removeEldestEntry(final Map.Entry<NodeId, Position> eldest) {
+                return size() > maxOwners;
+            }
+        };
+    }
+
+    Position positionOrNull(final NodeId owner) {
+        return positions.get(owner);
+    }
+
+    void forgetAll() {
+        positions.clear();
+    }
+
+    /** Moves past the owner's existing events, and returns the new position. */
+    Position skip(final NodeId owner) {
+        next(owner);
+        return positions.computeIfAbsent(owner, unseen -> new Position());
+    }
+
+    /** Returns the owner's events since the last read, in order. The first read returns all retained events. */
+    List<Event> next(final NodeId owner) {
+        if (!reader.look(owner, this)) {
+            return List.of();
+        }
+        final Position known = positions.get(owner);
+        final long readVersion = known == null ? 0 : known.versionOf(counter, nonce);
+        if (readVersion == version) {
+            return List.of();
+        }
+        read(owner, readVersion);
+        final Position now = known == null ? new Position() : known;
+        if (known == null) {
+            positions.put(owner, now);
+        }
+        // The position moves last, so that a read that fails for lack of memory can be repeated.
+        final List<Event> events = found.isEmpty() ? List.of() : take(now, known == null);
+        now.counter = counter;
+        now.nonce = nonce;
+        now.version = version;
+        return events;
+    }
+
+    private List<Event> take(final Position position, final boolean isFirst) {
+        final List<Event> events = new ArrayList<>();
+        long last = position.last;
+        if (run != position.run && position.run != 0) {
+            events.add(Event.REPLACED);
+            last = 0;
+        } else if (isFirst) {
+            last = found.get(0).number - 1;
+        }
+        for (final Entry entry : found) {
+            if (entry.number > last) {
+                final long lost = entry.number - last - (entry.isGone ? 0 : 1);
+                events.add(new Event(entry.number, lost, entry.topic, entry.value));
+                last = entry.number;
+            }
+        }
+        position.run = run;
+        position.last = last;
+        return events;
+    }
+
+    /** Returns the retained events of one process up to a number, in order. */
+    List<Event> earlier(final NodeId owner, final long ofRun, final long upTo) {
+        read(owner, 0);
+        final List<Event> events = new ArrayList<>();
+        for (final Entry entry : found) {
+            if (run == ofRun && entry.number <= upTo && entry.topic != null) {
+                events.add(new Event(entry.number, 0, entry.topic, entry.value));
+            }
+        }
+        return events;
+    }
+
+    private void read(final NodeId owner, final long versionExclusive) {
+        found.clear();
+        run = 0;
+        reader.forEachEntryAfter(owner, versionExclusive, this);
+        Collections.sort(found);
+    }
+
+    @Override
+    public void onView(final long ofCounter, final long ofNonce, final long ofVersion, final int liveCount) {
+        counter = ofCounter;
+        nonce = ofNonce;
+        version = ofVersion;
+    }
+
+    @Override
+    public void onEntry(
+            final long ofVersion,
+            final int kind,
+            final DirectBuffer buffer,
+            final int keyOffset,
+            final int keyLength,
+            final int valueOffset,
+            final int valueLength) {
+        if (kind != EntryKind.EVENT || valueLength < EventDescriptor.TOPIC_OFFSET) {
+            return;
+        }
+        final long ofRun = buffer.getLong(valueOffset + EventDescriptor.RUN_OFFSET, EventDescriptor.BYTE_ORDER);
+        final long number = buffer.getLong(valueOffset + EventDescriptor.NUMBER_OFFSET, EventDescriptor.BYTE_ORDER);
+        if (number <= 0) {
+            return;
+        }
+        // Entries are visited by rising version, so those found so far would belong to an earlier process.
+        if (ofRun != run) {
+            found.clear();
+            run = ofRun;
+        }
+        if (valueLength == EventDescriptor.TOPIC_OFFSET) {
+            found.add(new Entry(number, true, null, null));
+            return;
+        }
+        final int topicOffset = valueOffset + EventDescriptor.TOPIC_OFFSET + 1;
+        final int topicLength = buffer.getByte(topicOffset - 1) & MAX_TOPIC;
+        final int length = valueOffset + valueLength - topicOffset - topicLength;
+        final boolean isWellFormed = length >= 0;
+        found.add(new Entry(
+                number,
+                false,
+                isWellFormed ? copy(buffer, topicOffset, topicLength) : null,
+                isWellFormed ? copy(buffer, topicOffset + topicLength, length) : null));
+    }
+
+    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length) {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
+    }
+}

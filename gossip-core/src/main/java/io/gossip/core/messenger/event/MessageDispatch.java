@@ -1,0 +1,209 @@
+package io.gossip.core.messenger.event;
+
+import io.gossip.LifecycleException;
+import io.gossip.MessageListener;
+import io.gossip.NodeCounter;
+import io.gossip.NodeId;
+import io.gossip.Subscription;
+import io.gossip.Topic;
+import io.gossip.core.callback.CopyOnWriteArray;
+import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.spi.Arguments;
+import io.gossip.store.OwnerReader;
+import io.gossip.store.SelfWriter;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/** Publishes this node's events, and distributes all events and direct messages to the subscriptions of their topics. Thread-safe. */
+public final class MessageDispatch {
+    final ListenerScheduler scheduler;
+    private final NodeId self;
+    private final SelfWriter writer;
+    private final OwnerReader reader;
+    private final Predicate<NodeId> isShown;
+    private final Runnable onOwnWrite;
+    private final CopyOnWriteArray<MessageSubscription<?>> subscriptions =
+            new CopyOnWriteArray<>(new MessageSubscription<?>[0]);
+    private final AtomicLong lastCounted = new AtomicLong();
+    private volatile boolean isClosed;
+
+    /** Its lock keeps each owner's events in order, and guards the following fields. No application code runs under it. */
+    private final EventReader events;
+
+    // Events that were read but are not in all queues yet. If the heap is full, the next call continues from here.
+    private NodeId pendingOwner;
+    private List<Event> pendingEvents = List.of();
+    private MessageSubscription<?>[] pendingTargets;
+    private int nextEvent;
+    private int nextTarget;
+
+    /**
+     * Creates a dispatcher without subscriptions.
+     *
+     * @param maxOwners the number of owners whose read position is remembered
+     * @param isShown tests whether a member's events are delivered
+     * @param onOwnWrite called after each publish
+     */
+    public MessageDispatch(
+            final SelfWriter writer,
+            final OwnerReader reader,
+            final ListenerScheduler scheduler,
+            final int maxOwners,
+            final Predicate<NodeId> isShown,
+            final Runnable onOwnWrite) {
+        this.self = reader.selfId();
+        this.writer = writer;
+        this.reader = reader;
+        this.scheduler = scheduler;
+        this.events = new EventReader(reader, maxOwners);
+        this.isShown = isShown;
+        this.onOwnWrite = onOwnWrite;
+    }
+
+    /** See {@link io.gossip.Messenger#publish}. */
+    public <T> long publish(final Topic<T> topic, final T value) {
+        final long number = writer.publish(topic, value);
+        onOwnWrite.run();
+        return number;
+    }
+
+    /**
+     * See {@link io.gossip.Messenger#subscribe}.
+     *
+     * @param wantsEarlier whether the listener first receives the events that are still retained
+     */
+    public <T> Subscription subscribe(
+            final TopicFilter<T> filter, final MessageListener<T> listener, final boolean wantsEarlier) {
+        Arguments.notNull(listener, "listener");
+        final MessageSubscription<T> subscription = new MessageSubscription<>(filter, listener, wantsEarlier, this);
+        synchronized (events) {
+            if (!isListening()) {
+                // The positions are stale, because nothing is read while there are no subscriptions.
+                events.forgetAll();
+                reader.forEachOwner(events::skip);
+            }
+            reader.forEachOwner(owner -> catchUp(owner, subscription));
+            subscription.open();
+            subscriptions.add(subscription);
+        }
+        if (isClosed) {
+            subscription.close();
+            throw new LifecycleException("closed, nodeId=" + self);
+        }
+        signalAll();
+        return subscription;
+    }
+
+    void remove(final MessageSubscription<?> subscription) {
+        subscriptions.remove(subscription);
+    }
+
+    /** Brings the existing subscriptions up to date before one is added. An owner that was never read is left to {@link #onLog}. */
+    private void catchUp(final NodeId owner, final MessageSubscription<?> added) {
+        if (events.positionOrNull(owner) != null) {
+            distribute(owner);
+            added.replay(owner, events.positionOrNull(owner));
+        }
+    }
+
+    /** Queues the new events of an owner for all subscriptions, and returns whether anything was queued. */
+    private boolean distribute(final NodeId owner) {
+        final boolean hadPending = queuePending();
+        final List<Event> next = events.next(owner);
+        if (next.isEmpty() || !isShown.test(owner)) {
+            return hadPending;
+        }
+        pendingOwner = owner;
+        pendingEvents = next;
+        pendingTargets = subscriptions.snapshot();
+        return queuePending();
+    }
+
+    private boolean queuePending() {
+        if (pendingEvents.isEmpty()) {
+            return false;
+        }
+        for (; nextEvent < pendingEvents.size(); nextEvent++) {
+            for (; nextTarget < pendingTargets.length; nextTarget++) {
+                pendingTargets[nextTarget].put(pendingOwner, pendingEvents.get(nextEvent));
+            }
+            nextTarget = 0;
+        }
+        pendingEvents = List.of();
+        pendingTargets = null;
+        nextEvent = 0;
+        return true;
+    }
+
+    /** Returns the retained events of one process of an owner, up to a number. */
+    List<Event> earlier(final NodeId owner, final long run, final long upTo) {
+        synchronized (events) {
+            return isShown.test(owner) ? events.earlier(owner, run, upTo) : List.of();
+        }
+    }
+
+    /** Returns the id of this node. */
+    public NodeId self() {
+        return self;
+    }
+
+    /** Returns whether there are subscriptions. */
+    public boolean isListening() {
+        return subscriptions.snapshot().length > 0;
+    }
+
+    /**
+     * Delivers the events in a new version of an owner's record. If this throws for lack of memory, the call can be repeated.
+     *
+     * @param isSynced whether the initial synchronisation is over; until then, the events of an unknown owner count as earlier ones
+     */
+    public void onLog(final NodeId owner, final boolean isSynced) {
+        synchronized (events) {
+            if (!isListening()) {
+                return;
+            }
+            if (!isSynced && events.positionOrNull(owner) == null) {
+                final EventReader.Position until = events.skip(owner);
+                for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
+                    subscription.replay(owner, until);
+                }
+            } else if (!distribute(owner)) {
+                return;
+            }
+        }
+        signalAll();
+    }
+
+    private void signalAll() {
+        for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
+            subscription.signalIfQueued();
+        }
+    }
+
+    /** Delivers a direct message. */
+    public void onDirectMessage(final NodeId from, final byte[] topic, final byte[] value) {
+        for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
+            subscription.onDirectMessage(from, topic, value);
+        }
+    }
+
+    /** Counts and delivers the events among this node's latest writes. */
+    public void onOwnWrite() {
+        final long last = writer.events().last();
+        for (long counted = lastCounted.get(); counted < last; counted = lastCounted.get()) {
+            if (lastCounted.compareAndSet(counted, last)) {
+                scheduler.counters().add(NodeCounter.EVENTS_PUBLISHED, last - counted);
+                onLog(self, true);
+            }
+        }
+    }
+
+    /** Closes all subscriptions, and refuses new ones. */
+    public void close() {
+        isClosed = true;
+        for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
+            subscription.close();
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.gossip.core.messenger.unicast;
+
+import io.gossip.NodeCounter;
+import io.gossip.NodeId;
+import io.gossip.core.membership.Member;
+import io.gossip.core.wire.Letter;
+
+/** Sends one-way messages, and delivers incoming ones at most once. Protocol thread only. */
+final class DirectMessages {
+    private final UnicastContext context;
+    private final UnicastSender sender;
+    private final SequenceNumbers numbers;
+    private final SenderTable senders;
+    private final Letters.Members members;
+
+    DirectMessages(
+            final UnicastContext context,
+            final UnicastSender sender,
+            final SequenceNumbers numbers,
+            final SenderTable senders,
+            final Letters.Members members) {
+        this.context = context;
+        this.sender = sender;
+        this.numbers = numbers;
+        this.senders = senders;
+        this.members = members;
+    }
+
+    void send(final NodeId node, final byte[] topic, final byte[] value) {
+        final Letter.Way way = wayOrNull(node);
+        final boolean isSent = way != null && sender.trySend(Letter.telling(way, topic, value));
+        context.outbox().counters().incrementRelease(isSent ? NodeCounter.MESSAGES_TOLD : NodeCounter.MESSAGES_DROPPED);
+    }
+
+    private Letter.Way wayOrNull(final NodeId node) {
+        if (node.equals(context.id())) {
+            return new Letter.Way(numbers.next(), context.hash(), context.hash(), context.generationTag());
+        }
+        final Member member = context.table().find(node);
+        return member == null
+                ? null
+                : new Letter.Way(numbers.next(), context.hash(), member.hash(), context.generationTagOf(member));
+    }
+
+    /** Drops duplicates, because any member forwards a replayed packet. Only the first releases send the number 0. */
+    void onMessage(final Letter letter, final NodeId source) {
+        final Letter.Way way = letter.way();
+        senders.onGeneration(context.generationTag());
+        if (way.number() == 0
+                || (senders.isOwnGeneration(way.life())
+                        && senders.of(way.source()).told.tryAdd(way.number()))) {
+            members.onDirectMessage(source, letter.topic(), letter.value());
+        } else {
+            context.outbox().counters().incrementRelease(NodeCounter.MESSAGES_DROPPED);
+        }
+    }
+}

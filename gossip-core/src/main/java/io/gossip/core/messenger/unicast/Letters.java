@@ -1,0 +1,199 @@
+package io.gossip.core.messenger.unicast;
+
+import io.gossip.Answerer;
+import io.gossip.Answers;
+import io.gossip.MessageLimits;
+import io.gossip.NodeId;
+import io.gossip.Question;
+import io.gossip.Spread;
+import io.gossip.Subscription;
+import io.gossip.Topic;
+import io.gossip.ValueCodec;
+import io.gossip.core.callback.CompletionQueue;
+import io.gossip.core.callback.DirectExecutor;
+import io.gossip.core.callback.Encoding;
+import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.core.messenger.unicast.QueryClient.Request;
+import io.gossip.core.wire.LetterKind;
+import io.gossip.spi.Arguments;
+import io.gossip.store.SelfWriter;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.agrona.concurrent.EpochClock;
+
+/**
+ * Validates the application's direct messages and queries, and queues them for the protocol thread. It survives a stop and start,
+ * whereas each run has its own {@link UnicastProtocol}. Thread-safe.
+ */
+public final class Letters {
+    private static final Duration MIN_LIMIT = Duration.ofMillis(1);
+    private static final Duration MAX_LIMIT = Duration.ofHours(1);
+
+    private final SelfWriter record;
+    private final ListenerScheduler listeners;
+    private final EpochClock clock;
+    private final Members members;
+    private final CommandQueue commands;
+    private final AnswererRegistry answerers;
+    private final SequenceNumbers numbers;
+    private final SenderTable senders = new SenderTable();
+    private volatile MessageLimits limits = MessageLimits.defaults();
+    private volatile Executor futures;
+
+    /** The view of the cluster that this messenger needs. */
+    public interface Members {
+        /** Returns whether a node is in the view, which includes this node. */
+        boolean isShown(NodeId node);
+
+        /** Returns the peers that are up. */
+        List<NodeId> present();
+
+        /** Delivers a direct message. Called on the protocol thread. */
+        void onDirectMessage(NodeId from, byte[] topic, byte[] value);
+    }
+
+    /**
+     * Creates a messenger that refuses to send until a protocol starts.
+     *
+     * @param clock the wall clock, from which answerers learn the remaining time
+     * @param wake wakes the protocol thread
+     */
+    public Letters(
+            final SelfWriter record,
+            final ListenerScheduler listeners,
+            final EpochClock clock,
+            final Members members,
+            final Runnable wake) {
+        this.record = record;
+        this.clock = clock;
+        this.members = members;
+        this.listeners = listeners;
+        this.futures = new DirectExecutor(listeners.counters());
+        this.commands = new CommandQueue(wake, "the node is not running, or its failure domain is inactive");
+        this.answerers = new AnswererRegistry(listeners, commands, clock);
+        this.numbers = new SequenceNumbers(record);
+    }
+
+    /** Sets the limits, before the first run. */
+    public void limits(final MessageLimits next) {
+        limits = next;
+    }
+
+    /** Creates the protocol for one run of the node, and starts to accept commands for it. */
+    public UnicastProtocol startProtocol(final UnicastContext context) {
+        final UnicastSender sender =
+                new UnicastSender(context.hash(), context.table(), context.outbox(), limits.bytesPerSecond());
+        final UnicastProtocol protocol = new UnicastProtocol(
+                context,
+                commands,
+                sender,
+                new DirectMessages(context, sender, numbers, senders, members),
+                new QueryClient(numbers, sender, context),
+                new QueryServer(senders, answerers, limits, clock, sender, context));
+        senders.onGeneration(context.generationTag());
+        commands.open();
+        return protocol;
+    }
+
+    /** Sets the executor that completes futures. By default they complete on the calling thread. */
+    public void completeOn(final Executor executor) {
+        futures = executor;
+    }
+
+    /** See {@link io.gossip.Messenger#tell}. */
+    public <T> boolean tell(final NodeId node, final Topic<T> topic, final T value) {
+        Arguments.notNull(node, "node");
+        Arguments.notNull(topic, "topic");
+        final byte[] bytes = encode(topic.codec(), Arguments.notNull(value, "value"), "topic=" + topic);
+        // Members would ignore the message of an onlooker.
+        record.requireWritable();
+        if (!members.isShown(node) || !commands.hasRoom(limits)) {
+            return false;
+        }
+        final byte[] name = topic.toUtf8();
+        commands.put((protocol, nowNs) -> protocol.messages.send(node, name, bytes), bytes.length);
+        return true;
+    }
+
+    /** See {@link io.gossip.Messenger#ask}. */
+    public <Q, A> CompletableFuture<A> ask(
+            final NodeId node, final Question<Q, A> question, final Q value, final Duration limit) {
+        Arguments.notNull(node, "node");
+        final byte[] bytes = check(question, value, limit);
+        final SingleResponse<A> answer = new SingleResponse<>(newFutures(), commands, node, question);
+        if (!members.isShown(node)) {
+            answer.onUnknown();
+            return answer.future;
+        }
+        final Request request =
+                new Request(LetterKind.ASKED, List.of(node), question.topic().toUtf8(), bytes, limit.toNanos(), answer);
+        final String cause = commands.putOrGetCause(request, 0);
+        if (cause != null) {
+            answer.onAbort(cause);
+        }
+        return answer.future;
+    }
+
+    private <Q, A> byte[] check(final Question<Q, A> question, final Q value, final Duration limit) {
+        Arguments.notNull(question, "question");
+        Arguments.inRange(limit, MIN_LIMIT, MAX_LIMIT, "limit");
+        return encode(question.topic().codec(), Arguments.notNull(value, "value"), "question=" + question);
+    }
+
+    /** See {@link io.gossip.Messenger#askEach}. */
+    public <Q, A> Answers<A> askEach(
+            final Collection<NodeId> nodes, final Question<Q, A> question, final Q value, final Duration limit) {
+        final Set<NodeId> distinct = new TreeSet<>(Arguments.copyOf(nodes, "nodes"));
+        final byte[] bytes = check(question, value, limit);
+        final ResponseCollector<A> collector =
+                new ResponseCollector<>(newFutures(), commands, listeners.counters(), question, distinct);
+        final List<NodeId> asked = List.copyOf(distinct);
+        commands.put(
+                new Request(LetterKind.ASKED, asked, question.topic().toUtf8(), bytes, limit.toNanos(), collector), 0);
+        return collector;
+    }
+
+    /** See {@link io.gossip.Messenger#askAll}. */
+    public <Q, A> Answers<A> askAll(final Question<Q, A> question, final Q value, final Duration limit) {
+        return askEach(members.present(), question, value, limit);
+    }
+
+    /** See {@link io.gossip.Messenger#answer}. */
+    public <Q, A> Subscription answer(final Question<Q, A> question, final Answerer<Q, A> answerer) {
+        Arguments.notNull(question, "question");
+        Arguments.notNull(answerer, "answerer");
+        return answerers.register(question, answerer);
+    }
+
+    /** See {@link io.gossip.Messenger#spread}. */
+    public Spread spread(final Duration limit) {
+        Arguments.inRange(limit, MIN_LIMIT, MAX_LIMIT, "limit");
+        final List<NodeId> others = members.present();
+        final ReplicationProgress progress = new ReplicationProgress(newFutures(), others);
+        commands.put(
+                ReplicationQuery.request(record.version(), record.generation(), others, limit.toNanos(), progress), 0);
+        return progress;
+    }
+
+    /** Closes all answerers, and refuses new ones. */
+    public void close() {
+        answerers.close();
+    }
+
+    SenderTable senders() {
+        return senders;
+    }
+
+    private <T> byte[] encode(final ValueCodec<T> codec, final T value, final String what) {
+        return Encoding.encode(codec, value, limits.maxLength(), what);
+    }
+
+    private Executor newFutures() {
+        return new CompletionQueue(futures, listeners::onFailure);
+    }
+}

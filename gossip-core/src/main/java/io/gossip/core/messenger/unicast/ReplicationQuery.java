@@ -1,0 +1,88 @@
+package io.gossip.core.messenger.unicast;
+
+import io.gossip.Generation;
+import io.gossip.NoAnswer;
+import io.gossip.NodeId;
+import io.gossip.core.wire.LetterKind;
+import io.gossip.spi.NioBuffer;
+import io.gossip.store.KeyedHash;
+import io.gossip.store.OwnerDigest;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The query whether a member has replicated this node's record up to a version. Its payload is the generation and that version. */
+final class ReplicationQuery {
+    private static final int LENGTH = 3 * Long.BYTES;
+    private static final int NONCE_OFFSET = Long.BYTES;
+    private static final int VERSION_OFFSET = 2 * Long.BYTES;
+    private static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
+
+    private ReplicationQuery() {}
+
+    /** Creates the request. Read the version before the generation: a generation that starts in between holds all earlier writes. */
+    static QueryClient.Request request(
+            final long version,
+            final Generation generation,
+            final List<NodeId> members,
+            final long limitNs,
+            final ResponseListener listener) {
+        final byte[] payload = new byte[LENGTH];
+        final NioBuffer buffer = NioBuffer.wrapping(payload);
+        buffer.putLong(0, generation.counter(), BYTE_ORDER);
+        buffer.putLong(NONCE_OFFSET, generation.nonce(), BYTE_ORDER);
+        buffer.putLong(VERSION_OFFSET, version, BYTE_ORDER);
+        return new QueryClient.Request(LetterKind.HELD, members, new byte[0], payload, limitNs, listener);
+    }
+
+    /** Returns whether the payload is well formed, and a replica has reached its version or a later generation. */
+    static boolean isReplicated(final byte[] payload, final OwnerDigest replica) {
+        if (payload.length != LENGTH || replica.lifeTag() == KeyedHash.NO_LIFE) {
+            return false;
+        }
+        final NioBuffer buffer = NioBuffer.wrapping(payload);
+        final int order = Generation.compare(
+                replica.counter(),
+                replica.nonce(),
+                buffer.getLong(0, BYTE_ORDER),
+                buffer.getLong(NONCE_OFFSET, BYTE_ORDER));
+        return order > 0 || (order == 0 && replica.frontier() >= buffer.getLong(VERSION_OFFSET, BYTE_ORDER));
+    }
+
+    /**
+     * Reports once whether all members have confirmed, except for those that failed or left. Unlike in {@link ReplicationProgress}, a
+     * query that could not be sent counts as unconfirmed. Protocol thread only.
+     */
+    static final class AllConfirmed implements ResponseListener {
+        private final Consumer<Boolean> result;
+        private int outstanding;
+        private boolean areAllConfirmed = true;
+
+        AllConfirmed(final int members, final Consumer<Boolean> result) {
+            this.outstanding = members;
+            this.result = result;
+        }
+
+        private void count(final boolean isConfirmed) {
+            areAllConfirmed &= isConfirmed;
+            if (--outstanding == 0) {
+                result.accept(areAllConfirmed);
+            }
+        }
+
+        @Override
+        public void onResponse(final NodeId from, final byte[] value) {
+            count(true);
+        }
+
+        @Override
+        public void onFailure(final NodeId from, final NoAnswer reason, final String detail) {
+            count(reason == NoAnswer.FAILED || reason == NoAnswer.LEFT);
+        }
+
+        @Override
+        public void onAbort(final String cause) {
+            count(false);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.gossip.core.messenger.unicast;
+
+import io.gossip.core.messenger.event.EventUpkeep;
+import io.gossip.NoAnswer;
+import io.gossip.NodeId;
+import io.gossip.core.membership.LocalIdentity;
+import io.gossip.core.membership.Member;
+import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
+import io.gossip.store.OwnerDigest;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Routes incoming direct messages, queries and responses, and runs the application's commands. Protocol thread only. */
+public final class UnicastProtocol implements TimedTask, EventUpkeep.ReplicationCheck {
+    private static final byte[] EMPTY = new byte[0];
+
+    private final CommandQueue commands;
+    private final UnicastContext context;
+    private final UnicastSender sender;
+    final DirectMessages messages;
+    final QueryClient client;
+    final QueryServer server;
+    private final OwnerDigest visible = new OwnerDigest();
+
+    UnicastProtocol(
+            final UnicastContext context,
+            final CommandQueue commands,
+            final UnicastSender sender,
+            final DirectMessages messages,
+            final QueryClient client,
+            final QueryServer server) {
+        this.context = context;
+        this.commands = commands;
+        this.sender = sender;
+        this.messages = messages;
+        this.client = client;
+        this.server = server;
+    }
+
+    /**
+     * Handles a letter for this node, or forwards one for another member.
+     *
+     * @param neighbor the member whose packet carried it, which is its source or a relay
+     */
+    public void onLetter(final Letter letter, final Member neighbor, final long nowNs) {
+        final Letter.Way way = letter.way();
+        if (way.target() != context.hash()) {
+            sender.forward(letter);
+            return;
+        }
+        final Member source =
+                way.source() == neighbor.hash() ? neighbor : context.table().find(way.source());
+        if (source != null && source.isPresent()) {
+            read(letter, source.id(), source == neighbor ? 0 : neighbor.hash(), nowNs);
+        }
+    }
+
+    private void read(final Letter letter, final NodeId source, final long via, final long nowNs) {
+        switch (letter.kind()) {
+            case TOLD -> messages.onMessage(letter, source);
+            case ASKED -> server.onQuery(letter, source, via, nowNs);
+            case HELD -> onReplicationQuery(letter);
+            case CANCELLED -> server.onCancelled(letter);
+            default -> client.onReply(letter);
+        }
+    }
+
+    /** A node that lacks the version does not respond, and the query is retransmitted. */
+    private void onReplicationQuery(final Letter letter) {
+        if (context.replica().visible(letter.way().source(), visible)
+                && ReplicationQuery.isReplicated(letter.value(), visible)) {
+            sender.trySend(letter.reply(LetterKind.ANSWER, 0, EMPTY));
+        }
+    }
+
+    @Override
+    public int checkReplication(final long limitNs, final Consumer<Boolean> end) {
+        final List<NodeId> others =
+                context.table().peers().stream().map(Member::id).toList();
+        if (others.isEmpty()) {
+            end.accept(true);
+            return 0;
+        }
+        final ResponseListener listener = new ReplicationQuery.AllConfirmed(others.size(), end);
+        final LocalIdentity self = context.self();
+        client.ask(
+                ReplicationQuery.request(self.version(), self.incarnation().generation(), others, limitNs, listener),
+                context.outbox().nowNs());
+        return others.size();
+    }
+
+    public void onFailed(final Member member) {
+        client.onGone(member, NoAnswer.FAILED);
+    }
+
+    public void onLeft(final Member member) {
+        client.onGone(member, NoAnswer.LEFT);
+    }
+
+    public void onRemoved(final Member member) {
+        client.onGone(member, NoAnswer.LEFT);
+        server.onRemoved(member.hash());
+    }
+
+    /** Notes that a member has exactly the same state as this node. */
+    public void onAgreement(final Member member) {
+        client.onAgreement(member);
+    }
+
+    /** Aborts all queries in both directions, and refuses further commands with this cause. */
+    public void end(final String cause) {
+        commands.close(cause);
+        client.abortAll(cause);
+        server.abortAll();
+    }
+
+    @Override
+    public long deadlineNs() {
+        return commands.isEmpty() && !sender.hasLoopback()
+                ? Math.min(client.deadlineNs(), server.deadlineNs())
+                : context.outbox().nowNs();
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        for (CommandQueue.Command command = commands.poll(); command != null; command = commands.poll()) {
+            try {
+                command.run(this, nowNs);
+            } catch (final Throwable e) {
+                command.end("the query could not be started, cause=" + e);
+                throw e;
+            }
+        }
+        client.run(nowNs);
+        server.run(nowNs);
+        for (Letter letter = sender.pollLoopback(); letter != null; letter = sender.pollLoopback()) {
+            read(letter, context.id(), 0, nowNs);
+        }
+    }
+}
