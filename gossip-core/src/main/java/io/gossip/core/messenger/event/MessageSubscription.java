@@ -32,7 +32,7 @@ final class MessageSubscription<T> extends SerialSubscription {
     private final TopicFilter<T> filter;
     private final MessageListener<T> listener;
     private final boolean wantsEarlier;
-    private final MessageDispatch dispatcher;
+    private final TopicDispatcher dispatcher;
     private final NodeCounters counters;
     private final AtomicLong missedCount = new AtomicLong();
 
@@ -50,7 +50,7 @@ final class MessageSubscription<T> extends SerialSubscription {
             final TopicFilter<T> filter,
             final MessageListener<T> listener,
             final boolean wantsEarlier,
-            final MessageDispatch dispatcher) {
+            final TopicDispatcher dispatcher) {
         super(dispatcher.scheduler);
         this.filter = filter;
         this.listener = listener;

@@ -11,14 +11,14 @@ final class DirectMessages {
     private final UnicastSender sender;
     private final SequenceNumbers numbers;
     private final SenderTable senders;
-    private final Letters.Members members;
+    private final UnicastMessenger.Members members;
 
     DirectMessages(
             final UnicastContext context,
             final UnicastSender sender,
             final SequenceNumbers numbers,
             final SenderTable senders,
-            final Letters.Members members) {
+            final UnicastMessenger.Members members) {
         this.context = context;
         this.sender = sender;
         this.numbers = numbers;

@@ -1,10 +1,10 @@
 package io.gossip.core.messenger.unicast;
 
-import io.gossip.core.messenger.event.EventUpkeep;
 import io.gossip.NoAnswer;
 import io.gossip.NodeId;
 import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
+import io.gossip.core.messenger.event.EventRetention;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Routes incoming direct messages, queries and responses, and runs the application's commands. Protocol thread only. */
-public final class UnicastProtocol implements TimedTask, EventUpkeep.ReplicationCheck {
+public final class UnicastProtocol implements TimedTask, EventRetention.ReplicationCheck {
     private static final byte[] EMPTY = new byte[0];
 
     private final CommandQueue commands;

@@ -1,6 +1,6 @@
 /**
  * Sends direct messages and queries, which share a frame ({@link io.gossip.core.wire.Letter}), sequence numbers and a send budget.
- * {@link io.gossip.core.messenger.unicast.Letters} accepts them on any thread, and {@link
+ * {@link io.gossip.core.messenger.unicast.UnicastMessenger} accepts them on any thread, and {@link
  * io.gossip.core.messenger.unicast.UnicastProtocol} handles them on the protocol thread.
  *
  * <p>A query goes directly to its member, and is retransmitted with backoff. Retransmissions also go through a relay, and so do their

@@ -31,7 +31,7 @@ final class DeduplicationRun {
     private final LetterKind kind;
     private final boolean forgetsLargest;
     private final Parts parts = new Parts().withMembers(1);
-    private final Letters unicast;
+    private final UnicastMessenger unicast;
     private final UnicastProtocol protocol;
     private final int generationTag;
     /** The number of deliveries of each value. */
@@ -44,7 +44,7 @@ final class DeduplicationRun {
         this.random = new SplittableRandom(seed);
         this.kind = kind;
         this.forgetsLargest = forgetsLargest;
-        unicast = new Letters(
+        unicast = new UnicastMessenger(
                 parts.store.self(), new ListenerScheduler(parts.counters), () -> 0, new OneMember(), () -> {});
         final UnicastContext context = new UnicastContext(
                 parts.identity,
@@ -65,7 +65,7 @@ final class DeduplicationRun {
         });
     }
 
-    private final class OneMember implements Letters.Members {
+    private final class OneMember implements UnicastMessenger.Members {
         @Override
         public boolean isShown(final NodeId node) {
             return true;

@@ -1,7 +1,7 @@
 package io.gossip.core.messenger.unicast;
 
-import io.gossip.core.messenger.NodeMessenger;
 import io.gossip.Messenger;
+import io.gossip.core.messenger.NodeMessenger;
 
 /** Switches off that a message is heard once. In this package to reach what a node remembers. */
 public final class ForgetfulMessenger {
@@ -9,6 +9,6 @@ public final class ForgetfulMessenger {
 
     /** It does not know any more what members have told it. */
     public static void forget(final Messenger messenger) {
-        ((NodeMessenger) messenger).letters().senders().byHash.clear();
+        ((NodeMessenger) messenger).unicast().senders().byHash.clear();
     }
 }

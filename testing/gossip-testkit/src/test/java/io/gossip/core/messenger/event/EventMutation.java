@@ -29,7 +29,7 @@ enum EventMutation {
     }
 
     /** @return a newcomer's */
-    InitialSyncTracker catchUp(final long tickNs) {
+    InitialSyncTracker initialSync(final long tickNs) {
         return new InitialSyncTracker(this == NO_CATCHING_UP ? 0 : tickNs);
     }
 }

@@ -35,14 +35,14 @@ final class EventRun {
     private final EventMutation mutation;
     private final SplittableRandom random;
     private final OwnerStore publisher;
-    private final EventUpkeep upkeep;
-    private final List<EventHearer> hearers = new ArrayList<>();
+    private final EventRetention retention;
+    private final List<EventOracle> oracles = new ArrayList<>();
     private final List<Parcel> net = new ArrayList<>();
     private Generation life = new Generation(1, 7);
     private long nowNs;
 
     /** A chunk on its way. */
-    private record Parcel(EventHearer to, ChunkBuffer chunk, long atNs) {}
+    private record Parcel(EventOracle to, ChunkBuffer chunk, long atNs) {}
 
     private EventRun(final long seed, final EventMutation mutation) {
         this.mutation = mutation;
@@ -50,7 +50,7 @@ final class EventRun {
         publisher = mutation.open(PUBLISHER, life, HASH);
         publisher.self().events().open(SLOTS, MAX_BYTES, Duration.ofSeconds(1));
         publisher.self().put(KEY, 0L);
-        upkeep = new EventUpkeep(publisher.self(), this::count, TICK_NS, KEEP_NS);
+        retention = new EventRetention(publisher.self(), this::count, TICK_NS, KEEP_NS);
     }
 
     /**
@@ -65,10 +65,10 @@ final class EventRun {
         }
         run.calm();
         String mistake = null;
-        for (final EventHearer hearer : run.hearers) {
-            counts[0] += hearer.heard();
-            counts[1] += hearer.missed();
-            final String found = hearer.mistakeAtEnd(run.published());
+        for (final EventOracle oracle : run.oracles) {
+            counts[0] += oracle.heard();
+            counts[1] += oracle.missed();
+            final String found = oracle.mistakeAtEnd(run.published());
             mistake = mistake == null ? found : mistake;
         }
         return mistake;
@@ -80,8 +80,8 @@ final class EventRun {
 
     private int count(final long limitNs, final Consumer<Boolean> end) {
         final long version = publisher.self().version();
-        end.accept(hearers.stream().allMatch(hearer -> hearer.digest().frontier() == version));
-        return hearers.size();
+        end.accept(oracles.stream().allMatch(oracle -> oracle.digest().frontier() == version));
+        return oracles.size();
     }
 
     private boolean happens(final double share) {
@@ -104,13 +104,13 @@ final class EventRun {
         if (happens(0.02)) {
             join();
         }
-        upkeep.onWrite(nowNs);
-        if (upkeep.deadlineNs() <= nowNs) {
-            upkeep.run(nowNs);
+        retention.onWrite(nowNs);
+        if (retention.deadlineNs() <= nowNs) {
+            retention.run(nowNs);
         }
-        for (final EventHearer hearer : hearers) {
+        for (final EventOracle oracle : oracles) {
             if (happens(0.3)) {
-                ask(hearer);
+                ask(oracle);
             }
         }
         deliver();
@@ -126,10 +126,11 @@ final class EventRun {
 
     /** Within the time that catching up takes. */
     private void join() {
-        final EventHearer hearer = new EventHearer("h" + hearers.size(), PUBLISHER, HASH, mutation.catchUp(TICK_NS));
-        final long joinNs = nowNs - random.nextInt(EventUpkeep.HELD_TICKS) * TICK_NS;
-        hearer.join(cut(publisher, hearer.digest(), ChunkBuffer.unlimited()), published(), joinNs, nowNs);
-        hearers.add(hearer);
+        final EventOracle oracle =
+                new EventOracle("h" + oracles.size(), PUBLISHER, HASH, mutation.initialSync(TICK_NS));
+        final long joinNs = nowNs - random.nextInt(EventRetention.HELD_TICKS) * TICK_NS;
+        oracle.join(cut(publisher, oracle.digest(), ChunkBuffer.unlimited()), published(), joinNs, nowNs);
+        oracles.add(oracle);
     }
 
     private static ChunkBuffer cut(final OwnerStore from, final OwnerDigest asker, final ChunkBuffer into) {
@@ -138,15 +139,15 @@ final class EventRun {
     }
 
     /** What it lacks, of the publisher or of another node, comes now, late, twice or never. */
-    private void ask(final EventHearer hearer) {
+    private void ask(final EventOracle oracle) {
         final OwnerStore from = happens(0.5)
                 ? publisher
-                : hearers.get(random.nextInt(hearers.size())).store();
-        final ChunkBuffer chunk = cut(from, hearer.digest(), ChunkBuffer.limited(1 + random.nextInt(12), MAX_BYTES));
+                : oracles.get(random.nextInt(oracles.size())).store();
+        final ChunkBuffer chunk = cut(from, oracle.digest(), ChunkBuffer.limited(1 + random.nextInt(12), MAX_BYTES));
         if (chunk != null) {
             for (int copies = random.nextInt(3); copies > 0; copies--) {
                 final int delay = happens(0.1) ? random.nextInt(MAX_AWAY) : random.nextInt(4);
-                net.add(new Parcel(hearer, chunk, nowNs + delay * TICK_NS));
+                net.add(new Parcel(oracle, chunk, nowNs + delay * TICK_NS));
             }
         }
     }
@@ -164,12 +165,12 @@ final class EventRun {
     /** All is cleaned up, and then everybody gets what is left. */
     private void calm() {
         nowNs += 2 * KEEP_NS;
-        upkeep.run(nowNs);
+        retention.run(nowNs);
         deliver();
-        for (final EventHearer hearer : hearers) {
-            final ChunkBuffer rest = cut(publisher, hearer.digest(), ChunkBuffer.unlimited());
+        for (final EventOracle oracle : oracles) {
+            final ChunkBuffer rest = cut(publisher, oracle.digest(), ChunkBuffer.unlimited());
             if (rest != null) {
-                hearer.merge(rest, nowNs);
+                oracle.merge(rest, nowNs);
             }
         }
     }

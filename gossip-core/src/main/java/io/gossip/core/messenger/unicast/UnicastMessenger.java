@@ -30,7 +30,7 @@ import org.agrona.concurrent.EpochClock;
  * Validates the application's direct messages and queries, and queues them for the protocol thread. It survives a stop and start,
  * whereas each run has its own {@link UnicastProtocol}. Thread-safe.
  */
-public final class Letters {
+public final class UnicastMessenger {
     private static final Duration MIN_LIMIT = Duration.ofMillis(1);
     private static final Duration MAX_LIMIT = Duration.ofHours(1);
 
@@ -63,7 +63,7 @@ public final class Letters {
      * @param clock the wall clock, from which answerers learn the remaining time
      * @param wake wakes the protocol thread
      */
-    public Letters(
+    public UnicastMessenger(
             final SelfWriter record,
             final ListenerScheduler listeners,
             final EpochClock clock,

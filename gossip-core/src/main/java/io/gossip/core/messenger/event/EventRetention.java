@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * Releases the slots of this node's events once all members have replicated them, or after a timeout. It also clears the events
  * when none has been published for the retention time. Protocol thread only.
  */
-public final class EventUpkeep implements TimedTask {
+public final class EventRetention implements TimedTask {
     /** The maximum number of gossip rounds for which an event blocks its slot. */
     public static final int HELD_TICKS = 15;
 
@@ -52,7 +52,7 @@ public final class EventUpkeep implements TimedTask {
     private record Step(long upToNumber, long atNs) {}
 
     /** Creates a task that clears all events {@code keepNs} after the last one. */
-    public EventUpkeep(
+    public EventRetention(
             final SelfWriter self, final ReplicationCheck replicationCheck, final long tickNs, final long keepNs) {
         this.self = self;
         this.events = self.events();

@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /** Publishes this node's events, and distributes all events and direct messages to the subscriptions of their topics. Thread-safe. */
-public final class MessageDispatch {
+public final class TopicDispatcher {
     final ListenerScheduler scheduler;
     private final NodeId self;
     private final SelfWriter writer;
@@ -45,7 +45,7 @@ public final class MessageDispatch {
      * @param isShown tests whether a member's events are delivered
      * @param onOwnWrite called after each publish
      */
-    public MessageDispatch(
+    public TopicDispatcher(
             final SelfWriter writer,
             final OwnerReader reader,
             final ListenerScheduler scheduler,

@@ -18,14 +18,14 @@ import io.gossip.store.OwnerStore;
  * A node that listens to one publisher, and the oracle of what it hears: whatever was heard or told as missed adds up to the number of the
  * last event, from the moment on at which the node knew the publisher.
  */
-final class EventHearer implements MessageListener<Long> {
+final class EventOracle implements MessageListener<Long> {
     private static final int MAX_OWNERS = 10;
 
     private final NodeId publisher;
     private final long publisherHash;
     private final OwnerStore store;
-    private final MessageDispatch dispatch;
-    private final InitialSyncTracker catchUp;
+    private final TopicDispatcher dispatcher;
+    private final InitialSyncTracker initialSync;
     private final OwnerDigest digest = new OwnerDigest();
     /** How many events it has heard, missed, or not to hear since they were there before. */
     private long accounted;
@@ -34,32 +34,32 @@ final class EventHearer implements MessageListener<Long> {
     private long missed;
     private String mistake;
 
-    EventHearer(final String id, final NodeId publisher, final KeyedHash hash, final InitialSyncTracker catchUp) {
+    EventOracle(final String id, final NodeId publisher, final KeyedHash hash, final InitialSyncTracker initialSync) {
         this.publisher = publisher;
         this.publisherHash = hash.of(publisher);
-        this.catchUp = catchUp;
+        this.initialSync = initialSync;
         store = OwnerStore.create(NodeId.of(id), new Generation(1, 1), hash, StoreLimits.defaults(), 0);
         store.replica().hold(publisher);
-        dispatch = new MessageDispatch(
+        dispatcher = new TopicDispatcher(
                 store.self(),
                 store.reader(),
                 new ListenerScheduler(new NodeCounters()),
                 MAX_OWNERS,
                 shown -> true,
                 () -> {});
-        dispatch.subscribe(TopicFilter.of(Topic.int64(EventRun.TOPIC)), this, false);
+        dispatcher.subscribe(TopicFilter.of(Topic.int64(EventRun.TOPIC)), this, false);
     }
 
     /** It joins, and soon has what there was before. */
     void join(final ChunkBuffer whole, final long published, final long joinNs, final long nowNs) {
-        catchUp.onMember(joinNs);
+        initialSync.onMember(joinNs);
         accounted = published;
         merge(whole, nowNs);
     }
 
     void merge(final ChunkBuffer chunk, final long nowNs) {
         if (store.replica().merge(chunk) == MergeOutcome.PUBLISHED) {
-            dispatch.onLog(publisher, catchUp.isOver(nowNs));
+            dispatcher.onLog(publisher, initialSync.isOver(nowNs));
         }
     }
 

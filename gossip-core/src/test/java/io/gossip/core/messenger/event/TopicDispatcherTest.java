@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** The cost of subscriptions, and the delivery to a slow listener. */
-class MessageDispatchTest {
+class TopicDispatcherTest {
     private static final NodeId SELF = NodeId.of("a");
     private static final Topic<Long> TOPIC = Topic.int64("count");
     private static final StoreKey<Long> KEY = StoreKey.int64("k");
@@ -37,10 +37,10 @@ class MessageDispatchTest {
     private final OwnerStore store =
             OwnerStore.create(SELF, new Generation(1, 7), KeyedHash.of("orders", "v1"), StoreLimits.defaults(), 3);
     private final ListenerScheduler scheduler = new ListenerScheduler(new NodeCounters());
-    private final MessageDispatch dispatcher =
-            new MessageDispatch(store.self(), store.reader(), scheduler, 10, shown -> true, () -> {});
+    private final TopicDispatcher dispatcher =
+            new TopicDispatcher(store.self(), store.reader(), scheduler, 10, shown -> true, () -> {});
 
-    MessageDispatchTest() {
+    TopicDispatcherTest() {
         store.self().events().open(SLOTS, 1 << 20, Duration.ofSeconds(3));
     }
 

@@ -1,8 +1,8 @@
 package io.gossip.core.messenger;
 
-import io.gossip.core.messenger.unicast.Letters;
-import io.gossip.core.messenger.event.MessageDispatch;
 import io.gossip.NodeId;
+import io.gossip.core.messenger.event.TopicDispatcher;
+import io.gossip.core.messenger.unicast.UnicastMessenger;
 import io.gossip.core.view.Snapshots;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.List;
  * @param snapshots the published membership
  * @param events holds the subscriptions
  */
-public record Acquaintances(Snapshots snapshots, MessageDispatch events) implements Letters.Members {
+public record MemberDirectory(Snapshots snapshots, TopicDispatcher events) implements UnicastMessenger.Members {
     @Override
     public boolean isShown(final NodeId node) {
         return snapshots.isShown(node, snapshots.declaration());
