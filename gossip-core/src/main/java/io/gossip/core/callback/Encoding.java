@@ -87,12 +87,17 @@ public final class Encoding {
                 break;
             } catch (final OutOfMemoryError e) {
                 // A corrupt length can cause this error too. Only a full heap also fails the following allocation.
-                Reference.reachabilityFence(new byte[HEAP_PROBE_LENGTH + length]);
+                probeHeap(length);
             } catch (final Throwable e) {
                 break;
             }
         }
         counters.increment(NodeCounter.VALUES_UNDECODED);
         return null;
+    }
+
+    @SuppressWarnings("ReachabilityFenceUsage") // the fence only keeps the compiler from removing the allocation
+    private static void probeHeap(final int valueLength) {
+        Reference.reachabilityFence(new byte[HEAP_PROBE_LENGTH + valueLength]);
     }
 }

@@ -60,7 +60,9 @@ class SerialExecutorTest {
             while (items.poll() != null && isAlone) {
                 done.release();
             }
-            Thread.yield();
+            for (int spin = 0; spin < 100; spin++) {
+                Thread.onSpinWait(); // lets a signal arrive after the last poll
+            }
             active.decrementAndGet();
             return false;
         });
