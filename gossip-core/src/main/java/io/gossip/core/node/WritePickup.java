@@ -69,7 +69,7 @@ final class WritePickup implements TimedTask {
         final long latest = self.foldedVersion();
         final boolean isNewGeneration = isNewGeneration();
         final boolean isChanged = isNewGeneration || latest != version;
-        isStream = !isNewGeneration
+        final boolean isStreaming = !isNewGeneration
                 && latest - version >= MIN_STREAM_WRITES
                 && (isStream || nowNs - lastPickupNs <= POLL_NS);
         if (isChanged) {
@@ -79,6 +79,8 @@ final class WritePickup implements TimedTask {
             lastPickupNs = nowNs;
         }
         final boolean isHeldBack = parts.broadcaster.isHoldingBack() && nowNs - lastPickupNs < POLL_NS;
+        // Set together with its poll: if an error came between the two, no later cycle would pick up writes.
+        isStream = isStreaming;
         pollNs = !isFolded || isStream || isHeldBack ? nowNs + POLL_NS : NEVER;
         if (pollNs == NEVER) {
             signal.lower();
