@@ -253,13 +253,24 @@ final class PacketReceiver implements MessageHandler {
     private void onRootHash(final PacketOrigin from, final long rootHash) {
         final Member member = presentSender(from);
         if (member != null) {
+            final long hashedVersion = hashedVersion();
             final boolean isSame = rootHash == parts.rootHash.getAsLong();
             parts.antiEntropy.onRootHash(member, isSame);
             if (isSame) {
                 parts.initialSync.onAgreement();
-                parts.unicast.onAgreement(member);
+                parts.unicast.onAgreement(member, hashedVersion);
             }
         }
+    }
+
+    /**
+     * Returns the version up to which a root hash that is computed after this call covers this node's writes, or {@link Long#MAX_VALUE}
+     * if it covers all so far. It omits the overwrites that are not folded yet.
+     */
+    private long hashedVersion() {
+        final long version = memory.self().version();
+        final long foldedVersion = memory.self().foldedVersion();
+        return foldedVersion < version ? foldedVersion : Long.MAX_VALUE;
     }
 
     @Override

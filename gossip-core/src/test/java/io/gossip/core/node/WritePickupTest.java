@@ -1,11 +1,13 @@
 package io.gossip.core.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import io.gossip.NodeUpdate;
+import io.gossip.Spread;
 import io.gossip.StoreKey;
 import io.gossip.core.fixture.Cluster;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,8 +91,44 @@ class WritePickupTest {
     }
 
     @Test
+    void shouldPickUpAStreamAgainWhenItsFirstPickUpFails() {
+        write(1);
+        owner.node.doWork(net.nowNs);
+        owner.memory.keyListener(new FullHeap());
+        write(20);
+        assertThrows(OutOfMemoryError.class, () -> owner.node.doWork(net.nowNs));
+        owner.memory.keyListener(KeyListener.NONE);
+
+        net.run(Duration.ofMillis(50));
+        assertAllHoldTheLastWrite();
+    }
+
+    @Test
     void shouldDelayTheLeaveWhileAnotherThreadHoldsTheLockOverAnEarlierWrite() throws InterruptedException {
         write(1);
+        whileLocked(() -> {
+            owner.node.leave(net.nowNs);
+            net.run(Duration.ofMillis(900));
+        });
+        net.run(Duration.ofSeconds(2));
+        assertAllHoldTheLastWrite();
+        assertTrue(owner.node.isStopped());
+    }
+
+    @Test
+    void shouldNotTakeEqualRootHashesForTheReplicationOfAnUnfoldedWrite() throws InterruptedException {
+        write(1);
+        final Spread spread = owner.memory.messenger.spread(Duration.ofMinutes(1));
+        whileLocked(() -> net.run(Duration.ofSeconds(10)));
+        assertEquals(nodes.size() - 1, spread.missing().size());
+
+        net.run(Duration.ofSeconds(3));
+        assertAllHoldTheLastWrite();
+        assertEquals(Set.of(), spread.missing());
+    }
+
+    /** Runs an action while another thread holds the writers' lock, so that no overwrite is folded. */
+    private void whileLocked(final Runnable action) throws InterruptedException {
         final CompletableFuture<Void> locked = new CompletableFuture<>();
         final CompletableFuture<Void> released = new CompletableFuture<>();
         final Thread holder = new Thread(() -> owner.memory.self().inTurn(() -> {
@@ -99,14 +138,26 @@ class WritePickupTest {
         holder.start();
         locked.join();
         try {
-            owner.node.leave(net.nowNs);
-            net.run(Duration.ofMillis(900));
+            action.run();
         } finally {
             released.complete(null);
         }
         holder.join();
-        net.run(Duration.ofSeconds(2));
-        assertAllHoldTheLastWrite();
-        assertTrue(owner.node.isStopped());
+    }
+
+    /** Fails the announcement of own writes, as a full heap would. */
+    private static final class FullHeap implements KeyListener {
+        @Override
+        public Set<String> keys() {
+            return Set.of();
+        }
+
+        @Override
+        public void onValues(final OwnerValues values) {}
+
+        @Override
+        public void onOwnWrite() {
+            throw new OutOfMemoryError("thrown by the test");
+        }
     }
 }

@@ -236,11 +236,13 @@ final class QueryClient implements TimedTask {
         });
     }
 
-    /** Completes the replication queries to a member that has exactly the same state as this node. */
-    void onAgreement(final Member member) {
+    /** Completes the replication queries to a member that holds this node's writes up to a version. */
+    void onAgreement(final Member member, final long version) {
         if (replicationQueryCount > 0) {
             forEach(query -> {
-                if (query.target == member.hash() && query.request.kind == LetterKind.HELD) {
+                if (query.target == member.hash()
+                        && query.request.kind == LetterKind.HELD
+                        && ReplicationQuery.version(query.request) <= version) {
                     close(query);
                     query.request.listener.onResponse(query.id, query.request.value);
                 }

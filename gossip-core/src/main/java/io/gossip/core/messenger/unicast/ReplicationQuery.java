@@ -35,6 +35,11 @@ final class ReplicationQuery {
         return new QueryClient.Request(LetterKind.HELD, members, new byte[0], payload, limitNs, listener);
     }
 
+    /** Returns the version that a request waits for. */
+    static long version(final QueryClient.Request request) {
+        return NioBuffer.wrapping(request.value).getLong(VERSION_OFFSET, BYTE_ORDER);
+    }
+
     /** Returns whether the payload is well formed, and a replica has reached its version or a later generation. */
     static boolean isReplicated(final byte[] payload, final OwnerDigest replica) {
         if (payload.length != LENGTH || replica.lifeTag() == KeyedHash.NO_LIFE) {

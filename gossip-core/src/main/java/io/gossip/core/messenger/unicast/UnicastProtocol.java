@@ -104,9 +104,9 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         server.onRemoved(member.hash());
     }
 
-    /** Notes that a member has exactly the same state as this node. */
-    public void onAgreement(final Member member) {
-        client.onAgreement(member);
+    /** Notes that a member has the same state as this node, which includes this node's writes up to a version. */
+    public void onAgreement(final Member member, final long version) {
+        client.onAgreement(member, version);
     }
 
     /** Aborts all queries in both directions, and refuses further commands with this cause. */
