@@ -199,7 +199,10 @@ final class VoteRounds {
                 && round.sentNs >= lock.attemptNs) {
             lock.reservedBy |= 1L << voter;
         }
-        if (lease.claim.onGrant(number, voter, nowNs)) {
+        // After a pause a reply can precede the timer that ends the lease. Only a restoration rules out a successor.
+        final boolean isTooLate =
+                lease.isGranted() && !lease.claim.isValid(nowNs) && round.fields.mode() != LockFields.Mode.RESTORE;
+        if (!isTooLate && lease.claim.onGrant(number, voter, nowNs)) {
             outcome.onMajority(lease, nowNs, epochMs);
         }
     }

@@ -201,6 +201,19 @@ class HolderTest implements Holder.Effects {
         assertEquals(List.of(report), ended);
     }
 
+    /** A voter renews an expired grant, even if another member has held the lease in between. */
+    @Test
+    void shouldNotReviveAnExpiredLeaseWhenARenewalIsAnsweredLate() {
+        take(Map.of("report", 1));
+        final ShardLease lease = begun.get(new DutyPart("report", 0));
+        pass(Duration.ofSeconds(2));
+        reply(Verdict.MISMATCH, question -> question.ballot.kind() == Kind.RENEW_ALL);
+        nowNs += Duration.ofSeconds(2).toNanos();
+        assertFalse(lease.isValid(nowNs));
+        reply(Verdict.YES, question -> question.ballot.kind() == Kind.RENEW);
+        assertFalse(lease.isValid(nowNs));
+    }
+
     @Test
     void shouldGoOnForAMomentWhenAnotherIsProposed() {
         take(Map.of("report", 1));
