@@ -55,6 +55,18 @@ class CutOffCallerTest {
     }
 
     @Test
+    void shouldNotListAnInstanceThatWasKilledBeforeTheCallerHadConnectedToIt() {
+        cluster = VirtualCluster.builder().nodes(1).seed(1).start();
+        cluster.run(Duration.ofMillis(1));
+        caller = Services.of(cluster.node("n0"));
+        Services.of(cluster.add("n1")).offer(SERVICE, 80);
+        cluster.await("n1 is listed", () -> !caller.instances(SERVICE).isEmpty(), MINUTE);
+        cluster.crash("n1");
+        cluster.run(MINUTE);
+        assertEquals(List.of(), caller.instances(SERVICE));
+    }
+
+    @Test
     void shouldNotListAnInstanceThatFrozeBeforeTheCut() {
         start(3);
         cluster.pause("n1");

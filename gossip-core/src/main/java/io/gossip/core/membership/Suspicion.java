@@ -15,6 +15,7 @@ public final class Suspicion {
     private int postponements;
     private boolean isCondemned;
     private boolean isHeldDead;
+    private boolean isPortClosed;
     private Evidence evidence = Evidence.NONE;
 
     /**
@@ -70,6 +71,16 @@ public final class Suspicion {
     /** @param seen by this node itself, in place of what it has seen before */
     public void testify(final Evidence seen) {
         evidence = seen;
+        isPortClosed &= seen != Evidence.NONE;
+    }
+
+    /** Notes refused connections that are too weak to shorten the suspicion, but confirm the failure once it has timed out. */
+    public void onPortClosed() {
+        isPortClosed = true;
+    }
+
+    boolean isPortClosed() {
+        return isPortClosed;
     }
 
     /** @return what this node has seen itself */

@@ -191,6 +191,10 @@ final class MemberCheck {
         }
     }
 
+    boolean isRefused() {
+        return refusals >= REFUSALS;
+    }
+
     void onAccepted() {
         pendingConnectNs = NEVER;
         refusals = 0;
@@ -224,7 +228,7 @@ final class MemberCheck {
     Evidence evidence(final boolean wasPortOpen, final long nowNs) {
         final boolean isReportedDead =
                 member.suspicion() != null && member.suspicion().isCondemned();
-        if (refusals >= REFUSALS && wasPortOpen && (hasLostConnection || isReportedDead)) {
+        if (isRefused() && wasPortOpen && (hasLostConnection || isReportedDead)) {
             return hasLostConnection ? Evidence.ENDED : Evidence.REFUSING;
         }
         final boolean isSilent = pings >= MIN_PINGS && ageNs(nowNs) >= silenceNs();

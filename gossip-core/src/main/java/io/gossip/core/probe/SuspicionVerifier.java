@@ -172,6 +172,10 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
             check.markRemote(member.link().refutedLately(nowNs), parts.outbox().waitNs(member, 0));
         }
         final boolean isNew = ports.hasJustJoined(member, nowNs);
+        if (isNew && check.isRefused() && member.suspicion() != null) {
+            // The process may have ended before this node had a connection to lose.
+            member.suspicion().onPortClosed();
+        }
         final Evidence evidence = check.evidence(member.hasOpenPort() || isNew, nowNs);
         if (evidence != Evidence.NONE) {
             report(check, evidence == Evidence.ENDED && isNew ? Evidence.ENDED_EARLY : evidence, nowNs);
