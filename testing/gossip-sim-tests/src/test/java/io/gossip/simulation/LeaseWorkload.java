@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 
 /**
  * Members with unequal clocks compete for locks and a leadership. No name may have two holders. While a majority of the voters is repaired, a free
- * lock for which a repaired member waits must be granted in bounded time, and there must be a leader in the end.
+ * lock for which a repaired member waits must be granted in bounded time, and there must be a leader in the end. The fencing tokens of a
+ * name must rise until a voter restarts, since the voters have no disks and their clocks may have been set back.
  */
 final class LeaseWorkload implements Workload {
     private static final int NAMES = 3;
@@ -41,6 +42,9 @@ final class LeaseWorkload implements Workload {
     /** When each lock was last held or had no repaired waiter. */
     private final Duration[] lastProgress = new Duration[NAMES];
 
+    private final Map<String, Long> lastTokens = new TreeMap<>();
+    private boolean hasVoterRestarted;
+
     private record Member(VirtualNode node, Duties duties, LeaderElection election, List<Contender> contenders) {}
 
     LeaseWorkload(final SwarmRun run) {
@@ -56,6 +60,8 @@ final class LeaseWorkload implements Workload {
     public void onNodeStarted(final VirtualNode node) {
         if (!members.containsKey(node.id())) {
             run.cluster().stepClock(node.id().value(), Duration.ofMillis(random.nextInt(2_000)));
+        } else if (voters.contains(node.id().value())) {
+            hasVoterRestarted = true;
         }
         final Duties duties = Duties.of(node.gossiper(), voters.toArray(String[]::new));
         final List<Contender> contenders = new ArrayList<>();
@@ -86,6 +92,7 @@ final class LeaseWorkload implements Workload {
         if (running.stream().filter(member -> member.election.isLeader()).count() > 1) {
             run.fail("two members are the leader");
         }
+        running.forEach(member -> member.election.fencingToken().ifPresent(token -> checkToken("leader", token)));
         for (int name = 0; name < NAMES; name++) {
             check(name, running);
         }
@@ -97,13 +104,22 @@ final class LeaseWorkload implements Workload {
         });
     }
 
-    private void check(final int name, final List<Member> running) {
-        final long holders = running.stream()
-                .filter(member -> member.contenders.get(name).holds())
-                .count();
-        if (holders > 1) {
-            run.fail("lock" + name + " has " + holders + " holders");
+    private void checkToken(final String name, final long token) {
+        final Long previous = lastTokens.put(name, token);
+        if (previous != null && token < previous && !hasVoterRestarted) {
+            run.fail("the token of " + name + " fell from " + previous + " to " + token);
         }
+    }
+
+    private void check(final int name, final List<Member> running) {
+        final List<FencedLock> holders = running.stream()
+                .flatMap(member -> member.contenders.get(name).held.stream())
+                .filter(FencedLock::holds)
+                .toList();
+        if (holders.size() > 1) {
+            run.fail("lock" + name + " has " + holders.size() + " holders");
+        }
+        holders.forEach(lock -> checkToken(lock.duty(), lock.fencingToken()));
         final boolean isOwed = (run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN)
                 && hasRepairedMajority()
                 && run.repaired().stream()
@@ -112,7 +128,7 @@ final class LeaseWorkload implements Workload {
         final Duration now = run.cluster().elapsed();
         final Duration timeout = GRANT_TIMEOUT.plus(DELAY_PER_WEAK_MEMBER.multipliedBy(
                 running.size() - run.repaired().size()));
-        if (holders > 0 || !isOwed) {
+        if (!holders.isEmpty() || !isOwed) {
             lastProgress[name] = now;
         } else if (now.minus(lastProgress[name]).compareTo(timeout) > 0) {
             run.fail("lock" + name + " has a waiter and was not granted for " + timeout.toMillis() + " ms");
@@ -148,10 +164,6 @@ final class LeaseWorkload implements Workload {
         Contender(final DistributedLock lock, final Duration timeout) {
             this.lock = lock;
             this.timeout = timeout;
-        }
-
-        boolean holds() {
-            return held.filter(FencedLock::holds).isPresent();
         }
 
         /** A loop of short waits counts as one long wait. */

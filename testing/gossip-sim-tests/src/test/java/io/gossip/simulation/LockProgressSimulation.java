@@ -14,6 +14,7 @@ import io.gossip.duties.LockAttempt;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class LockProgressSimulation {
     private static final Duration ROUND_TRIP = Duration.ofMillis(80);
+    private static final Duration PROCESSING_TIME = Duration.ofMillis(10);
     /** {@code -Dnames=9990} tests the limit. */
     private static final int NAMES = Integer.getInteger("names", 1_000);
 
@@ -69,6 +71,27 @@ class LockProgressSimulation {
         lab.cluster.await("the grant", waiter::isDone, ROUND_TRIP.multipliedBy(2));
         assertEquals(ACQUIRED, waiter.join().outcome());
         assertEquals(0, grants);
+    }
+
+    /** The release and the notification take half a round trip each, and the request and the reservation one each. */
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 3"})
+    void shouldPassALockAlongItsQueueInThreeRoundTripsAtMost(final boolean isReserved, final int roundTrips) {
+        final List<CompletableFuture<LockAttempt>> queue = new ArrayList<>();
+        for (int i = 3; i < 8; i++) {
+            moveAway("n" + i);
+            final DistributedLock lock = job("n" + i);
+            queue.add((isReserved ? lock.reserved() : lock).acquireAsync(HOUR));
+            lab.run(1);
+        }
+        final Duration limit = ROUND_TRIP.multipliedBy(roundTrips).plus(PROCESSING_TIME);
+        for (int i = 1; i < queue.size(); i++) {
+            final CompletableFuture<LockAttempt> next = queue.get(i);
+            assertFalse(next.isDone());
+            queue.get(i - 1).join().lock().orElseThrow().close();
+            lab.cluster.await("the grant", next::isDone, limit);
+            assertEquals(ACQUIRED, next.join().outcome());
+        }
     }
 
     @Test
