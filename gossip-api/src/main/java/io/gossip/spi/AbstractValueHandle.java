@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decoding half of a {@link ValueHandle}. A store supplies the other half: a copy of the current value.
+ * A base class for {@link ValueHandle}s that decodes values. A subclass supplies a copy of the current value.
  *
  * @param <T> type of the value
  */

@@ -23,7 +23,7 @@ final class ModuleMeters {
     private final Tags tags;
     private final Sampler sampler;
 
-    /** Grants access to the fields below. Nobody waits for it, because a reader of meters may hold a lock of the registry. */
+    /** Grants access to the fields below. No thread waits for it, because a reader of meters may hold a lock of the registry. */
     private final AtomicBoolean updating = new AtomicBoolean();
 
     private final Map<Series, Meter> meters = new HashMap<>();

@@ -13,7 +13,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
-/** Adapts a real node. It relies on listeners and starts no thread. */
+/** Runs service discovery on a {@link Gossiper} in real time. It relies on listeners and starts no thread. */
 record RealServiceNode(Gossiper node) implements ServiceNode {
     @Override
     public GossipStore store() {

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
-/** Adapts a simulated node. It has no listeners, so changes are polled in virtual time. */
+/** Runs service discovery on a simulated node. Such a node has no listeners, so changes are polled in virtual time. */
 record VirtualServiceNode(ModuleNode node) implements ServiceNode {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 

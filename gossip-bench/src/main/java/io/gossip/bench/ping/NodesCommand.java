@@ -7,7 +7,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Starts {@link NodesProcess} in a new JVM, because the launcher's own has neither the optimizing compiler nor Aeron's flag. */
+/**
+ * The command {@code bench nodes}, which compares the write latency of whole nodes over each transport. It runs {@link NodesProcess} in a
+ * new JVM, because the launcher's own has neither the optimizing compiler nor Aeron's flag.
+ */
 @Command(
         name = "nodes",
         description =

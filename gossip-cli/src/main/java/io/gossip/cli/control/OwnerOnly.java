@@ -69,7 +69,7 @@ public final class OwnerOnly {
         final List<AclEntry> allowed = view.getAcl().stream()
                 .filter(entry -> entry.type() == AclEntryType.ALLOW)
                 .toList();
-        // Windows reports a directory without an ACL, which is open to everybody, as an empty list.
+        // Windows reports a directory without an ACL, which is open to all users, as an empty list.
         return !allowed.isEmpty()
                 && allowed.stream().allMatch(entry -> entry.principal().equals(owner));
     }

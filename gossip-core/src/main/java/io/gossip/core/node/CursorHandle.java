@@ -10,8 +10,9 @@ import io.gossip.store.ValueCursor;
 import org.agrona.DirectBuffer;
 
 /**
- * The handle of {@link LocalStore}. A cursor follows the value, and this hides it while the node is not shown in the
- * generation that wrote it. That decision is repeated only after the membership or the generation has changed.
+ * Reads one key of one member repeatedly for {@link LocalStore}. A cursor follows the value, and this class hides it
+ * while the node is not shown in the generation that wrote it.
+ * That decision is repeated only after the membership or the generation has changed.
  */
 final class CursorHandle<T> extends AbstractValueHandle<T> {
     private final NodeMemory memory;

@@ -5,7 +5,7 @@ import io.gossip.core.membership.Successors;
 import java.util.random.RandomGenerator;
 
 /**
- * The parts of the failure detector. A failure passes through them in this order:
+ * Groups the components that probe members and verify suspicions. A failure passes through them in this order:
  *
  * <ol>
  *   <li>The {@link Prober} misses an ack, or the {@link ConnectionMonitor} sees a connection close. Either starts a {@link MemberCheck}.

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * A layer that also forwards the garbage-free methods. {@link StoreLayer} itself routes them through the general ones, so
+ * A store decorator that forwards the garbage-free methods directly. {@link StoreLayer} routes them through the general ones, so
  * that a subclass which overrides those still sees every read and write.
  */
 abstract class DirectStore extends StoreLayer {

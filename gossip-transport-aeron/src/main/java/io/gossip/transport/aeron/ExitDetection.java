@@ -11,8 +11,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The TCP side of the transport. Aeron does not report that a peer's process has exited, but the peer's operating system closes and
- * refuses TCP connections at once. A peer's port is {@linkplain ProbePorts learned from its frames}. Not thread-safe.
+ * Detects the exit of a peer's process through TCP connections. Aeron does not report an exit, but the peer's operating system closes and
+ * refuses connections at once. A peer's port is {@linkplain ProbePorts learned from its frames}. Not thread-safe.
  */
 final class ExitDetection implements PeerWatcher.Ports {
     private static final int MAX_DEFERRED_PROBES = 4_096;

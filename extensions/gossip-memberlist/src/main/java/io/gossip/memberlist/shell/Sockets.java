@@ -7,7 +7,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 
-/** UDP and TCP on one port. */
+/** The UDP and TCP sockets of a member, bound to the same port. */
 record Sockets(DatagramChannel datagrams, ServerSocketChannel server) {
     /** Buffers packets during a pause of the process, including suspicions that it must refute. */
     private static final int RECEIVE_BUFFER_LENGTH = 1 << 20;

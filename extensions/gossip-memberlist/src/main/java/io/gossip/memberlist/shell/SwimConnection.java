@@ -10,7 +10,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
 
-/** One connection, which carries a request and at most one answer. */
+/** A TCP connection between two memberlist members, which carries a request and at most one response. */
 final class SwimConnection {
     private static final byte[] NOTHING = {};
     private static final int FIRST_LENGTH = 2_048;

@@ -6,8 +6,9 @@ import io.gossip.core.node.NodeMemory;
 import org.agrona.DirectBuffer;
 
 /**
- * A subscription that queues no values. The dispatcher marks what may have changed, and the listener's thread compares the store with
- * what it has delivered. A slow listener therefore skips intermediate values, but cannot miss the latest ones.
+ * The base of watches and prefix subscriptions, which read the store instead of queueing values. The dispatcher marks what may have
+ * changed, and the listener's thread compares the store with what it has delivered.
+ * A slow listener therefore skips intermediate values, but cannot miss the latest ones.
  *
  * <p>Any thread may mark. Marking calls no application code and does not throw.
  */
