@@ -157,7 +157,7 @@ public class ContendedReadBenchmark {
     @Benchmark
     @Group("quietStore")
     @Baseline(
-            value = "of a store nobody writes to",
+            value = "of a store without writers",
             of = {"readSame", "readOther"})
     public long readQuiet(final Stores stores, final Reads reads) {
         return reads.readWritten(stores.quiet);
@@ -166,7 +166,7 @@ public class ContendedReadBenchmark {
     @Benchmark
     @Group("quietStore")
     @Baseline(
-            value = "to a store nobody reads",
+            value = "to a store without readers",
             of = {"mergeSame", "mergeOther"})
     public void mergeUnread(final Stores stores, final Merges merges, final Pace pace) {
         merges.merge(stores.written, pace);

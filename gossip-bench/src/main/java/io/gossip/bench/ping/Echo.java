@@ -30,7 +30,7 @@ final class Echo implements PingEnd.Handler {
             }
             case Packets.FLOOD -> count();
             case Packets.HOW_MANY -> tell();
-            default -> throw new IllegalStateException("neither a ping nor to be counted, length=" + length);
+            default -> throw new IllegalStateException("unknown kind of packet, length=" + length);
         }
     }
 

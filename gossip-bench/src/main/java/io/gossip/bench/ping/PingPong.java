@@ -56,7 +56,7 @@ final class PingPong implements PingEnd.Handler {
         long sentNs = beginNs;
         while (sentNs - beginNs < spanNs || roundTrips.getTotalCount() == 0) {
             if (sentNs - beginNs > spanNs + PATIENCE_NS) {
-                throw new IllegalStateException("the other end answers no ping, lost=" + lost);
+                throw new IllegalStateException("the other end does not answer pings, lost=" + lost);
             }
             final long answeredNs = exchange(Packets.PING, sentNs);
             if (isAnswered) {

@@ -49,7 +49,7 @@ final class PingProcess {
                 continue;
             }
         } catch (final IOException e) {
-            System.err.println("the input is gone, cause=" + e);
+            System.err.println("cannot read standard input, cause=" + e);
         }
     }
 }

@@ -31,7 +31,7 @@ public final class MergingReceiver extends IgnoringHandler {
             published++;
         } else if (outcome != MergeOutcome.IGNORED) {
             throw new IllegalStateException(
-                    "a sound chunk was neither published nor passed, ownerHash=" + chunk.ownerHash());
+                    "a valid chunk was neither published nor skipped, ownerHash=" + chunk.ownerHash());
         }
     }
 

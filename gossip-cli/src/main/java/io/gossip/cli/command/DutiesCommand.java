@@ -101,7 +101,7 @@ final class DutiesCommand implements Callable<Integer> {
             table.row(
                     share.duty(),
                     share.partsText().isEmpty() ? "-" : share.partsText(),
-                    share.holder().map(NodeId::value).orElse("nobody"),
+                    share.holder().map(NodeId::value).orElse("none"),
                     share.holder().isEmpty()
                             ? "-"
                             : DurationText.roughly(Duration.between(Instant.ofEpochMilli(share.sinceMs()), now)));

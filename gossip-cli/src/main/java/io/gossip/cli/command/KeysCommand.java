@@ -63,7 +63,7 @@ final class KeysCommand implements Callable<Integer> {
 
     private static String needed(final List<NodeId> users) {
         if (users.isEmpty()) {
-            return "nobody";
+            return "none";
         }
         final String names =
                 users.stream().limit(MAX_NAMES).map(NodeId::toString).collect(Collectors.joining(", "));

@@ -48,7 +48,7 @@ public final class AgentFinder {
             }
         }
         final Survey survey = survey(directories);
-        throw new ControlException("no such agent runs, agent='" + wanted + "' running=" + survey
+        throw new ControlException("no such agent is running, agent='" + wanted + "' running=" + survey
                 + (survey.isEmpty() ? " " + placesOf(directories) : ""));
     }
 
@@ -56,7 +56,7 @@ public final class AgentFinder {
         final Survey own = survey(directories.subList(0, 1));
         final Survey survey = own.isEmpty() ? survey(directories.subList(1, directories.size())) : own;
         if (survey.running().size() + survey.silent().size() > 1) {
-            throw new ControlException("several agents run, choose one by --agent, running=" + survey);
+            throw new ControlException("several agents are running, choose one with --agent, running=" + survey);
         }
         if (!survey.silent().isEmpty()) {
             throw new ControlException(
@@ -64,7 +64,7 @@ public final class AgentFinder {
         }
         return survey.running().stream()
                 .findFirst()
-                .orElseThrow(() -> new ControlException("no agent runs, " + placesOf(directories)));
+                .orElseThrow(() -> new ControlException("no agent is running, " + placesOf(directories)));
     }
 
     /** @return where was looked for agents, and what to do about one that is elsewhere */

@@ -62,11 +62,11 @@ public final class CountersFinder {
         final List<CountersReading> found = Stream.of(alive(own), alive(others), own, others)
                 .filter(readings -> !readings.isEmpty())
                 .findFirst()
-                .orElseThrow(() -> new ControlException("no agent runs, " + AgentFinder.placesOf(directories)));
+                .orElseThrow(() -> new ControlException("no agent is running, " + AgentFinder.placesOf(directories)));
         if (found.size() > 1) {
             final boolean isAlive = isAlive(found.get(0));
-            throw new ControlException("several agents " + (isAlive ? "run" : "have died") + ", choose one by --agent, "
-                    + (isAlive ? "running=" : "dead=") + nodes(found));
+            throw new ControlException("several agents " + (isAlive ? "are running" : "have died")
+                    + ", choose one with --agent, " + (isAlive ? "running=" : "dead=") + nodes(found));
         }
         return found.get(0);
     }

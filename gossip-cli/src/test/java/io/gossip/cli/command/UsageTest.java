@@ -79,7 +79,7 @@ class UsageTest {
         agent --id a --set novalue            | novalue
         agent --id a --set =x                 | key=''
         agent --id a --cluster=               | clusterId=''
-        agent --id a --keys gossip1:AAAA      | a key in place of the file that it is in
+        agent --id a --keys gossip1:AAAA      | a key was given instead of a path
         agent --id a --keys /no/such/file     | no such file: create it with gossip keygen FILE, keyFile=/no/such/file
         agent --id a --on-event=              | no command, onEvent=''
         agent --id a --answer t=              | no command, answer to t=''

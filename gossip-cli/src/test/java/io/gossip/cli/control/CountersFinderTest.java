@@ -68,6 +68,6 @@ class CountersFinderTest {
         write("b", PROCESS_START);
         final String message = assertThrows(ControlException.class, () -> finder.read(Optional.empty()))
                 .getMessage();
-        assertEquals("several agents run, choose one by --agent, running=[a, b]", message);
+        assertEquals("several agents are running, choose one with --agent, running=[a, b]", message);
     }
 }

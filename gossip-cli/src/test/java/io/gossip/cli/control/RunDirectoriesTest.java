@@ -123,7 +123,8 @@ class RunDirectoriesTest {
         serve(named(), "gone").close();
         try (ControlServer service = serve(bare(), "a")) {
             assertTrue(Files.exists(service.socket()));
-            assertTrue(messageOf(named()).startsWith("no agent runs, directory='" + session.resolve("gossip") + "'; "));
+            assertTrue(messageOf(named())
+                    .startsWith("no agent is running, directory='" + session.resolve("gossip") + "'; "));
             assertThrows(ControlException.class, () -> new AgentFinder(named().forCommand()).find(Optional.of(A)));
         }
     }
@@ -142,7 +143,7 @@ class RunDirectoriesTest {
     void shouldNotTalkToAnAgentWhoseDirectoryOthersMayEnter() throws IOException {
         try (ControlServer agent = serve(named(), "a")) {
             Files.setPosixFilePermissions(agent.socket().getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
-            assertTrue(messageOf(bare()).startsWith("no agent runs"));
+            assertTrue(messageOf(bare()).startsWith("no agent is running"));
             assertTrue(messageOf(named()).contains("0700"));
         }
     }
@@ -186,7 +187,7 @@ class RunDirectoriesTest {
         }
         Files.delete(session.resolve("gossip/.lock"));
         Files.delete(session.resolve("gossip"));
-        assertTrue(messageOf(bare()).startsWith("no agent runs"));
+        assertTrue(messageOf(bare()).startsWith("no agent is running"));
         try (var files = Files.list(shared.resolve("gossip-me"))) {
             assertEquals(0, files.filter(Files::isSymbolicLink).count());
         }

@@ -184,7 +184,7 @@ class RunDirectoryTest {
                 ControlServer odd = serve(directory, "b/ä")) {
             final ControlException e = assertThrows(
                     ControlException.class, () -> new AgentFinder(List.of(directory)).find(Optional.empty()));
-            assertEquals("several agents run, choose one by --agent, running=[a, b/ä]", e.getMessage());
+            assertEquals("several agents are running, choose one with --agent, running=[a, b/ä]", e.getMessage());
             assertEquals(
                     odd.socket(),
                     new AgentFinder(List.of(directory))
@@ -200,11 +200,11 @@ class RunDirectoryTest {
         assertTrue(
                 assertThrows(ControlException.class, () -> new AgentFinder(List.of(directory)).find(Optional.empty()))
                         .getMessage()
-                        .startsWith("no agent runs, directory="));
+                        .startsWith("no agent is running, directory="));
         leaveDead(directory.socketOf(A));
         assertTrue(assertThrows(ControlException.class, () -> new AgentFinder(List.of(directory)).find(Optional.of(A)))
                 .getMessage()
-                .startsWith("no such agent runs, agent='a' running=[] directory='" + directory.path() + "'; "));
+                .startsWith("no such agent is running, agent='a' running=[] directory='" + directory.path() + "'; "));
     }
 
     @Test
@@ -218,7 +218,7 @@ class RunDirectoryTest {
                     .startsWith("the agent does not answer"));
             try (ControlServer other = serve(directory, "b")) {
                 assertEquals(
-                        "several agents run, choose one by --agent, running=[b, a.sock (does not answer)]",
+                        "several agents are running, choose one with --agent, running=[b, a.sock (does not answer)]",
                         assertThrows(ControlException.class, () -> new AgentFinder(List.of(directory))
                                         .find(Optional.empty()))
                                 .getMessage());

@@ -47,7 +47,7 @@ class CommandIT {
     @Test
     void shouldAnswerForTwoAgents() throws IOException, InterruptedException {
         try (Cli cli = new Cli(folder)) {
-            assertFails(cli.runApart("members"), "no agent runs, directory=");
+            assertFails(cli.runApart("members"), "no agent is running, directory=");
             final Cli.Running a = agent(cli, "agent", "--id", "a", "--json", "--http", "0", "--set", "k=v=w");
             final JsonNode started = new ObjectMapper().readTree(a.printed());
             final String address = started.get("address").textValue();
@@ -62,8 +62,8 @@ class CommandIT {
 
             final Cli.Running b = agent(cli, "agent", "--id", "b/ä", "--join", address);
             assertTrue(b.printed().contains("joined through " + address), b::printed);
-            assertFails(cli.run("members"), "several agents run, choose one by --agent, running=[a, b/ä]");
-            assertFails(cli.run("members", "--agent", "z"), "no such agent runs, agent='z' running=[a, b/ä]");
+            assertFails(cli.run("members"), "several agents are running, choose one with --agent, running=[a, b/ä]");
+            assertFails(cli.run("members", "--agent", "z"), "no such agent is running, agent='z' running=[a, b/ä]");
             reads(cli, address);
             listens(cli);
             leaves(cli, a, b);
@@ -91,7 +91,7 @@ class CommandIT {
         assertFails(cli.run("set", "--delete", "nothing", "--agent", "a"), "no value, key='nothing'");
         assertFails(cli.run("set", "big", "x".repeat((64 << 10) + 1), "--agent", "a"), "");
 
-        assertFails(cli.run("stat"), "several agents run, choose one by --agent, running=[a, b/ä]");
+        assertFails(cli.run("stat"), "several agents are running, choose one with --agent, running=[a, b/ä]");
         assertFails(cli.run("stat", "--agent", "z"), "no such agent has run, agent='z' known=[a, b/ä]");
         // What it says is up to a second old.
         Cli.await(() -> cli.run("stat", "--agent", "a").out().contains("held, 2 of 2 up, 2 needed"));
@@ -230,7 +230,7 @@ class CommandIT {
 
             first.process().destroyForcibly().waitFor();
             assertTrue(Files.exists(folder.resolve("gossip/a.sock")));
-            assertFails(cli.run("members"), "no agent runs");
+            assertFails(cli.run("members"), "no agent is running");
             assertFalse(Files.exists(folder.resolve("gossip/a.sock")));
             final String dead = cli.run("stat").out();
             assertTrue(dead.contains(pid) && dead.contains("dead: these are its last values"), dead);

@@ -83,7 +83,7 @@ class LauncherIT {
             final Cli.Result second =
                     cli.launch(List.of(link.toString(), "members")).result();
             assertEquals(1, second.exitCode(), second::toString);
-            assertTrue(second.err().startsWith("gossip: no agent runs"), second::toString);
+            assertTrue(second.err().startsWith("gossip: no agent is running"), second::toString);
             assertEquals(1, builds(tree));
 
             Files.setLastModifiedTime(
@@ -110,7 +110,7 @@ class LauncherIT {
             final Cli.Result result = cli.launch(List.of(tree.resolve("gossip").toString(), "bench", "members"))
                     .result();
             assertEquals(1, result.exitCode(), result::toString);
-            assertTrue(result.err().contains("gossip: no agent runs"), result::toString);
+            assertTrue(result.err().contains("gossip: no agent is running"), result::toString);
             assertEquals(1, builds(tree));
             assertTrue(Files.exists(tree.resolve("gossip-bench/target/benchmarks-run.jar")));
         }
@@ -129,7 +129,7 @@ class LauncherIT {
                             "-c",
                             "exec '" + tree.resolve("gossip") + "' members --agent " + letter))
                     .result();
-            assertTrue(known.err().contains("no such agent runs, agent='ä'"), known::toString);
+            assertTrue(known.err().contains("no such agent is running, agent='ä'"), known::toString);
             final Cli.Result lost = cli.launch(List.of(
                             "/usr/bin/env",
                             "LC_ALL=C",
