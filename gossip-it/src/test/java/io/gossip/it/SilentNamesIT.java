@@ -8,8 +8,9 @@ import io.gossip.it.pod.Pods;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Names are asked for all the time, and nothing hangs on the answers once pods have met. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -19,11 +20,12 @@ class SilentNamesIT {
     private static final String TWO_OF_THREE = "view UP shop-0=UP shop-1=UP shop-2=DOWN";
     private static final String WARNING = "log WARNING seeds not found";
 
-    @Test
-    void shouldLoseNobodyWhileTheNameServerIsSilentAndSaySo() {
+    @ParameterizedTest
+    @MethodSource(TransportUnderTest.OF_THIS_RUN)
+    void shouldLoseNobodyWhileTheNameServerIsSilentAndSaySo(final TransportUnderTest transport) {
         // Else the JVM answers by itself for half a minute.
         final Manifest asking = Manifest.ofTheDocs().with("JDK_JAVA_OPTIONS", "-Dsun.net.inetaddr.ttl=1");
-        try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, asking)) {
+        try (Pods pods = Pods.createOrSkip(transport, asking)) {
             final List<Pod> both = List.of(pods.launch("shop-0"), pods.launch("shop-1"));
             both.forEach(pod -> pod.await(TWO_OF_THREE));
             pods.silenceNames();
