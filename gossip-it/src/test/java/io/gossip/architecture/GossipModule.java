@@ -57,6 +57,7 @@ enum GossipModule {
                     "io.gossip.sim.experiment",
                     "io.gossip.sim.network",
                     "io.gossip.sim.scenario",
+                    "io.gossip.sim.swarm",
                     "io.gossip.sim.time",
                     "io.gossip.sim.trace"),
             Set.of(),
