@@ -7,6 +7,7 @@ import io.gossip.it.pod.Pod;
 import io.gossip.it.pod.Pods;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,12 +41,14 @@ class MovedAddressIT {
         }
     }
 
-    /** What the operator has set is never changed: the node says that it does not lead to it any more. */
+    /**
+     * What the operator has set is never changed: the node says that it does not lead to it any more. UDP only, because Aeron replies to
+     * an advertised IP address and not to the source of the datagrams, so the refusal cannot arrive.
+     */
     @Tag("long")
-    @ParameterizedTest
-    @MethodSource(TransportUnderTest.OF_THIS_RUN)
-    void shouldSayThatTheAdvertisedAddressLeadsNowhere(final TransportUnderTest transport) {
-        try (Pods pods = Pods.createOrSkip(transport, MANIFEST)) {
+    @Test
+    void shouldSayThatTheAdvertisedAddressLeadsNowhere() {
+        try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, MANIFEST)) {
             final Pod staying = pods.launch("shop-0");
             final Pod moving = pods.launch("shop-2", MANIFEST.with("GOSSIP_ADVERTISE", Pods.POD_IP + ":7946"));
             staying.await("view UP shop-0=UP shop-1=DOWN shop-2=UP");
