@@ -40,7 +40,7 @@ final class PublicApiTests {
     private final Set<String> classes = new TreeSet<>();
     private final Set<String> internalMethods = new TreeSet<>();
 
-    /** Analyses the {@code target} folders of the release's modules. */
+    /** Analyses the build folders of the release's modules. */
     PublicApiTests(final List<Path> targets) throws IOException {
         final List<Path> folders = new ArrayList<>();
         for (final Path target : targets) {
