@@ -10,6 +10,7 @@ import io.gossip.GossipException;
 import io.gossip.GossipIntervals;
 import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
+import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
@@ -62,6 +63,7 @@ class NullArgumentTest {
             entry(String[].class, new String[] {"n1"}),
             entry(Object.class, "value"),
             entry(NodeAddress.class, ADDRESS),
+            entry(NodeId.class, NodeId.of("n1")),
             entry(Duration.class, Duration.ofMillis(1)),
             entry(List.class, List.of()),
             entry(Set.class, Set.of()),

@@ -135,7 +135,7 @@ public interface CodecLaws<T> extends ValueSubject<T> {
     }
 
     private void assertSame(final T expected, final T actual) {
-        assertTrue(isSame(expected, actual), () -> toJava(expected) + " differs from " + toJava(actual));
+        assertTrue(isSame(expected, actual), () -> toJava(expected) + " is not " + toJava(actual));
     }
 
     private byte[] encoded(final T value, final int offset, final int behind, final byte fill) {

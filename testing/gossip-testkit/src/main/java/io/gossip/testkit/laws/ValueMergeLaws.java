@@ -102,6 +102,6 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
     }
 
     private void assertSame(final T expected, final T actual) {
-        assertTrue(isSame(expected, actual), () -> toJava(expected) + " differs from " + toJava(actual));
+        assertTrue(isSame(expected, actual), () -> toJava(expected) + " is not " + toJava(actual));
     }
 }
