@@ -10,6 +10,7 @@ import io.gossip.store.OwnerDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.agrona.collections.ArrayListUtil;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -35,20 +36,30 @@ public final class LagTracker {
     private final AntiEntropyParts parts;
     private final Pulls pulls;
     private final Findings findings;
+    private final LongPredicate isRefused;
     private final Long2ObjectHashMap<Lag> byOwner = new Long2ObjectHashMap<>();
     private final ArrayList<Lag> lags = new ArrayList<>();
     private final ArrayDeque<Lag> spares = new ArrayDeque<>();
     private final OwnerDigest visible = new OwnerDigest();
     private final OwnerDigest reported = new OwnerDigest();
     private long nextUpdateNs = Long.MIN_VALUE;
+    private long oldestSinceNs;
+
+    // The longest lag that no other problem explains.
     private long worstOwner;
     private long worstSinceNs;
 
-    /** Creates a tracker that learns of missing writes from their owners and from the pulls. */
-    public LagTracker(final AntiEntropyParts parts, final Pulls pulls, final Findings findings) {
+    /**
+     * Creates a tracker that learns of missing writes from their owners and from the pulls.
+     *
+     * @param isRefused whether an owner's record exceeds a store limit, which is reported as a problem of its own
+     */
+    public LagTracker(
+            final AntiEntropyParts parts, final Pulls pulls, final Findings findings, final LongPredicate isRefused) {
         this.parts = parts;
         this.pulls = pulls;
         this.findings = findings;
+        this.isRefused = isRefused;
     }
 
     /** Notes the version that a member has reported for its own record in a ping or an ack. */
@@ -86,6 +97,7 @@ public final class LagTracker {
             return;
         }
         nextUpdateNs = nowNs + INTERVAL_NS;
+        oldestSinceNs = nowNs;
         worstSinceNs = nowNs;
         pulls.reportMissing(this);
         for (int i = lags.size() - 1; i >= 0; i--) {
@@ -95,7 +107,7 @@ public final class LagTracker {
                 spares.addLast(byOwner.remove(lag.newest.ownerHash()));
             }
         }
-        parts.outbox().counters().setRelease(NodeCounter.LAG_CURRENT, nowNs - worstSinceNs);
+        parts.outbox().counters().setRelease(NodeCounter.LAG_CURRENT, nowNs - oldestSinceNs);
         if (nowNs - worstSinceNs < PROBLEM_NS) {
             findings.end(FindingCode.REPLICA_BEHIND);
         } else {
@@ -125,7 +137,11 @@ public final class LagTracker {
     }
 
     void onMissing(final long ownerHash, final long sinceNs) {
-        if (sinceNs < worstSinceNs && parts.table().findPresent(ownerHash) != null) {
+        if (parts.table().findPresent(ownerHash) == null) {
+            return;
+        }
+        oldestSinceNs = Math.min(oldestSinceNs, sinceNs);
+        if (sinceNs < worstSinceNs && !isRefused.test(ownerHash)) {
             worstOwner = ownerHash;
             worstSinceNs = sinceNs;
         }

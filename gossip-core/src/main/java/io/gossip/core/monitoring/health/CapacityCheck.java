@@ -83,6 +83,11 @@ public final class CapacityCheck {
         }
     }
 
+    /** {@return whether the record of the owner exceeds a limit of this node} */
+    public boolean isRefused(final long owner) {
+        return !refused.isEmpty() && refused.containsKey(owner);
+    }
+
     /** Renews a rejection when the owner itself confirms that the version exists. */
     public void onOwnerVersion(
             final long owner, final long counter, final long nonce, final long version, final long nowNs) {
