@@ -72,7 +72,7 @@ class DashboardTest {
                 .results()
                 .map(found -> found.group(1))
                 .toList();
-        assertEquals(4, expressions.size());
+        assertEquals(5, expressions.size());
         assertScraped(expressions, expressions.size() + 1);
     }
 }
