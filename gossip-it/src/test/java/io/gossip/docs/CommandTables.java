@@ -1,6 +1,7 @@
 package io.gossip.docs;
 
 import io.gossip.cli.command.RootCommand;
+import io.gossip.cli.simulation.SwarmRunner;
 import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.scenario.Scenarios;
 import java.util.List;
@@ -42,7 +43,8 @@ final class CommandTables {
             table.row(Table.code(name), listed(ownOptions(spec).map(OptionSpec::longestName)));
         }
         return table.row(
-                Table.code("sim --scenario"), listed(Scenarios.all().stream().map(Scenario::name)));
+                Table.code("sim --scenario"),
+                listed(Stream.concat(Scenarios.all().stream().map(Scenario::name), Stream.of(SwarmRunner.SCENARIO))));
     }
 
     private static String listed(final Stream<String> items) {

@@ -4,6 +4,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.cli.agent.Preset;
 import io.gossip.cli.report.Numbers;
 import io.gossip.cli.simulation.Point;
+import io.gossip.cli.simulation.SwarmRunner;
 import io.gossip.sim.experiment.Layout;
 import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.network.Bandwidth;
@@ -34,7 +35,7 @@ final class GridOptions {
             defaultValue = "write,crash",
             description =
                     "The scenarios to run, from the list below. Default: ${DEFAULT-VALUE}, or sustained with --rate.")
-    private List<Scenario> scenarios;
+    private List<String> scenarios;
 
     @Option(
             names = "--rate",
@@ -126,6 +127,15 @@ final class GridOptions {
             description = "The longest queueing delay on that link, beyond which packets are dropped. Default: 500ms.")
     private Optional<Duration> queue;
 
+    /** Returns whether the swarm test is selected, which cannot be combined with other scenarios. */
+    boolean isSwarm() {
+        if (scenarios.size() > 1 && scenarios.contains(SwarmRunner.SCENARIO)) {
+            throw new InvalidValueException(
+                    "the swarm test runs alone, scenario=" + String.join(",", scenarios) + "; use a separate command");
+        }
+        return scenarios.contains(SwarmRunner.SCENARIO);
+    }
+
     private Layout layout() {
         if (regions == 1 && (roundTrip.isPresent() || bandwidth.isPresent())) {
             throw new InvalidValueException("--round-trip and --bandwidth require several regions, regions=1");
@@ -165,7 +175,8 @@ final class GridOptions {
     private List<Scenario> scenarios() {
         final boolean isSustained = rates != null || valueLength.isPresent();
         final boolean isAskedFor = command.commandLine().getParseResult().hasMatchedOption("--scenario");
-        final List<Scenario> wanted = isSustained && !isAskedFor ? List.of(Scenarios.named("sustained")) : scenarios;
+        final List<Scenario> wanted = (isSustained && !isAskedFor ? List.of("sustained") : scenarios)
+                .stream().map(Scenarios::named).toList();
         if (isSustained && wanted.stream().noneMatch(SustainedWrites.class::isInstance)) {
             throw new InvalidValueException("--rate and --value-length are for the scenario sustained, scenario="
                     + joined(wanted, Scenario::name));

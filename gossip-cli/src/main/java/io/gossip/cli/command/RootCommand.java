@@ -6,8 +6,6 @@ import io.gossip.NodeId;
 import io.gossip.cli.agent.Preset;
 import io.gossip.cli.control.RunDirectories;
 import io.gossip.cli.report.Terminal;
-import io.gossip.sim.experiment.Scenario;
-import io.gossip.sim.scenario.Scenarios;
 import io.gossip.spi.PlainText;
 import java.util.Arrays;
 import java.util.Locale;
@@ -99,7 +97,6 @@ public final class RootCommand implements Runnable {
                 .registerConverter(NodeAddress.class, checked(NodeAddress::parse))
                 .registerConverter(KeyName.class, checked(KeyName::parse))
                 .registerConverter(Preset.class, RootCommand::preset)
-                .registerConverter(Scenario.class, checked(Scenarios::named))
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(RootCommand::onWrongUsage)
                 .setExecutionExceptionHandler(RootCommand::onFailure);

@@ -5,18 +5,23 @@ import io.gossip.cli.report.Terminal;
 import io.gossip.cli.simulation.Simulation;
 import io.gossip.cli.simulation.SimulationResult;
 import io.gossip.cli.simulation.SimulationSettings;
+import io.gossip.cli.simulation.SwarmRunner;
 import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.scenario.Scenarios;
+import io.gossip.sim.swarm.Swarm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
@@ -30,6 +35,8 @@ import picocli.CommandLine.ParameterException;
                     + "result, on every machine."
         })
 final class SimCommand implements Callable<Integer> {
+    private static final List<String> SWARM_OPTIONS = List.of("--scenario", "--seed", "--seeds", "--jobs", "--json");
+
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
 
@@ -82,6 +89,7 @@ final class SimCommand implements Callable<Integer> {
         return Stream.of(
                         Stream.of("", "Scenarios, with their default durations:"),
                         lines,
+                        Stream.of("  swarm     random settings, workloads and faults, checked for safety and progress"),
                         Stream.of(Examples.footer("sim")))
                 .flatMap(part -> part)
                 .toArray(String[]::new);
@@ -95,8 +103,11 @@ final class SimCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        final SimulationSettings settings = settings();
         final PrintWriter out = spec.commandLine().getOut();
+        if (checked(grid::isSwarm)) {
+            return checked(this::swarm).run(out, isJson) ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
+        }
+        final SimulationSettings settings = checked(this::settings);
         final int columns = isJson ? Integer.MAX_VALUE : RootCommand.columns(spec);
         final SimulationResult result =
                 Simulation.run(settings, isJson ? Optional.empty() : Optional.of(out), columns, terminal());
@@ -116,10 +127,25 @@ final class SimCommand implements Callable<Integer> {
 
     private SimulationSettings settings() {
         html.ifPresent(this::checkWritable);
+        final String command = "./gossip sim" + grid.text() + " --seed " + seed + " --seeds " + seeds
+                + (isOneCluster ? " --one-cluster" : "");
+        return new SimulationSettings(grid.points(), seed, seeds, jobs, isOneCluster, command);
+    }
+
+    private SwarmRunner swarm() {
+        for (final OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            if (!option.inherited() && !SWARM_OPTIONS.contains(option.longestName())) {
+                throw new InvalidValueException("the swarm test draws its settings from the seed, option="
+                        + option.longestName() + "; use only " + String.join(", ", SWARM_OPTIONS));
+            }
+        }
+        return new SwarmRunner(Swarm.standard(), seed, seeds, jobs);
+    }
+
+    /** Reports an invalid value as wrong usage. */
+    private <T> T checked(final Supplier<T> options) {
         try {
-            final String command = "./gossip sim" + grid.text() + " --seed " + seed + " --seeds " + seeds
-                    + (isOneCluster ? " --one-cluster" : "");
-            return new SimulationSettings(grid.points(), seed, seeds, jobs, isOneCluster, command);
+            return options.get();
         } catch (final InvalidValueException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -105,6 +105,9 @@ class UsageTest {
         demo --nodes x                        | 'x'
         demo --json --keep                    | --keep
         sim --scenario earthquake             | no such scenario, scenario='earthquake' present=[write, sustained,
+        sim --scenario swarm,crash            | scenario=swarm,crash
+        sim --scenario swarm --nodes 5        | option=--nodes
+        sim --scenario swarm --seeds 0        | seeds=0
         sim --nodes 1                         | nodes=1
         sim --nodes 100,many                  | 'many'
         sim --loss 20                         | loss=20
