@@ -21,7 +21,7 @@ final class SwarmDriver {
     private static final long TIMER_TOLERANCE_NS = 1_000;
     private static final int IDLE_WINDOWS = 10;
     private static final int IDLE_BYTES_PER_SECOND = 400;
-    private static final int ENCRYPTED_IDLE_BYTES_PER_SECOND = 600;
+    private static final double IDLE_TOLERANCE = 1.5;
 
     private final SwarmRun run;
     private final VirtualCluster cluster;
@@ -127,22 +127,48 @@ final class SwarmDriver {
 
     /** Purges and the removal of failed members cause some late traffic, so only half of the windows must be idle. */
     private void checkIdleTraffic() {
-        final long limit = (run.settings.isEncrypted() ? ENCRYPTED_IDLE_BYTES_PER_SECOND : IDLE_BYTES_PER_SECOND)
-                * IDLE_WINDOW.toSeconds()
-                * run.repaired().size();
-        final long[] windows = new long[IDLE_WINDOWS];
-        for (int i = 0; i < windows.length; i++) {
-            final long before = bytesSent();
-            cluster.run(IDLE_WINDOW);
-            windows[i] = bytesSent() - before;
-        }
-        if (Arrays.stream(windows).filter(bytes -> bytes > limit).count() > IDLE_WINDOWS / 2) {
-            run.fail("traffic is not back at idle, bytes=" + Arrays.toString(windows) + " limit=" + limit);
+        final long[] windows = measureWindows(cluster);
+        if (median(windows) > IDLE_BYTES_PER_SECOND) {
+            // Long paths and encryption raise the idle level, by indirect probes and by new sessions.
+            final double limit = IDLE_TOLERANCE * median(measureWindows(undisturbedCluster()));
+            if (median(windows) > limit) {
+                run.fail("traffic is not back at idle, bytes per node and second=" + Arrays.toString(windows)
+                        + " limit=" + Math.round(limit));
+            }
         }
     }
 
-    private long bytesSent() {
-        return cluster.totalTraffic(Lane.BEST_EFFORT).bytesSent()
-                + cluster.totalTraffic(Lane.RELIABLE).bytesSent();
+    /** Returns a settled cluster with the same settings, members and links, which has had neither writes nor faults. */
+    private VirtualCluster undisturbedCluster() {
+        final SwarmRun twin = new SwarmRun(run.seed);
+        twin.links.apply();
+        while (twin.cluster().nodes().size() < cluster.nodes().size()) {
+            twin.cluster().add("n" + twin.cluster().nodes().size());
+            twin.links.apply();
+        }
+        twin.cluster().run(Duration.ofMinutes(1));
+        return twin.cluster();
+    }
+
+    /** Returns the bytes that a running member sends per second, for each window. */
+    private static long[] measureWindows(final VirtualCluster measured) {
+        final long members =
+                measured.nodes().stream().filter(VirtualNode::isLive).count();
+        final long[] windows = new long[IDLE_WINDOWS];
+        for (int i = 0; i < windows.length; i++) {
+            final long before = bytesSent(measured);
+            measured.run(IDLE_WINDOW);
+            windows[i] = (bytesSent(measured) - before) / members / IDLE_WINDOW.toSeconds();
+        }
+        return windows;
+    }
+
+    private static long median(final long[] windows) {
+        return Arrays.stream(windows).sorted().toArray()[(windows.length - 1) / 2];
+    }
+
+    private static long bytesSent(final VirtualCluster measured) {
+        return measured.totalTraffic(Lane.BEST_EFFORT).bytesSent()
+                + measured.totalTraffic(Lane.RELIABLE).bytesSent();
     }
 }

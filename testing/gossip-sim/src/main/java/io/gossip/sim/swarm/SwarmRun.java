@@ -23,6 +23,7 @@ public final class SwarmRun {
     /** A transfer needs about this many round trips to open its connection and its congestion window. */
     private static final int STARTUP_ROUND_TRIPS = 8;
 
+    final long seed;
     final SwarmSettings settings;
     final Links links;
     final List<String> schedule = new ArrayList<>();
@@ -38,6 +39,7 @@ public final class SwarmRun {
     private long dataLength;
 
     SwarmRun(final long seed) {
+        this.seed = seed;
         streams = new RandomStreams(seed);
         settings = SwarmSettings.draw(streams.stream("swarm/settings"));
         cluster = settings.start(seed);
