@@ -32,6 +32,9 @@ public interface MembershipListener {
     /** A suspicion was confirmed, or a death was heard. */
     void onFailed(Member member);
 
+    /** A member that had failed or left has failed in a newer generation, without having been present in between. */
+    default void onFailedAgain(final Member member) {}
+
     /** A member that was gone for long is forgotten with all its data. */
     void onRemoved(Member member, Generation lastLife);
 
