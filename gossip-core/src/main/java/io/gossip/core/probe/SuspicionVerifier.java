@@ -213,7 +213,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
     private void giveUp(final MemberCheck check, final long nowNs) {
         checks.finish(check);
         countMissingNack(check);
-        if (check.needsControl() && isRemote(check.member, nowNs)) {
+        if (check.needsControl() && parts.mayBeRemote(check.member)) {
             // The prober leaves remote members to their checks, so an isolated node would otherwise never suspect them.
             parts.membership().suspect(check.member, nowNs);
         }
