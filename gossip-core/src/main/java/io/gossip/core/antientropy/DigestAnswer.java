@@ -46,6 +46,7 @@ final class DigestAnswer implements Replica.DigestVisitor {
         sender.begin(peer, now);
         unlisted.clear();
         if (digest.kind() == DigestKind.OFFER.code()) {
+            sender.onUnsolicited();
             compareInTurn(digest);
             sender.endTurn(turns);
         } else {

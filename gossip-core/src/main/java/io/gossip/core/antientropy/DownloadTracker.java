@@ -33,6 +33,12 @@ public final class DownloadTracker implements TimedTask {
     /** A change of source may restart the transfer, so the new one must be this many times as fast. */
     private static final int MIN_SPEEDUP = 3;
 
+    /** One source has only one message in flight, which fills about half of a link. This many downloads go to their owners instead. */
+    private static final int MAX_DIRECT = 3;
+
+    /** On a link that carries less than a megabyte per second, further sources would only lengthen the queue. */
+    private static final double MIN_BYTES_PER_NS_FOR_DIRECT = 0.001;
+
     /** Sends requests. */
     interface Requester {
         void add(long ownerHash, long nowNs);
@@ -58,6 +64,9 @@ public final class DownloadTracker implements TimedTask {
         long fewestMissingVersions = Long.MAX_VALUE;
         long targetVersion;
 
+        /** The target of the first chunk. Up to there the transfer makes progress, however fast the owner writes. */
+        long firstTargetVersion;
+
         /** The smoothed throughput of the source. */
         double bytesPerNs;
 
@@ -66,6 +75,9 @@ public final class DownloadTracker implements TimedTask {
 
         long trialNs;
         int trials;
+
+        /** The owner, if the next chunk is to be requested from it instead of the source; otherwise null. */
+        Member nextSource;
 
         long convergingUntilNs = Long.MIN_VALUE;
 
@@ -146,12 +158,49 @@ public final class DownloadTracker implements TimedTask {
             download.bytesPerNs = download.bytesPerNs == 0 ? sample : (3 * download.bytesPerNs + sample) / 4;
         }
         final long missingVersions = chunk.targetVersion() - chunk.toVersion();
-        final boolean isConverging =
-                chunk.targetVersion() == download.targetVersion || missingVersions < download.fewestMissingVersions;
+        if (download.fewestMissingVersions == Long.MAX_VALUE) {
+            download.firstTargetVersion = chunk.targetVersion();
+        }
+        final boolean isConverging = chunk.toVersion() <= download.firstTargetVersion
+                || chunk.targetVersion() == download.targetVersion
+                || missingVersions < download.fewestMissingVersions;
         download.convergingUntilNs = isConverging ? nowNs + MAX_STALL_NS : Long.MIN_VALUE;
         download.targetVersion = chunk.targetVersion();
         download.fewestMissingVersions = Math.min(download.fewestMissingVersions, missingVersions);
-        schedule(download, member, Math.max(timeoutNs, 2 * intervalNs), nowNs);
+        final Member next = download.nextSource != null ? download.nextSource : member;
+        download.nextSource = null;
+        schedule(download, next, Math.max(timeoutNs, 2 * intervalNs), nowNs);
+    }
+
+    /** Moves some of the downloads that share a fast source to their owners, so that they run in parallel. */
+    void spreadOverOwners(final MemberTable table) {
+        if (downloads.size() < 2) {
+            return;
+        }
+        int direct = 0;
+        for (final Download download : downloads.values()) {
+            direct += download.nextSource != null || download.source.hash() == download.ownerHash ? 1 : 0;
+        }
+        Member shared = null;
+        for (final Download download : downloads.values()) {
+            final Member owner = table.findPresent(download.ownerHash);
+            if (direct < MAX_DIRECT && download.source == shared && mayMove(download, owner)) {
+                download.nextSource = owner;
+                direct++;
+            }
+            shared = download.source;
+        }
+    }
+
+    /** A download that has begun to try other sources may have left its owner for a faster one. */
+    private static boolean mayMove(final Download download, final Member owner) {
+        return owner != null
+                && owner != download.source
+                && owner.link().isNear()
+                && !owner.isDoubted()
+                && download.nextSource == null
+                && download.trials == 0
+                && download.bytesPerNs >= MIN_BYTES_PER_NS_FOR_DIRECT;
     }
 
     /**

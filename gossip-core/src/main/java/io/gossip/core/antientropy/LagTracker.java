@@ -16,12 +16,15 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Measures how far the replicas of present members are behind right now, and reports a lag of ten seconds as a problem. The lag is
- * the time since this node learned of a write that it still lacks, so no clocks are compared. Protocol thread only; allocates nothing
- * in steady state.
+ * the time since this node learned of a write that it still lacks, so no clocks are compared. A write that stays missing is requested
+ * from its owner. Protocol thread only; allocates nothing in steady state.
  */
 public final class LagTracker {
     private static final long PROBLEM_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** An owner is asked for its missing writes for this long after it has reported them. */
+    private static final long PULL_WITHIN_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** The oldest and the newest version that an owner has reported and that are not visible yet. */
     private static final class Lag {
@@ -131,6 +134,13 @@ public final class LagTracker {
             lag.previousLagNs = Math.max(0, nowNs - lag.oldestNs - INTERVAL_NS);
             lag.oldest.copy(lag.newest);
             lag.oldestNs = lag.newestNs;
+        }
+        if (nowNs - lag.oldestNs >= INTERVAL_NS
+                && nowNs - lag.newestNs < PULL_WITHIN_NS
+                && !isRefused.test(ownerHash)) {
+            // The broadcast is lost, and comparisons with other regions are too rare to be relied on.
+            pulls.want(ownerHash, nowNs);
+            pulls.flush(parts.table().find(ownerHash));
         }
         onMissing(ownerHash, Math.min(lag.oldestNs, nowNs - lag.previousLagNs));
         return true;

@@ -22,6 +22,9 @@ final class Backoff {
     /** Late steps before AIMD begins. The queues of an initial burst drain in that time. */
     private static final int TOLERATED_STEPS = 3;
 
+    /** After this many steps without a late round trip the congestion is over, and the exponential policy quadruples the rate. */
+    private static final int FAST_RECOVERY_STEPS = 2;
+
     private final long minRate;
     private final long maxRate;
     private final Policy policy;
@@ -31,6 +34,8 @@ final class Backoff {
     private long sentBytes;
     private int lateMajority;
     private int lateSteps;
+    private int timelySteps;
+    private boolean wasAnyLate;
 
     Backoff(final long minRate, final long maxRate, final Policy policy) {
         this.minRate = minRate;
@@ -50,13 +55,17 @@ final class Backoff {
         }
 
         lateMajority += isLate ? 1 : -1;
+        wasAnyLate |= isLate;
         final boolean isInconclusive = !isActive() && lateMajority > 0 && lateMajority < MIN_LATE_MAJORITY;
         if (nowNs - steppedNs < STEP_NS || isInconclusive) {
             return;
         }
         lateSteps = lateMajority > 0 ? lateSteps + 1 : 0;
+        timelySteps = wasAnyLate ? 0 : timelySteps + 1;
+        wasAnyLate = false;
         if (lateMajority < 0) {
-            rate = Math.min(maxRate, rate + (policy == Policy.AIMD ? maxRate / 16 : rate));
+            final long factor = timelySteps >= FAST_RECOVERY_STEPS ? 4 : 2;
+            rate = Math.min(maxRate, policy == Policy.AIMD ? rate + maxRate / 16 : factor * rate);
         } else if (lateMajority > 0 && policy == Policy.EXPONENTIAL) {
             rate = Math.max(minRate, Math.min(rate, (long) (sentBytes * 1e9 / (nowNs - steppedNs))) / 2);
         } else if (lateSteps > (isActive() ? 0 : TOLERATED_STEPS)) {

@@ -42,6 +42,8 @@ final class CongestionController {
     /** The latest local round trip if it was late, otherwise 0. */
     private long lastLateNs;
 
+    private double utilization;
+
     // Observations of the current tick.
     private boolean isBlocked;
     private boolean isDraining;
@@ -95,6 +97,10 @@ final class CongestionController {
         if (nowNs < nextUpdateNs) {
             return false;
         }
+        // The first update after an idle period covers more than a tick.
+        final long elapsedNs =
+                nextUpdateNs == Long.MIN_VALUE ? limits.tickNs() : nowNs - nextUpdateNs + limits.tickNs();
+        utilization = sentBytes * 1e9 / elapsedNs / (backoff.isActive() ? backoff.rate() : Math.max(rate, threshold));
         nextUpdateNs = nowNs + limits.tickNs();
         if (acks >= MIN_SAMPLES && 2 * lateAcks > acks) {
             saturatedUntilNs = nowNs + SATURATION_NS;
@@ -168,6 +174,10 @@ final class CongestionController {
     long capacity(final int packetLength) {
         final long perTick = bytesPerTick(packetLength);
         return limits.isAdaptive() && !isRecovering() ? Math.max(maxBurst, 2 * perTick) : Math.max(burst, perTick);
+    }
+
+    double utilization() {
+        return utilization;
     }
 
     boolean isRecovering() {

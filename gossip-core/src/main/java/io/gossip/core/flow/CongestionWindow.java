@@ -1,5 +1,7 @@
 package io.gossip.core.flow;
 
+import io.gossip.core.membership.LinkTracker;
+
 /**
  * Limits the unacknowledged bytes of bulk transfers, after LEDBAT (RFC 6817). The window doubles per round trip while
  * messages arrive without delay, and shrinks when their delay exceeds a target. That target is half the delay at which the
@@ -12,6 +14,10 @@ public final class CongestionWindow {
     static final int MIN_LENGTH = 4 << 10;
     static final int MAX_LENGTH = 4 << 20;
     private static final long TARGET_NS = CongestionController.LATE_NS / 2;
+
+    /** Half the delay at which a remote peer counts as late. */
+    private static final long MAX_TARGET_NS = LinkTracker.LATE_NS / 2;
+
     private static final long MIN_TIMEOUT_NS = 1_000_000_000L;
     private static final long MAX_TIMEOUT_NS = 10_000_000_000L;
 
@@ -80,6 +86,8 @@ public final class CongestionWindow {
      * @param nowNs the current time
      */
     public void onAck(final int messageLength, final long roundTripNs, final long baseRoundTripNs, final long nowNs) {
+        // On a long path, jitter alone would exceed a fixed target, and the link is idle between two messages.
+        final long targetNs = Math.min(MAX_TARGET_NS, TARGET_NS + baseRoundTripNs / 2);
         final boolean isWindowLimited = 2 * bytesInFlight >= length;
         release(messageLength);
         // A stream that opens a connection or is in slow start needs a further round trip.
@@ -87,26 +95,27 @@ public final class CongestionWindow {
         // One slow message may be due to a lost segment or a collector pause. Two in a row indicate a queue.
         final long delayNs = Math.min(sampleNs, previousDelayNs);
         previousDelayNs = sampleNs;
-        final long proven = updateProvenLength(messageLength, sampleNs, nowNs);
-        if (delayNs > TARGET_NS) {
-            final double excess = Math.min(0.75, 1 - (double) TARGET_NS / delayNs);
+        final long proven = updateProvenLength(messageLength, sampleNs, targetNs, nowNs);
+        if (delayNs > targetNs) {
+            final double excess = Math.min(0.75, 1 - (double) targetNs / delayNs);
             // The delays of a busy machine do not depend on the message length, and must not close the window.
             resize(Math.max(Math.min(length, proven), length - (long) (Math.min(messageLength, length) * excess)));
             if (length == MIN_LENGTH || messageLength > 2 * length) {
                 // Messages cannot get any shorter, so only a pause lets the queue drain.
-                final long transmissionNs = messageLength * TARGET_NS / Math.max(1, proven);
+                final long transmissionNs = messageLength * targetNs / Math.max(1, proven);
                 pausedUntilNs = nowNs + Math.min(MIN_TIMEOUT_NS, delayNs - transmissionNs);
             }
-        } else if (isWindowLimited && sampleNs < TARGET_NS) {
-            resize(length + (long) (messageLength * (1 - (double) sampleNs / TARGET_NS)));
+        } else if (isWindowLimited && sampleNs < targetNs) {
+            resize(length + (long) (messageLength * (1 - (double) sampleNs / targetNs)));
         }
         timeoutNs = Math.min(MAX_TIMEOUT_NS, Math.max(MIN_TIMEOUT_NS, Math.max(3 * roundTripNs, timeoutNs / 4 * 3)));
         expiresNs = nowNs + IDLE_NS;
     }
 
-    private long updateProvenLength(final int messageLength, final long delayNs, final long nowNs) {
+    private long updateProvenLength(
+            final int messageLength, final long delayNs, final long targetNs, final long nowNs) {
         final long decayed = provenLength >> Math.min(Long.SIZE - 1, (nowNs - provenNs) / HALF_LIFE_NS);
-        final long delivered = messageLength * TARGET_NS / Math.max(TARGET_NS, delayNs);
+        final long delivered = messageLength * targetNs / Math.max(targetNs, delayNs);
         if (delivered < decayed) {
             return decayed;
         }

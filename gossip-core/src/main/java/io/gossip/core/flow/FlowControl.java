@@ -26,6 +26,9 @@ public final class FlowControl {
     /** One or two packets a second. */
     private static final long MIN_REMOTE_RATE = 500;
 
+    /** This many timeouts in a row are not due to random loss or a short pause. */
+    private static final int MIN_UNANSWERED = 64;
+
     private final SendLimits limits;
     private final int packetLength;
     private final NodeCounters counters;
@@ -123,6 +126,11 @@ public final class FlowControl {
         return datagrams.tokens() > datagrams.capacity() / 4 * 3;
     }
 
+    /** {@return the datagram traffic of the last tick, as a fraction of the highest rate that is currently allowed} */
+    public double utilization() {
+        return controller.utilization();
+    }
+
     /** {@return whether a datagram to the peer may be sent now} Remote peers are paced while their link is congested. */
     public boolean tryPace(final LinkTracker link, final int length, final boolean isWrite, final long nowNs) {
         if (!roundTrips.isRemote(link, nowNs)) {
@@ -155,7 +163,7 @@ public final class FlowControl {
         controller.onBlocked();
     }
 
-    /** Signals that a series of writes is draining the bucket, so that the rate can grow before anything waits. */
+    /** Signals that writes are draining the bucket, so that the rate can grow before anything waits. */
     public void onDraining() {
         controller.onDraining();
     }
@@ -220,7 +228,12 @@ public final class FlowControl {
     /** Reports that the peer did not acknowledge a broadcast in time. */
     public void onBroadcastTimeout(final LinkTracker link, final long nowNs) {
         link.onSilent(nowNs);
-        if (link.isFar() && reflectsPath(link, nowNs)) {
+        if (link.unansweredCount() >= MIN_UNANSWERED) {
+            // Behind a full queue, acknowledgements can be missing altogether instead of late.
+            peers.onLate(link, nowNs - LinkTracker.LATE_NS, nowNs);
+        }
+        // A full link also delays the packets that it does not drop. Loss alone may be due to one lossy or dead peer.
+        if (link.isFar() && reflectsPath(link, nowNs) && roundTrips.isCongested(link, nowNs)) {
             remoteBackoff.onSample(true, nowNs);
         }
         controller.onTimeout();

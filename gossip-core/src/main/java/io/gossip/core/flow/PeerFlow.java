@@ -33,8 +33,9 @@ public final class PeerFlow {
         // Only a packet that was sent after an adjustment shows its effect.
         if (isRepeated && sentNs >= adjustedNs && (isLate || intervalNs > 0)) {
             adjustedNs = nowNs;
-            intervalNs =
-                    isLate ? Math.min(MAX_INTERVAL_NS, Math.max(MIN_INTERVAL_NS, 2 * intervalNs)) : intervalNs / 8 * 7;
+            // Each step takes a round trip, so behind a long queue the first one must be large.
+            final long longerNs = Math.max(Math.max(MIN_INTERVAL_NS, 2 * intervalNs), (nowNs - sentNs) / 2);
+            intervalNs = isLate ? Math.min(MAX_INTERVAL_NS, longerNs) : intervalNs / 8 * 7;
         }
     }
 

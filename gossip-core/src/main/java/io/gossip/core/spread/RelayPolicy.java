@@ -46,7 +46,11 @@ final class RelayPolicy implements Predicate<Member> {
     }
 
     private int cost(final Member member) {
-        if (isOverloaded(member, choiceNs) || flows.isThrottled(member.link(), choiceNs)) {
+        // A remote member that loses packets paces its own sends, and would acknowledge a write that it hardly
+        // forwards.
+        if (isOverloaded(member, choiceNs)
+                || flows.isThrottled(member.link(), choiceNs)
+                || member.link().isLate()) {
             return SLOW;
         }
         return member.link().isFar() ? REMOTE : 0;

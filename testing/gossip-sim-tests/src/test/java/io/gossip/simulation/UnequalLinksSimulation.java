@@ -13,6 +13,7 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,17 @@ class UnequalLinksSimulation {
             assertTrue(
                     result.healthyMillis() <= 20 && result.weakMillis() <= 5_000 && result.failures() == 0,
                     seed + ": " + result);
+        }
+    }
+
+    /** The narrow member acknowledges nothing that follows a gap, so some senders see only timeouts. */
+    @Tag("long")
+    @Test
+    void shouldDeclareNoMemberDownWhenTheNarrowLinkSwallowsAllAcknowledgements() {
+        for (final long seed : Seeds.few(7)) {
+            final Result result = run(seed, cluster -> cluster.bandwidth("n4", Bandwidth.ofKilobits(480)));
+
+            assertTrue(result.healthyMillis() <= 20 && result.failures() == 0, seed + ": " + result);
         }
     }
 
