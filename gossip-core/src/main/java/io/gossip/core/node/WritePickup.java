@@ -15,6 +15,9 @@ final class WritePickup implements TimedTask {
     /** Writes count as a stream if this many closely follow the previous pick-up. */
     private static final int MIN_STREAM_WRITES = 16;
 
+    /** A poll that finds this many writes is followed by another one. */
+    private static final int MIN_BATCH_WRITES = 4;
+
     private final NodeParts parts;
     private final SelfWriter self;
     private final WriteSignal signal;
@@ -72,6 +75,7 @@ final class WritePickup implements TimedTask {
         final boolean isStreaming = !isNewGeneration
                 && latest - version >= MIN_STREAM_WRITES
                 && (isStream || nowNs - lastPickupNs <= POLL_NS);
+        final boolean isBatch = nowNs >= pollNs && !isNewGeneration && latest - version >= MIN_BATCH_WRITES;
         if (isChanged) {
             spread(isNewGeneration, nowNs);
             generation = parts.self.incarnation().generation();
@@ -81,7 +85,7 @@ final class WritePickup implements TimedTask {
         final boolean isHeldBack = parts.broadcaster.isHoldingBack() && nowNs - lastPickupNs < POLL_NS;
         // Set together with its poll: if an error came between the two, no later cycle would pick up writes.
         isStream = isStreaming;
-        pollNs = !isFolded || isStream || isHeldBack ? nowNs + POLL_NS : NEVER;
+        pollNs = !isFolded || isStream || isBatch || isHeldBack ? nowNs + POLL_NS : NEVER;
         if (pollNs == NEVER) {
             signal.lower();
         }

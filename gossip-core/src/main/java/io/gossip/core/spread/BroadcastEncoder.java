@@ -45,11 +45,15 @@ final class BroadcastEncoder {
         }
         final long fromVersionExclusive =
                 broadcast.isOfSeries ? broadcast.fromVersionExclusive : recent.before(broadcast.owner);
-        CutOutcome outcome = replica.cutRumor(broadcast.owner, fromVersionExclusive, packet.chunkSink());
-        if (outcome == CutOutcome.NO_ROOM && isAlone) {
-            outcome = broadcast.isOfSeries
-                    ? addId(broadcast.owner, packet)
-                    : cutLast(broadcast.owner, packet, packet.chunkSink());
+        // An attempt scans every write since that version, which is expensive for the retransmissions of a fast series.
+        CutOutcome outcome = broadcast.isOfSeries && recent.isOversized(broadcast.owner, fromVersionExclusive)
+                ? CutOutcome.NO_ROOM
+                : replica.cutRumor(broadcast.owner, fromVersionExclusive, packet.chunkSink());
+        if (outcome == CutOutcome.NO_ROOM && isAlone && broadcast.isOfSeries) {
+            recent.onOversized(broadcast.owner, fromVersionExclusive);
+            outcome = addId(broadcast.owner, packet);
+        } else if (outcome == CutOutcome.NO_ROOM && isAlone) {
+            outcome = cutLast(broadcast.owner, packet, packet.chunkSink());
         }
         if (outcome != CutOutcome.COMPLETE) {
             packet.cutBack(position);
@@ -60,14 +64,22 @@ final class BroadcastEncoder {
     /**
      * Returns whether the latest writes of the owner form a series: many writes in quick succession that do not replace each other,
      * such as events. Repeating their predecessors with each of them, as with other writes, would multiply the traffic.
+     *
+     * @param isConstrained whether bandwidth is so scarce that even a short repetition is too expensive
      */
-    boolean isSeries(final long owner) {
+    boolean isSeries(final long owner, final boolean isConstrained) {
         if (!recent.writesOften(owner)) {
             return false;
         }
         final int length = lengthAfter(owner, recent.before(owner));
-        return length > SERIES_LENGTH
-                && (length == NO_ROOM || length - lengthAfter(owner, recent.last(owner)) > SERIES_LENGTH / 2);
+        final int minLength = isConstrained ? 0 : SERIES_LENGTH;
+        return length > minLength
+                && (length == NO_ROOM || length - lengthAfter(owner, recent.last(owner)) > minLength / 2);
+    }
+
+    /** Returns whether later writes of the owner have been broadcast since, whose receivers pull what they have missed. */
+    boolean isSuperseded(final long owner, final long fromVersionExclusive) {
+        return recent.last(owner) > fromVersionExclusive;
     }
 
     /** Returns whether the newest writes of the owner fill at most half of a packet. */

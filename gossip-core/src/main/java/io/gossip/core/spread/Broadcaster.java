@@ -31,6 +31,8 @@ public final class Broadcaster implements TimedTask {
 
     /** A write that has waited this long is announced by its id instead, which takes less room. */
     static final long LATE_NS = 600_000_000;
+    /** After this wait, the next batch of a series has reached the subtree on another path. */
+    private static final long SUPERSEDED_NS = 40_000_000;
     /** For this long after such an overload, every write that has to wait is announced by its id. */
     private static final long OVERLOAD_NS = 1_000_000_000;
     /** Other members may not know a new member yet, so for this long writes are announced by id as well. */
@@ -144,7 +146,7 @@ public final class Broadcaster implements TimedTask {
         }
         coalescer.close();
         // A local broadcast that is still queued will carry these writes too.
-        if (ownQueued == null || !encoder.isSeries(owner)) {
+        if (ownQueued == null || !isSeries(owner, nowNs)) {
             final int before = queue.size();
             add(owner, table.isZoned() ? treeByZone : treeByHash, 0, -1, 0, nowNs);
             ownQueued = queue.size() > before ? queue.peekLast() : ownQueued;
@@ -176,6 +178,11 @@ public final class Broadcaster implements TimedTask {
             spread(own, nowNs);
             run(nowNs);
         }
+    }
+
+    /** {@return whether a broadcast of a local write is queued or unacknowledged} Takes time by the number of open broadcasts. */
+    public boolean isAwaitingOwnAcks() {
+        return ownQueued != null || retransmits.hasUnacknowledged(own);
     }
 
     /**
@@ -287,11 +294,24 @@ public final class Broadcaster implements TimedTask {
                 return;
             }
             final QueuedBroadcast queued = queue.pollFirst();
-            forward(queued, nowNs);
+            if (!isSuperseded(queued, nowNs)) {
+                forward(queued, nowNs);
+            }
             recycle(queued);
         }
         isWaiting = false;
         queueDueNs = NEVER;
+    }
+
+    /**
+     * Returns whether a later broadcast of a series has overtaken this one, so that its subtree is already pulling the write. It
+     * would carry all writes since, and such long packets would keep the queue from ever draining.
+     */
+    private boolean isSuperseded(final QueuedBroadcast queued, final long nowNs) {
+        return nowNs - queued.sinceNs >= SUPERSEDED_NS
+                && queued.owner != own
+                && encoder.isSuperseded(queued.owner, queued.fromVersionExclusive)
+                && isSeries(queued.owner, nowNs);
     }
 
     private void recycle(final QueuedBroadcast queued) {
@@ -324,14 +344,14 @@ public final class Broadcaster implements TimedTask {
 
     private void forward(final QueuedBroadcast queued, final long nowNs) {
         final BroadcastTree tree = queued.tree;
-        queued.isOfSeries = encoder.isSeries(queued.owner);
+        queued.isOfSeries = isSeries(queued.owner, nowNs);
+        final int members = tree.count(queued.from, queued.to);
         if (queued.isOfSeries && queued.owner == own) {
-            coalescer.onSent(nowNs);
+            coalescer.onSent(members, outbox.flow().utilization(), isWaiting, nowNs);
         }
         if (!outbox.flow().hasPlenty()) {
             outbox.flow().onDraining();
         }
-        final int members = tree.count(queued.from, queued.to);
         final int length = queued.isOfSeries || members == 0 ? 0 : encoder.length(queued.owner);
         queued.length = length == 0 ? outbox.maxPacketLength() : length;
         if (queued.tries >= RetransmitQueue.FIRST_DETOUR) {
@@ -348,6 +368,10 @@ public final class Broadcaster implements TimedTask {
             retransmits.send(queued, part.from, part.to, relays.choose(tree, part, nowNs), nowNs);
         }
         tellLeftOut(queued.owner, tree, nowNs);
+    }
+
+    private boolean isSeries(final long owner, final long nowNs) {
+        return encoder.isSeries(owner, coalescer.isConstrained(outbox.flow().utilization(), nowNs));
     }
 
     /** The owner of a long series cannot afford eight copies. With three rather than two, a loss delays fewer members. */

@@ -38,7 +38,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
 
     /** The bytes that a detour must leave in the bucket for a fresh write. */
     private static final int WRITE_LENGTH = 2_000;
-    /** A detour that has found no room for this long is left to anti-entropy. */
+    /** A detour or a superseded broadcast that has found no room for this long is left to anti-entropy. */
     private static final long ROOM_WITHIN_NS = 600_000_000;
     /** Set in the token of a detour. */
     private static final int DETOUR_BIT = 1;
@@ -51,6 +51,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     private final BroadcastTree tree;
     private final MemberTable table;
     private final Outbox outbox;
+    private final BroadcastEncoder encoder;
     /** Collects the broadcasts and acknowledgements of this duty cycle. */
     final PacketBatcher batcher;
 
@@ -76,6 +77,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
         this.tree = tree;
         this.table = tree.table;
         this.outbox = outbox;
+        this.encoder = encoder;
         this.batcher = new PacketBatcher(outbox, encoder, rumors, this);
         this.random = random;
         this.ceilingNs = ceilingNs;
@@ -105,6 +107,7 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
         broadcast.tries = queued.tries;
         broadcast.isAcknowledged = false;
         broadcast.isFresh = true;
+        broadcast.createdNs = nowNs;
         if (isThrottled(target)) {
             defer(broadcast, target, nowNs);
         } else {
@@ -227,6 +230,15 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
         outbox.flow().onBroadcastAck(sender.link(), roundTripNs, broadcast.tries == 1, Math.max(0, lost), nowNs);
     }
 
+    boolean hasUnacknowledged(final long owner) {
+        for (final UnackedBroadcast broadcast : byToken.values()) {
+            if (broadcast.owner == owner) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the number of unacknowledged broadcasts. */
     int size() {
         return byToken.size();
@@ -247,6 +259,8 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
             final UnackedBroadcast broadcast = byTime.poll();
             if (broadcast.isDeferred) {
                 sendDeferred(broadcast, nowNs);
+            } else if (isStale(broadcast, nowNs)) {
+                abandon(broadcast);
             } else if (!needsRoom(broadcast) || hasRoomForDetours()) {
                 retransmit(broadcast, nowNs);
             } else if (nowNs - broadcast.sentNs < ROOM_WITHIN_NS) {
@@ -256,6 +270,13 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
                 abandon(broadcast);
             }
         }
+    }
+
+    /** Pacing does not count as an attempt, so without this a series would pile up behind a congested link. */
+    private boolean isStale(final UnackedBroadcast broadcast, final long nowNs) {
+        return broadcast.isWithheld
+                && nowNs - broadcast.createdNs >= ROOM_WITHIN_NS
+                && encoder.isSuperseded(broadcast.owner, broadcast.fromVersionExclusive);
     }
 
     private static boolean needsRoom(final UnackedBroadcast broadcast) {

@@ -15,6 +15,9 @@ final class UnackedBroadcast implements Comparable<UnackedBroadcast> {
     /** The length of a packet with only this broadcast, or of a full packet if that is unknown. */
     int length;
 
+    /** When it was first due to be sent. */
+    long createdNs;
+
     int token;
     /** The hash of the most recent target. */
     long target;
