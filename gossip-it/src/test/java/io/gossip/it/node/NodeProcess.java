@@ -19,11 +19,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
  * One node and nothing else. Reads a command per line, answers each with one line that begins with {@code ok} or {@code
@@ -33,6 +35,7 @@ public final class NodeProcess {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
     private static final String OPTION_PREFIX = "it.transport.";
     private static final String ADVERTISE = "it.advertise";
+    private static final String FILLED = "filled/";
 
     private final Gossiper node;
     private final Map<String, Integer> eventsByKind = new ConcurrentHashMap<>();
@@ -94,6 +97,8 @@ public final class NodeProcess {
             case "start" -> start(new GossipStartConfiguration(Map.of(), addresses(words)));
             case "startDeclared" -> start(new GossipStartConfiguration(declared(words), List.of()));
             case "set" -> set(words[1], words[2]);
+            case "fill" -> fill(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+            case "checksum" -> checksum(NodeId.of(words[1]));
             case "ping" ->
                 node.ping(NodeId.of(words[1]), NodeAddress.parse(words[2])).toString();
             case "state" -> NodeState.of(node).toLine();
@@ -132,6 +137,28 @@ public final class NodeProcess {
     private String set(final String key, final String value) {
         node.updateSelf(StoreKey.utf8(key), value);
         return "";
+    }
+
+    private String fill(final int keys, final int length) {
+        final Random random = new Random(1);
+        final byte[] value = new byte[length];
+        for (int i = 0; i < keys; i++) {
+            random.nextBytes(value);
+            node.updateSelf(StoreKey.bytes(FILLED + i), value);
+        }
+        return "";
+    }
+
+    private String checksum(final NodeId owner) {
+        final CRC32 crc = new CRC32();
+        if (node.view().members().containsKey(owner)) {
+            new TreeMap<>(node.localNodeInfo(owner).entries()).forEach((key, entry) -> {
+                if (key.startsWith(FILLED)) {
+                    entry.value().ifPresent(crc::update);
+                }
+            });
+        }
+        return Long.toString(crc.getValue());
     }
 
     private String counter(final String label) {

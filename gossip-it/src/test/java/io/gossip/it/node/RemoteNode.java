@@ -141,6 +141,16 @@ public final class RemoteNode implements AutoCloseable {
         ask("set " + key + " " + value);
     }
 
+    /** Writes this many random values of the given length. */
+    public void fill(final int keys, final int length) {
+        ask("fill " + keys + " " + length);
+    }
+
+    /** {@return the checksum of the values from {@link #fill} that this node holds of the owner} */
+    public long checksumOf(final RemoteNode owner) {
+        return Long.parseLong(ask("checksum " + owner.id));
+    }
+
     /** @return whether another answers its pings */
     public boolean reaches(final RemoteNode other) {
         return tell("ping " + other.id + " " + other.address).startsWith("ok");
