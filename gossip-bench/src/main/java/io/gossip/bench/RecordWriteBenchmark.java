@@ -23,6 +23,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Threads;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
@@ -35,6 +36,9 @@ import org.openjdk.jmh.infra.ThreadParams;
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RecordWriteBenchmark {
+    /** Above the initial values, and above those for which boxing is cached. */
+    private static final long FIRST_VALUE = 1_000;
+
     /** A node with a record, and the baselines with the same keys. */
     @State(Scope.Benchmark)
     public static class Node {
@@ -68,7 +72,11 @@ public class RecordWriteBenchmark {
         }
 
         @TearDown(Level.Trial)
-        public void tearDown() {
+        public void tearDown(final BenchmarkParams params) {
+            if (params.getBenchmark().matches(".*\\.(sameKey|anyKey|twoThreads)")) {
+                final long value = gossiper.value(gossiper.nodeId(), keys.get(0)).orElseThrow();
+                BenchmarkChecks.equal(FIRST_VALUE, Math.min(FIRST_VALUE, value), "value after the overwrites");
+            }
             if (running) {
                 pair.awaitReplicated(keys.get(0));
                 pair.close();
@@ -81,8 +89,7 @@ public class RecordWriteBenchmark {
     /** The next key and value of one thread. */
     @State(Scope.Thread)
     public static class Writer {
-        // Above the values for which boxing is cached.
-        long value = 1_000;
+        long value = FIRST_VALUE;
         private int index;
 
         /** Threads that began at the same key would contend for the same entries of the baselines. */

@@ -181,15 +181,22 @@ public final class DownloadTracker implements TimedTask {
         for (final Download download : downloads.values()) {
             direct += download.nextSource != null || download.source.hash() == download.ownerHash ? 1 : 0;
         }
-        Member shared = null;
         for (final Download download : downloads.values()) {
             final Member owner = table.findPresent(download.ownerHash);
-            if (direct < MAX_DIRECT && download.source == shared && mayMove(download, owner)) {
+            if (direct < MAX_DIRECT && mayMove(download, owner) && sharesSource(download)) {
                 download.nextSource = owner;
                 direct++;
             }
-            shared = download.source;
         }
+    }
+
+    private boolean sharesSource(final Download download) {
+        for (final Download other : downloads.values()) {
+            if (other != download && other.source == download.source && other.nextSource == null) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A download that has begun to try other sources may have left its owner for a faster one. */

@@ -26,8 +26,8 @@ public final class FlowControl {
     /** One or two packets a second. */
     private static final long MIN_REMOTE_RATE = 500;
 
-    /** This many timeouts in a row are not due to random loss or a short pause. */
-    private static final int MIN_UNANSWERED = 64;
+    /** This many timeouts in a row are not due to random loss. */
+    private static final int MIN_UNANSWERED = 32;
 
     private final SendLimits limits;
     private final int packetLength;
@@ -228,7 +228,7 @@ public final class FlowControl {
     /** Reports that the peer did not acknowledge a broadcast in time. */
     public void onBroadcastTimeout(final LinkTracker link, final long nowNs) {
         link.onSilent(nowNs);
-        if (link.unansweredCount() >= MIN_UNANSWERED) {
+        if (link.unansweredCount() >= MIN_UNANSWERED && nowNs - link.unansweredSinceNs() >= LinkTracker.LATE_NS) {
             // Behind a full queue, acknowledgements can be missing altogether instead of late.
             peers.onLate(link, nowNs - LinkTracker.LATE_NS, nowNs);
         }

@@ -231,8 +231,8 @@ final class RetransmitQueue implements TimedTask, PacketBatcher.Listener {
     }
 
     boolean hasUnacknowledged(final long owner) {
-        for (final UnackedBroadcast broadcast : byToken.values()) {
-            if (broadcast.owner == owner) {
+        for (final UnackedBroadcast broadcast : byTime) {
+            if (broadcast.owner == owner && !broadcast.isAcknowledged) {
                 return true;
             }
         }
