@@ -47,6 +47,9 @@ public final class BulkSender implements TimedTask {
 
     private static final long MEASUREMENT_TIMEOUT_NS = 1_000_000_000;
 
+    /** How often a ping follows an unacknowledged message on the reliable lane. */
+    private static final long STREAM_PROBE_NS = 1_000_000_000;
+
     /** The state of the transfer to one peer. */
     private static final class Transfer {
         final DeltaQueue deltas;
@@ -70,6 +73,9 @@ public final class BulkSender implements TimedTask {
         int probes;
         int probeSequence;
         long probedNs;
+
+        /** When the next ping follows a message on the reliable lane. */
+        long streamProbeAtNs = NEVER;
 
         // The latest ping that measures the path.
         boolean isMeasuring;
@@ -204,6 +210,10 @@ public final class BulkSender implements TimedTask {
             } else {
                 sendFragments(transfer, nowNs);
             }
+        } else if (transfer.streamProbeAtNs != NEVER && transfer.probes > 0 && sequence == transfer.probeSequence) {
+            // The lane keeps the order, so the message was lost with its connection.
+            transfer.window.release(transfer.length);
+            endMessage(transfer, false, nowNs);
         }
         deadlineNs = Math.min(deadlineNs, nowNs);
     }
@@ -232,15 +242,15 @@ public final class BulkSender implements TimedTask {
         if (nowNs >= transfer.measuredNs + (transfer.isMeasuring ? MEASUREMENT_TIMEOUT_NS : tickNs / 2)) {
             transfer.isMeasuring = true;
             transfer.measuredNs = nowNs;
-            transfer.measureSequence = ping(transfer.peer);
+            transfer.measureSequence = ping(Lane.BEST_EFFORT, transfer.peer);
             nextMeasurementNs = nowNs + tickNs / 4;
         }
     }
 
-    private int ping(final Member peer) {
+    private int ping(final Lane lane, final Member peer) {
         final int sequence = PingKind.TRANSFER.number(nextSequence++);
-        ownWord.tryPing(outbox.packet(), sequence, peer.hash());
-        outbox.send(Lane.BEST_EFFORT, peer.address());
+        ownWord.tryPing(outbox.begin(lane), sequence, peer.hash());
+        outbox.send(lane, peer.address());
         return sequence;
     }
 
@@ -271,7 +281,7 @@ public final class BulkSender implements TimedTask {
             transfer.window.release(transfer.length);
             endMessage(transfer, false, nowNs);
         } else if (nowNs < transfer.timeoutAtNs) {
-            return;
+            probeStreamIfDue(transfer, nowNs);
         } else if (transfer.fragmented == null) {
             transfer.window.onTimeout(transfer.length, nowNs);
             if (transfer.shared != null) {
@@ -283,6 +293,15 @@ public final class BulkSender implements TimedTask {
             sendProbe(transfer, nowNs);
         } else {
             fallBackToStream(transfer, nowNs);
+        }
+    }
+
+    /** The timeout allows for the slowest link, which would delay a long message by seconds after an outage. */
+    private void probeStreamIfDue(final Transfer transfer, final long nowNs) {
+        if (nowNs >= transfer.streamProbeAtNs) {
+            transfer.probeSequence = ping(Lane.RELIABLE, transfer.peer);
+            transfer.probes++;
+            transfer.streamProbeAtNs = nowNs + STREAM_PROBE_NS;
         }
     }
 
@@ -305,7 +324,8 @@ public final class BulkSender implements TimedTask {
             }
         }
         final long idleNs = transfer.deltas.hasRequests() ? POLL_NS : tickNs;
-        deadlineNs = Math.min(deadlineNs, transfer.window != null ? transfer.timeoutAtNs : nowNs + idleNs);
+        final long checkNs = Math.min(transfer.timeoutAtNs, transfer.streamProbeAtNs);
+        deadlineNs = Math.min(deadlineNs, transfer.window != null ? checkNs : nowNs + idleNs);
     }
 
     private boolean maySend(final Member peer, final long nowNs) {
@@ -383,7 +403,7 @@ public final class BulkSender implements TimedTask {
     }
 
     private void sendProbe(final Transfer transfer, final long nowNs) {
-        transfer.probeSequence = ping(transfer.peer);
+        transfer.probeSequence = ping(Lane.BEST_EFFORT, transfer.peer);
         transfer.probedNs = nowNs;
         transfer.timeoutAtNs = nowNs + (retransmitTimeoutNs.applyAsLong(transfer.peer) << transfer.probes);
         transfer.probes++;
@@ -409,6 +429,8 @@ public final class BulkSender implements TimedTask {
         charge(TrafficClass.RELIABLE, sent);
         transfer.sentNs = nowNs;
         transfer.timeoutAtNs = nowNs + transfer.window.timeoutNs(transfer.length);
+        transfer.probes = 0;
+        transfer.streamProbeAtNs = nowNs + STREAM_PROBE_NS;
         if (sent == 0) {
             transfer.window.onLoss();
             transfer.window.release(transfer.length);
@@ -425,6 +447,7 @@ public final class BulkSender implements TimedTask {
     private static void endMessage(final Transfer transfer, final boolean isDelivered, final long nowNs) {
         leaveSharedWindow(transfer);
         transfer.window = null;
+        transfer.streamProbeAtNs = NEVER;
         transfer.fragmented = null;
         transfer.deltas.onMessageEnded(isDelivered, nowNs);
     }

@@ -54,6 +54,20 @@ class TransferSimulation {
         }
     }
 
+    @Test
+    void shouldResumeWithoutWaitingForTheTimeoutWhenALongMessageWasLost() {
+        final VirtualCluster cluster = start(2, 1);
+        cluster.nodes().forEach(node -> cluster.bandwidth(node.id().value(), Bandwidth.ofKilobits(100_000)));
+        load(cluster, 5_000);
+        cluster.await("the messages are long", () -> received(cluster, "n1") > 2_000_000, Duration.ofSeconds(2));
+        cluster.partition("n1");
+        cluster.run(Duration.ofMillis(300));
+
+        cluster.heal();
+
+        cluster.await("n1 has the record", () -> stepOn(cluster, "n1") == 0, Duration.ofSeconds(3));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldShowAVersionInTwiceTheTransferTimeWhenTheOwnerOutrunsTheLink(final boolean isChurn) {
