@@ -29,6 +29,9 @@ public final class FlowControl {
     /** This many timeouts in a row are not due to random loss. */
     private static final int MIN_UNANSWERED = 32;
 
+    /** A timely acknowledgement shows the state of a link for this long. */
+    private static final long RECENT_NS = 2_000_000_000;
+
     private final SendLimits limits;
     private final int packetLength;
     private final NodeCounters counters;
@@ -232,11 +235,15 @@ public final class FlowControl {
             // Behind a full queue, acknowledgements can be missing altogether instead of late.
             peers.onLate(link, nowNs - LinkTracker.LATE_NS, nowNs);
         }
-        // A full link also delays the packets that it does not drop. Loss alone may be due to one lossy or dead peer.
-        if (link.isFar() && reflectsPath(link, nowNs) && roundTrips.isCongested(link, nowNs)) {
+        if (link.isFar() && reflectsPath(link, nowNs) && !isLossOfOnePath(link, nowNs)) {
             remoteBackoff.onSample(true, nowNs);
         }
         controller.onTimeout();
+    }
+
+    /** A full link delays the packets that it does not drop, and those to other remote peers too. */
+    private boolean isLossOfOnePath(final LinkTracker link, final long nowNs) {
+        return !roundTrips.isCongested(link, nowNs) && peers.isOvertaken(link, nowNs - RECENT_NS);
     }
 
     /** On busy machines, a peer that is heard only during bursts would be mistaken for a remote one behind a full link. */
