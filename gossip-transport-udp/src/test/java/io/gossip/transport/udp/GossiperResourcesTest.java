@@ -29,12 +29,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node that has stopped holds nothing: counted in threads, descriptors and direct buffers, by the JVM and the system. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class GossiperResourcesTest {
     private static final int CYCLES = 200;
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
+    /** Longer than the minute for which an idle callback thread is kept. */
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(75);
     /** Each collection takes a core for some milliseconds, and threads that wait for work end after seconds. */
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -96,8 +97,7 @@ class GossiperResourcesTest {
                 // of their own.
                 cycle(node, seed, i % 50 == 0);
             }
-            collectUntil(() -> Held.now().isNoMoreThan(before));
-            assertTrue(Held.now().isNoMoreThan(before), () -> "before=" + before + " after=" + Held.now());
+            assertReturnsTo(before);
         }
         collectUntil(() -> nodeThreads() == 0);
         assertEquals(0, nodeThreads());
@@ -127,8 +127,17 @@ class GossiperResourcesTest {
                 node.start(GossipStartConfiguration.alone());
             }
         }
-        collectUntil(() -> Held.now().isNoMoreThan(before));
-        assertTrue(Held.now().isNoMoreThan(before), () -> "before=" + before + " after=" + Held.now());
+        assertReturnsTo(before);
+    }
+
+    /** Asserts on the sample that ended the wait, because a running node may replace a buffer just after it. */
+    private static void assertReturnsTo(final Held before) {
+        final Held[] after = new Held[1];
+        collectUntil(() -> {
+            after[0] = Held.now();
+            return after[0].isNoMoreThan(before);
+        });
+        assertTrue(after[0].isNoMoreThan(before), () -> "before=" + before + " after=" + after[0]);
     }
 
     /** Collects garbage, again and again: what is unreachable is found only by a collection, and freed only after it. */
