@@ -10,6 +10,7 @@ import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * each hop and the means lie well below.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class ConvergenceSimulation {
     private static final long[] SEEDS = Seeds.few(4);
     private static final double SLACK = 1.15;

@@ -22,11 +22,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Crashes, restarts at the same and at another address, and nodes that only seem to be dead. */
+@Tag("long")
 class FailureSimulation {
     private static final int SEEDS = 5;
     /** A round of probes (N intervals of 2.5 ticks at the worst) and the longest suspicion (beta * alpha * log10 N). */

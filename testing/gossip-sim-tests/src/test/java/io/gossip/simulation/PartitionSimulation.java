@@ -18,12 +18,14 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Partitions: both sides notice, the majority keeps its quorum, and after any time everything is whole again. */
+@Tag("long")
 class PartitionSimulation {
     private static final int MINORITY = 3;
     /** Detection of a whole side, one member after the other, at the LAN preset. */

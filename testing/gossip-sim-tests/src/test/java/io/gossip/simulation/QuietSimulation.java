@@ -13,11 +13,13 @@ import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster in which nothing happens sends probes and nothing else; the budget is that of the LAN preset. */
+@Tag("long")
 class QuietSimulation {
     /** Two pings and two acks. */
     private static final int PROBE_BYTES_PER_SECOND = 324;

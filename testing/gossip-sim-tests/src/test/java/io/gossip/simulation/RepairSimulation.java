@@ -15,9 +15,11 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each way by which a node gets what passed it by, alone. */
+@Tag("long")
 class RepairSimulation {
     private static final int SEEDS = 10;
 

@@ -28,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters whose packets are sealed, and what strangers, late key files and clones do to them. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
 class SealedClusterSimulation {
     private static final String FIRST = GossipKeys.newKey();
     private static final String SECOND = GossipKeys.newKey();
