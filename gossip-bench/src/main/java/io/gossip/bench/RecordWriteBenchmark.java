@@ -74,7 +74,8 @@ public class RecordWriteBenchmark {
         @TearDown(Level.Trial)
         public void tearDown(final BenchmarkParams params) {
             if (params.getBenchmark().matches(".*\\.(sameKey|anyKey|twoThreads)")) {
-                final long value = gossiper.value(gossiper.nodeId(), keys.get(0)).orElseThrow();
+                final long value =
+                        gossiper.value(gossiper.nodeId(), keys.get(0)).orElseThrow();
                 BenchmarkChecks.equal(FIRST_VALUE, Math.min(FIRST_VALUE, value), "value after the overwrites");
             }
             if (running) {
