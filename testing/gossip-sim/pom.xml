@@ -26,6 +26,12 @@
       <artifactId>gossip-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-store</artifactId>
     </dependency>

@@ -8,4 +8,5 @@ module io.gossip.sim {
     exports io.gossip.sim.trace;
 
     requires transitive io.gossip.core;
+    requires static org.jspecify;
 }

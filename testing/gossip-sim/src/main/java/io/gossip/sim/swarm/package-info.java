@@ -6,4 +6,7 @@
  * <p>{@link io.gossip.sim.swarm.Swarm} runs a seed through each {@link io.gossip.sim.swarm.Phase}. To test another feature, implement
  * {@link io.gossip.sim.swarm.Workload}.
  */
+@NullMarked
 package io.gossip.sim.swarm;
+
+import org.jspecify.annotations.NullMarked;
