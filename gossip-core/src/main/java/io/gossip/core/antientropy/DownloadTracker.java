@@ -29,6 +29,7 @@ public final class DownloadTracker implements TimedTask {
     private static final long TRIAL_INTERVAL_NS = 1_000_000_000L;
 
     private static final int MAX_TRIAL_DOUBLINGS = 3;
+    private static final int MIN_CHUNKS_PER_TRIAL = 5;
 
     /** A change of source may restart the transfer, so the new one must be this many times as fast. */
     private static final int MIN_SPEEDUP = 3;
@@ -69,6 +70,9 @@ public final class DownloadTracker implements TimedTask {
 
         /** The smoothed throughput of the source. */
         double bytesPerNs;
+
+        /** The time between the last two chunks, or 0 before the second. */
+        long chunkIntervalNs;
 
         /** The member that was last asked for a trial chunk, or null. */
         Member candidate;
@@ -152,6 +156,7 @@ public final class DownloadTracker implements TimedTask {
         final Download download = downloads.computeIfAbsent(chunk.ownerHash(), hash -> new Download(hash, nowNs));
         final long intervalNs = nowNs - download.progressNs;
         download.progressNs = nowNs;
+        download.chunkIntervalNs = intervalNs;
         download.exclusiveUntilNs = nowNs + stallTimeoutNs(intervalNs, messageLength);
         if (intervalNs > 0) {
             final double sample = (double) messageLength / intervalNs;
@@ -211,10 +216,11 @@ public final class DownloadTracker implements TimedTask {
     }
 
     /**
-     * Returns whether to merge a partial chunk. Chunks of a second source would raise the target of the stage beyond the version
-     * that the first is sending, so they are dropped, unless they answer a trial much faster and the download changes its source.
+     * Returns whether to merge a partial chunk. A chunk of a second source is dropped if it would raise the target of the stage
+     * beyond the version that the first is sending, unless it answers a trial much faster and the download changes its source.
      */
-    public boolean tryAdmit(final long ownerHash, final long senderHash, final int messageLength, final long nowNs) {
+    public boolean tryAdmit(final ChunkSource chunk, final long senderHash, final int messageLength, final long nowNs) {
+        final long ownerHash = chunk.ownerHash();
         final Download download = downloads.isEmpty() ? null : downloads.get(ownerHash);
         if (download == null || !isReceiving(ownerHash, nowNs) || download.source.hash() == senderHash) {
             return true;
@@ -223,7 +229,7 @@ public final class DownloadTracker implements TimedTask {
         if (download.candidate == null
                 || download.candidate.hash() != senderHash
                 || bytesPerNs < MIN_SPEEDUP * download.bytesPerNs) {
-            return false;
+            return chunk.targetVersion() == download.targetVersion;
         }
         download.bytesPerNs = bytesPerNs;
         schedule(download, download.candidate, download.timeoutNs, nowNs);
@@ -236,9 +242,7 @@ public final class DownloadTracker implements TimedTask {
             return;
         }
         for (final Download download : downloads.values()) {
-            if (isReceiving(download.ownerHash, nowNs)
-                    && nowNs - download.trialNs
-                            >= TRIAL_INTERVAL_NS << Math.min(download.trials, MAX_TRIAL_DOUBLINGS)) {
+            if (isReceiving(download.ownerHash, nowNs) && isTrialDue(download, nowNs)) {
                 final boolean isOwnersTurn = download.trials++ % 2 == 0 && download.source.hash() != download.ownerHash;
                 download.candidate = isOwnersTurn ? table.findPresent(download.ownerHash) : sampler.one();
                 download.trialNs = nowNs;
@@ -249,6 +253,13 @@ public final class DownloadTracker implements TimedTask {
                 return;
             }
         }
+    }
+
+    /** If the receiver's own link is the bottleneck, each trial costs the time of a chunk, so that time must be known. */
+    private static boolean isTrialDue(final Download download, final long nowNs) {
+        final long backoffNs = TRIAL_INTERVAL_NS << Math.min(download.trials, MAX_TRIAL_DOUBLINGS);
+        return download.chunkIntervalNs > 0
+                && nowNs - download.trialNs >= Math.max(backoffNs, MIN_CHUNKS_PER_TRIAL * download.chunkIntervalNs);
     }
 
     /**

@@ -118,7 +118,7 @@ final class WriteReceiver {
     private MergeOutcome merge(final ChunkSource chunk) {
         if (bulkLength > 0
                 && chunk.toVersion() < chunk.targetVersion()
-                && !parts.pulls.downloads().tryAdmit(chunk.ownerHash(), senderHash, bulkLength, nowNs)) {
+                && !parts.pulls.downloads().tryAdmit(chunk, senderHash, bulkLength, nowNs)) {
             return MergeOutcome.IGNORED;
         }
         final MergeOutcome outcome = parts.store.replica().merge(chunk);
