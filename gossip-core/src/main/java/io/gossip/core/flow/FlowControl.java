@@ -27,7 +27,7 @@ public final class FlowControl {
     private static final long MIN_REMOTE_RATE = 500;
 
     /** This many timeouts in a row are not due to random loss. */
-    private static final int MIN_UNANSWERED = 32;
+    private static final int MIN_UNANSWERED = 16;
 
     /** A timely acknowledgement shows the state of a link for this long. */
     private static final long RECENT_NS = 2_000_000_000;
