@@ -26,6 +26,9 @@ public final class FlowControl {
     /** One or two packets a second. */
     private static final long MIN_REMOTE_RATE = 500;
 
+    /** Timeouts that follow each other this closely show that a peer is sent more than it can take. */
+    private static final long FLOOD_INTERVAL_NS = 16_000_000;
+
     /** This many timeouts in a row are not due to random loss. */
     private static final int MIN_UNANSWERED = 16;
 
@@ -231,7 +234,7 @@ public final class FlowControl {
     /** Reports that the peer did not acknowledge a broadcast in time. */
     public void onBroadcastTimeout(final LinkTracker link, final long nowNs) {
         link.onSilent(nowNs);
-        if (link.unansweredCount() >= MIN_UNANSWERED && nowNs - link.unansweredSinceNs() >= LinkTracker.LATE_NS) {
+        if (isFlooded(link, nowNs)) {
             // Behind a full queue, acknowledgements can be missing altogether instead of late.
             peers.onLate(link, nowNs - LinkTracker.LATE_NS, nowNs);
         }
@@ -239,6 +242,14 @@ public final class FlowControl {
             remoteBackoff.onSample(true, nowNs);
         }
         controller.onTimeout();
+    }
+
+    /** If only occasional broadcasts go unanswered and nothing is congested, the path is cut, and they need a detour instead. */
+    private boolean isFlooded(final LinkTracker link, final long nowNs) {
+        final long silenceNs = nowNs - link.unansweredSinceNs();
+        return link.unansweredCount() >= MIN_UNANSWERED
+                && silenceNs >= LinkTracker.LATE_NS
+                && (link.unansweredCount() * FLOOD_INTERVAL_NS >= silenceNs || controller.isRecovering());
     }
 
     /** A full link delays the packets that it does not drop, and those to other remote peers too. */
