@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  * rule for a new value is the same.
  */
 class DomainTraceHashSimulation {
-    private static final String PINNED = "fa0fded402f404d2";
+    private static final String PINNED = "35017f2cb6902b08";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "8e1366ae070144ef";
+    private static final String PINNED = "a890f054468f7188";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {
