@@ -29,13 +29,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node that has stopped holds nothing: counted in threads, descriptors and direct buffers, by the JVM and the system. */
-@Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class GossiperResourcesTest {
     private static final int CYCLES = 200;
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");
-    /** Longer than the minute for which an idle callback thread is kept. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(75);
+    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
     /** Each collection takes a core for some milliseconds, and threads that wait for work end after seconds. */
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
