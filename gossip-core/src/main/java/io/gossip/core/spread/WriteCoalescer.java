@@ -29,11 +29,15 @@ final class WriteCoalescer {
     /** The spacing follows the load within this time, which exceeds the age of a measurement. A longer pause resets it. */
     private static final long REACTION_NS = 300_000_000;
 
+    /** A selector rounds its timeout up to a whole millisecond, so the protocol thread can wake up this much after a deadline. */
+    private static final long TIMER_SLACK_NS = 1_000_000;
+
     private long spacingNs;
     private long sentNs;
     private long stretchedUntilNs = Long.MIN_VALUE;
     private long earliestNs = Long.MIN_VALUE;
     private boolean isOpen;
+    private boolean hasWaited;
 
     /**
      * Notes that a batch was sent, and adapts the spacing.
@@ -50,7 +54,10 @@ final class WriteCoalescer {
         final long adaptedNs = (long) ((isStretched ? spacingNs : minNs) * (1 + excess * elapsedNs / REACTION_NS));
         spacingNs = Math.max(minNs, Math.min(MAX_SPACING_NS, adaptedNs));
         sentNs = nowNs;
-        earliestNs = nowNs + spacingNs;
+        // If the spacing were counted from a late wake-up, one delayed batch would delay every later write of a steady
+        // series.
+        final boolean isLate = hasWaited && !isQueueing && earliestNs < nowNs;
+        earliestNs = (isLate ? Math.max(earliestNs, nowNs - TIMER_SLACK_NS) : nowNs) + spacingNs;
         stretchedUntilNs = spacingNs > minNs ? nowNs + REACTION_NS : Long.MIN_VALUE;
     }
 
@@ -76,6 +83,7 @@ final class WriteCoalescer {
 
     /** Notes that no write is waiting any more. */
     void close() {
+        hasWaited = isOpen;
         isOpen = false;
     }
 
