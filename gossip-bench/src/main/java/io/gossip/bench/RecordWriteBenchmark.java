@@ -27,30 +27,26 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.ThreadParams;
 
 /**
- * Overwrites one {@code long} through {@link Gossiper}, by the size of the record. Compactions are included. By default
- * the node is not started, because the allocation check counts all threads. With {@code -p running=true} it replicates to a peer in the same
- * process, and both protocol threads compete with the writer for cores and cache lines. {@link PropagationBenchmark#writeAfterPause} measures
- * a write that has to wake the node.
+ * Overwrites one {@code long} through a running {@link Gossiper}, by the size of the record. Compactions are included. The node
+ * replicates to a peer in the same process, so both protocol threads compete with the writer for cores and cache lines.
+ * {@link PropagationBenchmark#writeAfterPause} measures a write that has to wake the node.
  */
-@GarbageFree
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 public class RecordWriteBenchmark {
     /** Above the initial values, and above those for which boxing is cached. */
     private static final long FIRST_VALUE = 1_000;
 
-    /** A node with a record, and the baselines with the same keys. */
+    /** A running node and one that is not started, and the baselines with the same keys. */
     @State(Scope.Benchmark)
     public static class Node {
         @Param({"8", "1000", "10000", "1MB"})
         public String record;
 
-        @Param("false")
-        public boolean running;
-
         final Map<String, Long> map = new ConcurrentHashMap<>();
         NodePair pair;
         Gossiper gossiper;
+        Gossiper notStarted;
         List<StoreKey<Long>> keys;
         PagedRecord paged;
         OverlayRecord overlay;
@@ -58,8 +54,9 @@ public class RecordWriteBenchmark {
         @Setup(Level.Trial)
         public void setUp() {
             final RecordShape shape = RecordShape.parse(record);
-            pair = running ? new NodePair("udp", shape) : null;
-            gossiper = running ? pair.owner() : shape.newOwner("udp");
+            pair = new NodePair("udp", shape);
+            gossiper = pair.owner();
+            notStarted = shape.newOwner("udp");
             keys = shape.keys();
             keys.forEach(key -> map.put(key.name(), 1L));
             final List<String> names = keys.stream().map(StoreKey::name).toList();
@@ -73,17 +70,14 @@ public class RecordWriteBenchmark {
 
         @TearDown(Level.Trial)
         public void tearDown(final BenchmarkParams params) {
-            if (params.getBenchmark().matches(".*\\.(sameKey|anyKey|twoThreads)")) {
-                final long value =
-                        gossiper.value(gossiper.nodeId(), keys.get(0)).orElseThrow();
+            if (params.getBenchmark().matches(".*\\.(sameKey|anyKey|twoThreads|notStarted)")) {
+                final Gossiper written = params.getBenchmark().endsWith("notStarted") ? notStarted : gossiper;
+                final long value = written.value(written.nodeId(), keys.get(0)).orElseThrow();
                 BenchmarkChecks.equal(FIRST_VALUE, Math.min(FIRST_VALUE, value), "value after the overwrites");
             }
-            if (running) {
-                pair.awaitReplicated(keys.get(0));
-                pair.close();
-            } else {
-                gossiper.close();
-            }
+            pair.awaitReplicated(keys.get(0));
+            pair.close();
+            notStarted.close();
         }
     }
 
@@ -116,6 +110,13 @@ public class RecordWriteBenchmark {
         node.gossiper.updateSelf(writer.nextKey(node), writer.value++);
     }
 
+    /** Only this variant is checked for garbage, because JMH counts all threads, and replicating a large delta allocates. */
+    @Benchmark
+    @GarbageFree
+    public void notStarted(final Node node, final Writer writer) {
+        node.notStarted.updateSelf(writer.nextKey(node), writer.value++);
+    }
+
     @Benchmark
     @Threads(2)
     public void twoThreads(final Node node, final Writer writer) {
@@ -129,7 +130,9 @@ public class RecordWriteBenchmark {
     }
 
     @Benchmark
-    @Baseline(value = "ConcurrentHashMap", of = "anyKey")
+    @Baseline(
+            value = "ConcurrentHashMap",
+            of = {"anyKey", "notStarted"})
     public Long mapAnyKey(final Node node, final Writer writer) {
         return node.map.put(writer.nextKey(node).name(), writer.value++);
     }

@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a benchmark class whose benchmarks, baselines apart, must not allocate. */
+/** Marks a benchmark that must not allocate. On a class, it applies to all benchmarks except the baselines. */
 @Retention(RetentionPolicy.RUNTIME)
-@Target(ElementType.TYPE)
+@Target({ElementType.TYPE, ElementType.METHOD})
 public @interface GarbageFree {}

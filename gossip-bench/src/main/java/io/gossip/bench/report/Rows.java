@@ -49,8 +49,9 @@ public final class Rows {
 
     private static Row row(final Measurement measured, final List<Measurement> all) {
         final Baseline baseline = baselineOrNull(measured.type(), measured.operation());
-        final boolean mustNotAllocate =
-                baseline == null && type(measured.type()).isAnnotationPresent(GarbageFree.class);
+        final Method method = method(measured.type(), measured.operation());
+        final boolean mustNotAllocate = method.isAnnotationPresent(GarbageFree.class)
+                || (baseline == null && method.getDeclaringClass().isAnnotationPresent(GarbageFree.class));
         return new Row(
                 subject(measured.type()),
                 measured.operation(),

@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The size of the record in a benchmark. The measured operations touch the small keys, so a record of many bytes shows
@@ -21,6 +23,9 @@ public record RecordShape(int smallKeys, int largeKeys) {
     public static final int LARGE_VALUE_LENGTH = 8 << 10;
 
     private static final String MEGABYTES = "MB";
+
+    /** An application reuses its key objects. With equal copies, the store would compare names where a baseline compares references. */
+    private static final Map<Integer, StoreKey<Long>> SMALL_KEYS = new ConcurrentHashMap<>();
 
     /**
      * Parses a benchmark parameter.
@@ -45,10 +50,14 @@ public record RecordShape(int smallKeys, int largeKeys) {
     public List<StoreKey<Long>> keys() {
         final List<StoreKey<Long>> keys = new ArrayList<>();
         for (int i = 0; i < smallKeys; i++) {
-            keys.add(StoreKey.int64(Workload.keyName(i)));
+            keys.add(smallKey(i));
         }
         Collections.shuffle(keys, new Random(42));
         return keys;
+    }
+
+    private static StoreKey<Long> smallKey(final int index) {
+        return SMALL_KEYS.computeIfAbsent(index, i -> StoreKey.int64(Workload.keyName(i)));
     }
 
     /** {@return the large keys} */
@@ -71,7 +80,7 @@ public record RecordShape(int smallKeys, int largeKeys) {
         owner.updateSelf(batch -> {
             large().forEach(key -> batch.put(key, new byte[LARGE_VALUE_LENGTH]));
             for (int i = 0; i < smallKeys; i++) {
-                batch.put(StoreKey.int64(Workload.keyName(i)), 1L);
+                batch.put(smallKey(i), 1L);
             }
         });
         return owner;
