@@ -42,7 +42,7 @@ class MovedAddressIT {
     }
 
     /**
-     * What the operator has set is never changed: the node says that it does not lead to it any more. UDP only, because Aeron replies to
+     * A configured address is never changed, and the node reports that it is unreachable there. UDP only, because Aeron replies to
      * an advertised IP address and not to the source of the datagrams, so the refusal cannot arrive.
      */
     @Tag("long")
