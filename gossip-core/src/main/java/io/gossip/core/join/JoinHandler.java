@@ -7,6 +7,7 @@ import io.gossip.NodeCounter;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.ClaimOutcome;
 import io.gossip.core.membership.Gone;
 import io.gossip.core.membership.Member;
@@ -18,7 +19,9 @@ import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
 import io.gossip.core.wire.JoinVerdict;
 import io.gossip.core.wire.MemberClaim;
+import io.gossip.core.wire.MemberState;
 import io.gossip.store.Replica;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
@@ -34,6 +37,7 @@ public final class JoinHandler implements AddressValidator.Listener {
     private static final long MIN_PROBATION_NS = 2 * NS_PER_SECOND;
     private static final long MAX_PROBATION_NS = 60 * NS_PER_SECOND;
     private static final int MAX_DOUBLINGS = 5;
+    private static final int REFERRALS = 3;
 
     private final JoinParts parts;
     private final Membership membership;
@@ -230,7 +234,21 @@ public final class JoinHandler implements AddressValidator.Listener {
         parts.outbox().packet().tryJoinReply(reply);
         // If long ids and addresses leave no room, the joiner learns the entry from the member table.
         parts.outbox().current().tryMember(parts.self().toClaim());
+        if (parts.outbox().flow().available(TrafficClass.RELIABLE) <= 0) {
+            addReferrals();
+        }
         parts.outbox().sendToStranger(joiner);
+    }
+
+    /** Names random members, from which a joiner can get the member table when this node has no budget left to send it. */
+    private void addReferrals() {
+        final List<Member> members = parts.table().all();
+        for (int i = 0; i < Math.min(REFERRALS, members.size()); i++) {
+            final Member member = members.get(parts.random().nextInt(members.size()));
+            if (member.state() == MemberState.ALIVE) {
+                parts.outbox().current().tryMember(member.toClaim(true));
+            }
+        }
     }
 
     /** Sends a reply that does not admit the joiner. */

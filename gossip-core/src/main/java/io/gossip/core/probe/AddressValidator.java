@@ -11,6 +11,7 @@ import io.gossip.core.wire.PacketOrigin;
 import io.gossip.spi.Lane;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.random.RandomGenerator;
 
 /**
@@ -26,6 +27,12 @@ public final class AddressValidator implements TimedTask {
     private static final int MAX_VALIDATIONS = 1_024;
     /** The pause after the first ping is a quarter of a probe timeout, and each is twice as long as the last. */
     private static final int FIRST_PAUSES_PER_TIMEOUT = 4;
+
+    /**
+     * The shortest pause during a mass join, in probe timeouts. Every member then pings each joiner, which answers only a limited
+     * number of unknown peers until it has the member table.
+     */
+    private static final int MASS_JOIN_TIMEOUTS = 3;
 
     private static final int ATTEMPTS = 5;
     /** The first attempt that also uses the reliable lane and indirect pings. */
@@ -68,6 +75,7 @@ public final class AddressValidator implements TimedTask {
     private final long timeoutNs;
     private final int relays;
     private final int capacity;
+    private final LongPredicate isMassJoin;
     private final Listener listener;
     private final PortTracker ports;
     private final Map<Long, Validation> validations = new LinkedHashMap<>();
@@ -83,6 +91,7 @@ public final class AddressValidator implements TimedTask {
      * @param intervals supplies the probe timeout and the number of indirect pings
      * @param ports probes the port of each validated node
      * @param maxMembers bounds the number of concurrent validations
+     * @param isMassJoin whether many members are joining at the given time
      */
     public AddressValidator(
             final ProbeParts parts,
@@ -90,6 +99,7 @@ public final class AddressValidator implements TimedTask {
             final GossipIntervals intervals,
             final PortTracker ports,
             final int maxMembers,
+            final LongPredicate isMassJoin,
             final Listener listener) {
         this.parts = parts;
         this.random = random;
@@ -97,6 +107,7 @@ public final class AddressValidator implements TimedTask {
         this.relays = intervals.indirectProbes();
         this.ports = ports;
         this.capacity = Math.min(MAX_VALIDATIONS, maxMembers);
+        this.isMassJoin = isMassJoin;
         this.listener = listener;
     }
 
@@ -167,7 +178,9 @@ public final class AddressValidator implements TimedTask {
             validation.nextNs = nowNs + pauseNs - Math.floorMod(nowNs, pauseNs);
             return;
         }
-        validation.nextNs = nowNs + (pauseNs << validation.attempts);
+        final boolean isTargetBusy = validation.pending.join().isEmpty() && isMassJoin.test(nowNs);
+        final long minPauseNs = isTargetBusy ? MASS_JOIN_TIMEOUTS * timeoutNs : 0;
+        validation.nextNs = nowNs + Math.max(minPauseNs, pauseNs << validation.attempts);
         validation.attempts++;
         final long target = validation.pending.claim().idHash();
         final NodeAddress address = validation.pending.claim().address();

@@ -23,12 +23,14 @@ class AddressValidatorTest {
 
     private final Parts parts = new Parts().withMembers(1);
     private final List<Incarnation> reached = new ArrayList<>();
+    private boolean isMassJoin;
     private final AddressValidator addressValidator = new AddressValidator(
             parts.probeParts(),
             parts.random,
             Cluster.intervals(),
             parts.detector().ports(),
             Parts.MAX_MEMBERS,
+            nowNs -> isMassJoin,
             new AddressValidator.Listener() {
                 @Override
                 public long patienceNs(final PendingMember arrival, final long nowNs) {
@@ -77,6 +79,19 @@ class AddressValidatorTest {
         assertEquals(List.of(), reached);
         ask(TRUE, 1);
         assertEquals(List.of(TRUE), reached);
+    }
+
+    @Test
+    void shouldRetryLaterDuringAMassJoinAndStillGiveUp() {
+        final long timeoutNs = Cluster.intervals().probeTimeoutNs();
+        isMassJoin = true;
+        addressValidator.ask(PendingMember.of(Cluster.alive(2)), 0);
+        assertEquals(3 * timeoutNs, addressValidator.deadlineNs());
+
+        for (int attempt = 0; attempt < 5; attempt++) {
+            addressValidator.run(addressValidator.deadlineNs());
+        }
+        assertEquals(AddressValidator.NEVER, addressValidator.deadlineNs());
     }
 
     @Test
