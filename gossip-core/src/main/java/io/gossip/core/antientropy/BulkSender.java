@@ -197,7 +197,7 @@ public final class BulkSender implements TimedTask {
                 transfer.shared.onAck(transfer.length, nowNs - transfer.sentNs, baseRoundTripNs(transfer.peer), nowNs);
                 transfer.shared = null;
             }
-            if (transfer.fragmented != null) {
+            if (transfer.fragmented != null && transfer.length > outbox.fragmentLength()) {
                 paths.onFragmented(transfer.peer, nowNs);
             }
             endMessage(transfer, true, nowNs);

@@ -22,6 +22,6 @@ public interface PathDoubts {
     /** Called when the peer keeps requesting data that it has already been sent. */
     void onAskedInVain(Member peer, long nowNs);
 
-    /** A large value was exchanged with the peer in fragments, which also pass a path that would drop a larger record. */
+    /** A large value was exchanged with the peer in several fragments, which also pass a path that would drop a larger record. */
     void onFragmented(Member peer, long nowNs);
 }

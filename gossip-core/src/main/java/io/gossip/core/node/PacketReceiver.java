@@ -496,7 +496,7 @@ final class PacketReceiver implements MessageHandler {
     public void onPart(final PacketOrigin from, final PartDecoder part) {
         if (isFirst(PartDecoder.TEMPLATE_ID) && presentSender(from) != null) {
             whole = parts.assembly.addOrNull(from.senderHash(), part, nowNs);
-            if (whole != null) {
+            if (whole != null && part.count() > 1) {
                 parts.paths.onFragmented(presentSender(from), nowNs);
             }
         }

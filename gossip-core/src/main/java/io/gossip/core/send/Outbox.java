@@ -175,6 +175,11 @@ public final class Outbox {
         return bulkLimit;
     }
 
+    /** {@return the bytes of a message that one fragment carries} */
+    public int fragmentLength() {
+        return fragmentLength;
+    }
+
     /** {@return the length of the longest message that can be sent in fragments} */
     public int maxFragmentedLength() {
         return Math.min(bulkLimit, PartAssembly.MAX_PARTS * fragmentLength);
