@@ -40,6 +40,7 @@ public final class LagTracker {
     private final Pulls pulls;
     private final Findings findings;
     private final LongPredicate isRefused;
+    private final FirstRecordPulls firstRecords;
     private final Long2ObjectHashMap<Lag> byOwner = new Long2ObjectHashMap<>();
     private final ArrayList<Lag> lags = new ArrayList<>();
     private final ArrayDeque<Lag> spares = new ArrayDeque<>();
@@ -56,13 +57,19 @@ public final class LagTracker {
      * Creates a tracker that learns of missing writes from their owners and from the pulls.
      *
      * @param isRefused whether an owner's record exceeds a store limit, which is reported as a problem of its own
+     * @param isMassJoin whether many members are joining at the given time
      */
     public LagTracker(
-            final AntiEntropyParts parts, final Pulls pulls, final Findings findings, final LongPredicate isRefused) {
+            final AntiEntropyParts parts,
+            final Pulls pulls,
+            final Findings findings,
+            final LongPredicate isRefused,
+            final LongPredicate isMassJoin) {
         this.parts = parts;
         this.pulls = pulls;
         this.findings = findings;
         this.isRefused = isRefused;
+        this.firstRecords = new FirstRecordPulls(parts, pulls, isMassJoin);
     }
 
     /** Notes the version that a member has reported for its own record in a ping or an ack. */
@@ -79,6 +86,7 @@ public final class LagTracker {
             lag.previousLagNs = 0;
             lags.add(lag);
             byOwner.put(ownerHash, lag);
+            firstRecords.onReported(ownerHash, nowNs);
         }
         if (lag != null) {
             lag.newest.copy(reported);
@@ -110,6 +118,7 @@ public final class LagTracker {
                 spares.addLast(byOwner.remove(lag.newest.ownerHash()));
             }
         }
+        firstRecords.flush(nowNs);
         parts.outbox().counters().setRelease(NodeCounter.LAG_CURRENT, nowNs - oldestSinceNs);
         if (nowNs - worstSinceNs < PROBLEM_NS) {
             findings.end(FindingCode.REPLICA_BEHIND);
@@ -135,9 +144,10 @@ public final class LagTracker {
             lag.oldest.copy(lag.newest);
             lag.oldestNs = lag.newestNs;
         }
-        if (nowNs - lag.oldestNs >= INTERVAL_NS
-                && nowNs - lag.newestNs < PULL_WITHIN_NS
-                && !isRefused.test(ownerHash)) {
+        if (!isRefused.test(ownerHash)
+                && !firstRecords.tryAdd(ownerHash, nowNs)
+                && nowNs - lag.oldestNs >= INTERVAL_NS
+                && nowNs - lag.newestNs < PULL_WITHIN_NS) {
             // The broadcast is lost, and comparisons with other regions are too rare to be relied on.
             pulls.want(ownerHash, nowNs);
             pulls.flush(parts.table().find(ownerHash));

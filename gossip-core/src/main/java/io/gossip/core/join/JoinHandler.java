@@ -219,7 +219,7 @@ public final class JoinHandler implements AddressValidator.Listener {
             refuse(source, reply);
             return;
         }
-        welcome(source, reply);
+        welcome(join, source, reply);
         final Generation generation = join.incarnation().generation();
         replica.heard(join.id(), generation.counter(), generation.nonce(), join.ownVersion());
         final Member joiner = parts.table().find(hash);
@@ -230,22 +230,24 @@ public final class JoinHandler implements AddressValidator.Listener {
     }
 
     /** Includes this node's own entry, so that the joiner knows one member even if the member table is rate-limited. */
-    private void welcome(final NodeAddress joiner, final JoinReply reply) {
+    private void welcome(final JoinRequest join, final NodeAddress joiner, final JoinReply reply) {
         parts.outbox().packet().tryJoinReply(reply);
         // If long ids and addresses leave no room, the joiner learns the entry from the member table.
         parts.outbox().current().tryMember(parts.self().toClaim());
-        if (parts.outbox().flow().available(TrafficClass.RELIABLE) <= 0) {
-            addReferrals();
+        if (parts.outbox().flow().available(TrafficClass.RELIABLE) <= 0
+                && parts.outbox().destinations().leadsTo(join.address(), joiner)) {
+            addReferrals(join);
         }
         parts.outbox().sendToStranger(joiner);
     }
 
-    /** Names random members, from which a joiner can get the member table when this node has no budget left to send it. */
-    private void addReferrals() {
+    /** Names a few members, from which a joiner can get the member table when this node has no budget left to send it. */
+    private void addReferrals(final JoinRequest join) {
         final List<Member> members = parts.table().all();
+        final int first = parts.random().nextInt(members.size());
         for (int i = 0; i < Math.min(REFERRALS, members.size()); i++) {
-            final Member member = members.get(parts.random().nextInt(members.size()));
-            if (member.state() == MemberState.ALIVE) {
+            final Member member = members.get((first + i) % members.size());
+            if (member.state() == MemberState.ALIVE && !member.id().equals(join.id())) {
                 parts.outbox().current().tryMember(member.toClaim(true));
             }
         }

@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Admits a member only after it has answered a ping at its advertised address, so that a false address or a replayed update adds no
- * member. The ping has a random sequence number. It is retried for about a second, in the end also over the reliable lane and
+ * member. The ping has a random sequence number. It is retried four times, in the end also over the reliable lane and
  * through other members. Failures are cached with backoff. When the table is full, the oldest entry is evicted. Protocol thread
  * only.
  */
@@ -178,8 +178,7 @@ public final class AddressValidator implements TimedTask {
             validation.nextNs = nowNs + pauseNs - Math.floorMod(nowNs, pauseNs);
             return;
         }
-        final boolean isTargetBusy = validation.pending.join().isEmpty() && isMassJoin.test(nowNs);
-        final long minPauseNs = isTargetBusy ? MASS_JOIN_TIMEOUTS * timeoutNs : 0;
+        final long minPauseNs = isBusyJoiner(validation.pending, nowNs) ? MASS_JOIN_TIMEOUTS * timeoutNs : 0;
         validation.nextNs = nowNs + Math.max(minPauseNs, pauseNs << validation.attempts);
         validation.attempts++;
         final long target = validation.pending.claim().idHash();
@@ -195,6 +194,13 @@ public final class AddressValidator implements TimedTask {
             pingReliably(validation, address);
             pingIndirectly(validation);
         }
+    }
+
+    /** Returns whether the node is a new member that all others are validating too. */
+    private boolean isBusyJoiner(final PendingMember pending, final long nowNs) {
+        return isMassJoin.test(nowNs)
+                && pending.join().isEmpty()
+                && parts.table().find(pending.claim().idHash()) == null;
     }
 
     /** Pings to a joiner use the budget for unknown peers. Gossiped members have the lower priority of repair traffic. */

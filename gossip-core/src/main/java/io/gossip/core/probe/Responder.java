@@ -10,7 +10,6 @@ import io.gossip.core.wire.PacketOrigin;
 import io.gossip.spi.Lane;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 
@@ -26,7 +25,6 @@ public final class Responder implements TimedTask {
     private final ProbeParts parts;
     private final LongFunction<NodeAddress> claimed;
     private final LongPredicate isWaiting;
-    private final Consumer<PacketEncoder> piggyback;
     private final Deque<Relay> relays = new ArrayDeque<>();
     private int nextSequence;
 
@@ -34,17 +32,11 @@ public final class Responder implements TimedTask {
      * @param parts the rest of the node this works with
      * @param claimed where somebody says it is who is no member yet, by hash of its id; null when it is not known
      * @param isWaiting whether this node reaches somebody, by hash of its id, and lets it in a little later
-     * @param piggyback may append to the ack with which a member validates this node's address
      */
-    public Responder(
-            final ProbeParts parts,
-            final LongFunction<NodeAddress> claimed,
-            final LongPredicate isWaiting,
-            final Consumer<PacketEncoder> piggyback) {
+    public Responder(final ProbeParts parts, final LongFunction<NodeAddress> claimed, final LongPredicate isWaiting) {
         this.parts = parts;
         this.claimed = claimed;
         this.isWaiting = isWaiting;
-        this.piggyback = piggyback;
     }
 
     /**
@@ -74,10 +66,7 @@ public final class Responder implements TimedTask {
             }
             parts.ownWord().tryAck(ack, sequence);
             if (isArrival) {
-                // Many members validate this node at once, so no membership update is spent on them.
-                if (isMember && from.lane() == Lane.BEST_EFFORT) {
-                    piggyback.accept(ack);
-                }
+                // Many ask at once, and hold this node as no member yet: they get the answer and nothing else.
                 send(from.lane(), destination, isMember);
                 return;
             }

@@ -25,7 +25,7 @@ class JoinStormSimulation {
     private static final Duration LIMIT = Duration.ofSeconds(6);
 
     @Test
-    void shouldSendAboutThreePacketsPerPairWhenNodesStartInQuickSuccession() {
+    void shouldSendFewerThanFourPacketsPerPairWhenNodesStartInQuickSuccession() {
         assertPacketsPerPair(NODES);
     }
 
@@ -36,7 +36,7 @@ class JoinStormSimulation {
         assertPacketsPerPair(400);
     }
 
-    /** Each pair of nodes needs a ping and an ack to verify an address. All other traffic adds about one packet. */
+    /** Each pair of nodes needs a ping and an ack to verify an address. All other packets together must stay below that. */
     private static void assertPacketsPerPair(final int nodes) {
         final Duration spacing = Duration.ofMillis(10);
         final VirtualCluster cluster = VirtualCluster.builder()
@@ -54,10 +54,10 @@ class JoinStormSimulation {
         final long packets = cluster.totalTraffic(Lane.BEST_EFFORT)
                 .plus(cluster.totalTraffic(Lane.RELIABLE))
                 .packetsSent();
-        assertTrue(packets < 3.2 * nodes * nodes / 2, () -> "packets=" + packets);
+        assertTrue(packets < 3.7 * nodes * nodes / 2, () -> "packets=" + packets);
     }
 
-    /** The sizes lie on both sides of the threshold of a mass join, and the records on both sides of what fits an ack. */
+    /** The sizes lie on both sides of the threshold of a mass join, and the records on both sides of what fits a datagram. */
     @ParameterizedTest
     @ValueSource(ints = {24, 64})
     void shouldReplicateAllFirstRecordsWhenJoinersHaveUnequalRecordsAndLinks(final int nodes) {
