@@ -10,7 +10,6 @@ import io.gossip.bench.workload.SummingVisitor;
 import io.gossip.bench.workload.Workload;
 import io.gossip.store.OwnerReader;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Group;
@@ -194,14 +193,8 @@ public class ContendedReadBenchmark {
             for (final NodeId owner : Workload.owners(2 * stores.owners)) {
                 Workload.keys().forEach(key -> map.put(KeyMap.name(owner, key.name()), 1, value));
             }
-            names = names(new ReadOrder(Workload.owners(stores.owners), 42));
-            writtenNames = names(new ReadOrder(Workload.owners(stores.owners), 7));
-        }
-
-        private static String[] names(final ReadOrder order) {
-            return IntStream.range(0, ReadOrder.LENGTH)
-                    .mapToObj(i -> KeyMap.name(order.id(i), order.key(i).name()))
-                    .toArray(String[]::new);
+            names = KeyMap.names(new ReadOrder(Workload.owners(stores.owners), 42));
+            writtenNames = KeyMap.names(new ReadOrder(Workload.owners(stores.owners), 7));
         }
     }
 
@@ -228,9 +221,11 @@ public class ContendedReadBenchmark {
 
     @Benchmark
     @Group("mapSame")
-    @Baseline(value = "map of records, one write", of = "mergeSame")
+    @Baseline(value = "map of records, eight writes", of = "mergeSame")
     public void writeMap(final Map map, final Place place, final Pace pace) {
-        map.map.put(map.writtenNames[place.next()], 1, map.value);
+        for (int key = 0; key < Workload.KEYS; key++) {
+            map.map.put(map.writtenNames[place.next()], 1, map.value);
+        }
         pace.await();
     }
 }

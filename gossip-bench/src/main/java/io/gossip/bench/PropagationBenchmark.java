@@ -32,8 +32,8 @@ import org.openjdk.jmh.runner.IterationType;
  * Measures the time from {@code updateSelf} on one running node until the value can be read on another, over the loopback
  * interface with default settings. The score is the mean; each fork prints the percentiles of its HdrHistogram.
  *
- * <p>One write is in flight at a time, and a pause precedes each. The figures are therefore the latency of a lightly loaded
- * cluster, including the time to wake both protocol threads. The measuring thread yields while it polls.
+ * <p>One write is in flight at a time, and a pause precedes each. The figures therefore include the time to wake both
+ * protocol threads. The measuring thread yields while it polls.
  *
  * <p>With pauses, JMH's warm-up has too few writes for the optimizing compiler. Writes without a pause therefore precede it.
  */

@@ -59,7 +59,7 @@ public class ReadBenchmark {
         @Param({"128", "1024", "8192"})
         public int owners;
 
-        final String[] names = new String[ReadOrder.LENGTH];
+        String[] names;
         KeyMap map;
 
         @Setup(Level.Trial)
@@ -73,10 +73,7 @@ public class ReadBenchmark {
                     map.put(KeyMap.name(ids[owner], Workload.keyName(key)), 1, value);
                 }
             }
-            final ReadOrder order = new ReadOrder(ids, 42);
-            for (int i = 0; i < ReadOrder.LENGTH; i++) {
-                names[i] = KeyMap.name(order.id(i), order.key(i).name());
-            }
+            names = KeyMap.names(new ReadOrder(ids, 42));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Level;
@@ -42,6 +43,7 @@ public class RecordReadBenchmark {
         public String record;
 
         final Map<String, Long> map = new ConcurrentHashMap<>();
+        final Map<NodeId, Map<String, Long>> byOwner = new ConcurrentHashMap<>();
         NodePair pair;
         NodeId owner;
         List<StoreKey<Long>> keys;
@@ -55,6 +57,7 @@ public class RecordReadBenchmark {
             keys = shape.keys();
             names = keys.stream().map(StoreKey::name).toArray(String[]::new);
             keys.forEach(key -> map.put(key.name(), VALUE));
+            byOwner.put(owner, map);
             pair.writeAndAwait(keys, VALUE);
         }
 
@@ -68,6 +71,7 @@ public class RecordReadBenchmark {
     @State(Scope.Thread)
     public static class Reader {
         List<ValueHandle<Long>> handles;
+        List<AtomicLong> cells;
         private int[] order;
         private int position;
         private long reads;
@@ -78,6 +82,7 @@ public class RecordReadBenchmark {
             handles = nodes.keys.stream()
                     .map(key -> nodes.pair.reader().handle(nodes.owner, key))
                     .toList();
+            cells = nodes.keys.stream().map(key -> new AtomicLong(VALUE)).toList();
             order = Workload.ascending(handles.size());
             Workload.shuffle(order, new SplittableRandom(42));
         }
@@ -160,6 +165,20 @@ public class RecordReadBenchmark {
             of = {"handle", "value"})
     public long map(final Nodes nodes, final Reader reader) {
         return reader.advance(nodes.map.get(nodes.names[reader.key()]));
+    }
+
+    /** Like {@code value}, it looks up the owner and then the key. */
+    @Benchmark
+    @Baseline(value = "a map for each owner", of = "value")
+    public long nestedMap(final Nodes nodes, final Reader reader) {
+        return reader.advance(nodes.byOwner.get(nodes.owner).get(nodes.names[reader.key()]));
+    }
+
+    /** Like a handle, it has resolved the key in advance. */
+    @Benchmark
+    @Baseline(value = "AtomicLong", of = "handle")
+    public long atomicLong(final Reader reader) {
+        return reader.advance(reader.cells.get(reader.key()).get());
     }
 
     @Benchmark

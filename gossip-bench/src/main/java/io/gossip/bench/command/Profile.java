@@ -70,7 +70,7 @@ enum Profile {
 
     /** What there is a goal for at other numbers of owners, and its baselines. */
     private static final String WITH_GOALS =
-            "MergeBenchmark\\.(allNewer|nothingNew|mapAllNewer|slotsAllNewer|checksum)$|ReadBenchmark\\.(read|map)$";
+            "MergeBenchmark\\.(allNewer|nothingNew|mapAllNewer|mapNothingNew|slotsAllNewer|checksum)$|\\.ReadBenchmark\\.(read|map)$";
 
     private final String words;
     private final int forks;

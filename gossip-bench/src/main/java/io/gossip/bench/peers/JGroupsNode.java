@@ -1,6 +1,8 @@
 package io.gossip.bench.peers;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -19,6 +21,7 @@ final class JGroupsNode implements PeerNode {
     private final JChannel channel;
     private final MessageDispatcher dispatcher;
     private final Listener listener;
+    private final Map<String, Address> addresses = new HashMap<>();
 
     JGroupsNode(final String name, final String seed, final Listener listener) throws Exception {
         this.listener = listener;
@@ -41,13 +44,17 @@ final class JGroupsNode implements PeerNode {
 
     @Override
     public void request(final String target, final String text) throws Exception {
-        final Address address = channel.getView().getMembers().stream()
-                .filter(member -> member.toString().equals(target))
-                .findFirst()
-                .orElseThrow();
+        final Address address = addresses.computeIfAbsent(target, this::addressOf);
         final CompletionStage<String> response =
                 dispatcher.sendMessageWithFuture(new ObjectMessage(address, text), RequestOptions.SYNC());
         response.thenAccept(echo -> listener.onEvent(Event.RECEIVED, echo));
+    }
+
+    private Address addressOf(final String name) {
+        return channel.getView().getMembers().stream()
+                .filter(member -> member.toString().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static final class Inbox implements Receiver, RequestHandler {

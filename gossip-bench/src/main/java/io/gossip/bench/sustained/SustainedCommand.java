@@ -81,7 +81,7 @@ public final class SustainedCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "The longest warm-up of each store (default: ${DEFAULT-VALUE}).")
+            description = "The longest wait for the JIT compiler of each store (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds = 30;
 
     @Option(
@@ -177,13 +177,17 @@ public final class SustainedCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs each rate first, because a code path that first runs in a measurement would discard compiled code. */
+    /** Runs each rate before and after the compiler has settled, because a code path that first runs in a measurement would discard compiled code. */
     private void warmUp(final StoreProcess process) {
         rates.forEach(rate -> process.run(rate, WARM_UP_STEP_MS, new Totals()));
         JitWarmUp.run(
                 () -> process.run(WARM_UP_RATE, WARM_UP_STEP_MS, new Totals()),
                 process::compilationMs,
                 Duration.ofSeconds(warmUpSeconds));
+        if (warmUpSeconds > 0) {
+            // Code that was optimized for one rate is compiled again at another.
+            rates.forEach(rate -> process.run(rate, 1_000L * Math.min(seconds, warmUpSeconds), new Totals()));
+        }
     }
 
     private void measure(final StoreKind kind, final int rate) {
