@@ -302,6 +302,18 @@
   </build>
 
   <profiles>
+    <!-- With -Dlong: leaves out the long tests in virtual time, which give the same results on every JVM. -->
+    <profile>
+      <id>skip-long-simulations</id>
+      <activation>
+        <property>
+          <name>skipLongSimulations</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long-simulation</excludedGroups>
+      </properties>
+    </profile>
     <profile>
       <!-- Any bytes for all that reads such: -Pfuzz -Dfuzz="packets 600s"; see CONTRIBUTING.md. -->
       <id>fuzz</id>

@@ -70,6 +70,18 @@
   </dependencies>
 
   <profiles>
+    <!-- With -Dlong: leaves out the long tests in virtual time, which give the same results on every JVM. -->
+    <profile>
+      <id>skip-long-simulations</id>
+      <activation>
+        <property>
+          <name>skipLongSimulations</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long</excludedGroups>
+      </properties>
+    </profile>
     <!-- A newer schema than gossip-core's, for the tests of compatibility in both directions. -->
     <profile>
       <id>sbe-next</id>

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * one or two seeds in ten it takes longer. Compare many seeds when a change of the protocol fails here.
  */
 @Tag("long")
+@Tag("long-simulation")
 class ReleasedRegionsTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Duration LIMIT = Duration.ofMinutes(1);
