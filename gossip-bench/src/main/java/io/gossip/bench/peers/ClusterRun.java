@@ -32,11 +32,12 @@ final class ClusterRun {
      * How long the phases take.
      *
      * @param settle the pause in which the traffic of the previous phase ends
-     * @param warmUp the time under load between the cold and the warm requests; broadcasts may take three times as long
+     * @param warmUp the time under load between the cold and the warm requests
+     * @param compilation the longest wait for the JIT compiler, both before and while broadcasts are sampled
      * @param sampling the longest time for the warm samples of one metric
      * @param idle the time over which idle traffic is counted
      */
-    record Durations(Duration settle, Duration warmUp, Duration sampling, Duration idle) {}
+    record Durations(Duration settle, Duration warmUp, Duration compilation, Duration sampling, Duration idle) {}
 
     record Result(String version, Map<Metric, Samples> samples) {}
 
@@ -79,13 +80,19 @@ final class ClusterRun {
         JitWarmUp.run(
                 () -> cluster.awaitLatencyNs(cluster.broadcast(), PeerNode.TIMEOUT),
                 cluster::compilationMs,
-                durations.warmUp().multipliedBy(3));
+                durations.compilation());
+        // Broadcasts with pauses take other code paths, so the samples are repeated until those are compiled too.
+        JitWarmUp.run(this::sampleWarmBroadcasts, cluster::compilationMs, durations.compilation());
+        return samples;
+    }
+
+    /** Replaces the warm samples. */
+    private void sampleWarmBroadcasts() {
         final long compiledMs = cluster.compilationMs();
         final long beginNs = System.nanoTime();
         sampleLatency(Metric.BROADCAST_WARM, cluster::broadcast, MAX_WARM_SAMPLES);
         final double elapsedMs = (System.nanoTime() - beginNs) / 1e6;
         add(Metric.BROADCAST_COMPILATION, List.of(100 * (cluster.compilationMs() - compiledMs) / elapsedMs));
-        return samples;
     }
 
     private void measureRequests() throws InterruptedException {

@@ -36,9 +36,9 @@ public final class PeersCommand implements Callable<Integer> {
     private static final int MAX_NODES = 1_000;
 
     /** memberlist and scalecube exchange their whole state every 30 s, and the idle time must include that. */
-    private static final ClusterRun.Durations FULL = durations(2, 10, 8, 30);
+    private static final ClusterRun.Durations FULL = durations(2, 10, 60, 8, 30);
 
-    private static final ClusterRun.Durations QUICK = durations(1, 1, 1, 2);
+    private static final ClusterRun.Durations QUICK = durations(1, 1, 1, 1, 2);
 
     @Spec
     private CommandSpec spec;
@@ -97,10 +97,11 @@ public final class PeersCommand implements Callable<Integer> {
     public PeersCommand() {}
 
     private static ClusterRun.Durations durations(
-            final int settle, final int warmUp, final int sampling, final int idle) {
+            final int settle, final int warmUp, final int compilation, final int sampling, final int idle) {
         return new ClusterRun.Durations(
                 Duration.ofSeconds(settle),
                 Duration.ofSeconds(warmUp),
+                Duration.ofSeconds(compilation),
                 Duration.ofSeconds(sampling),
                 Duration.ofSeconds(idle));
     }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -81,7 +82,7 @@ public final class SustainedCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "The longest wait for the JIT compiler of each store (default: ${DEFAULT-VALUE}).")
+            description = "The longest warm-up of a store at each rate (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds = 30;
 
     @Option(
@@ -177,17 +178,20 @@ public final class SustainedCommand implements Callable<Integer> {
         }
     }
 
-    /** Runs each rate before and after the compiler has settled, because a code path that first runs in a measurement would discard compiled code. */
+    /** Waits for the compiler at each rate too, because code that was optimized for one load is compiled again under another. */
     private void warmUp(final StoreProcess process) {
         rates.forEach(rate -> process.run(rate, WARM_UP_STEP_MS, new Totals()));
+        warmUp(process, WARM_UP_RATE);
+        if (warmUpSeconds > 0) {
+            rates.stream().sorted(Comparator.reverseOrder()).forEach(rate -> warmUp(process, rate));
+        }
+    }
+
+    private void warmUp(final StoreProcess process, final int rate) {
         JitWarmUp.run(
-                () -> process.run(WARM_UP_RATE, WARM_UP_STEP_MS, new Totals()),
+                () -> process.run(rate, WARM_UP_STEP_MS, new Totals()),
                 process::compilationMs,
                 Duration.ofSeconds(warmUpSeconds));
-        if (warmUpSeconds > 0) {
-            // Code that was optimized for one rate is compiled again at another.
-            rates.forEach(rate -> process.run(rate, 1_000L * Math.min(seconds, warmUpSeconds), new Totals()));
-        }
     }
 
     private void measure(final StoreKind kind, final int rate) {
