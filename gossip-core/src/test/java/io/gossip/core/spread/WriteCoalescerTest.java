@@ -49,6 +49,9 @@ class WriteCoalescerTest {
         coalescer.open();
         final long resumedNs = 1_000 * MILLISECOND_NS;
         send(resumedNs);
+        coalescer.open();
+        assertEquals(resumedNs - MILLISECOND_NS + SPACING_NS, coalescer.deadlineNs());
+        coalescer.close();
         send(resumedNs);
 
         assertTrue(coalescer.isEarly(resumedNs + SPACING_NS - 1));
