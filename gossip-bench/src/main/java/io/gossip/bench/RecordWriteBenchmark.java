@@ -43,6 +43,10 @@ public class RecordWriteBenchmark {
         @Param({"8", "1000", "10000", "1MB"})
         public String record;
 
+        /** If false, all variants write to the node that is not started. */
+        @Param("true")
+        public boolean running;
+
         final Map<String, Long> map = new ConcurrentHashMap<>();
         NodePair pair;
         Gossiper gossiper;
@@ -54,9 +58,9 @@ public class RecordWriteBenchmark {
         @Setup(Level.Trial)
         public void setUp() {
             final RecordShape shape = RecordShape.parse(record);
-            pair = new NodePair("udp", shape);
-            gossiper = pair.owner();
             notStarted = shape.newOwner("udp");
+            pair = running ? new NodePair("udp", shape) : null;
+            gossiper = running ? pair.owner() : notStarted;
             keys = shape.keys();
             keys.forEach(key -> map.put(key.name(), 1L));
             final List<String> names = keys.stream().map(StoreKey::name).toList();
@@ -75,8 +79,10 @@ public class RecordWriteBenchmark {
                 final long value = written.value(written.nodeId(), keys.get(0)).orElseThrow();
                 BenchmarkChecks.equal(FIRST_VALUE, Math.min(FIRST_VALUE, value), "value after the overwrites");
             }
-            pair.awaitReplicated(keys.get(0));
-            pair.close();
+            if (running) {
+                pair.awaitReplicated(keys.get(0));
+                pair.close();
+            }
             notStarted.close();
         }
     }
@@ -93,9 +99,11 @@ public class RecordWriteBenchmark {
             index = node.keys.size() * thread.getThreadIndex() / thread.getThreadCount();
         }
 
+        /** The first thread begins with the key that {@link Node#tearDown} checks, because it may make only one call. */
         StoreKey<Long> nextKey(final Node node) {
+            final StoreKey<Long> key = node.keys.get(index);
             index = index + 1 == node.keys.size() ? 0 : index + 1;
-            return node.keys.get(index);
+            return key;
         }
     }
 

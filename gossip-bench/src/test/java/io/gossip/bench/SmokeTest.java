@@ -27,12 +27,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
+import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
@@ -42,22 +44,30 @@ class SmokeTest {
     private static Collection<RunResult> results;
 
     @BeforeAll
-    static void runAll() throws RunnerException {
+    static void runAll() {
         System.setProperty("jmh.ignoreLock", "true");
-        results = new Runner(new OptionsBuilder()
-                        .include(".*")
-                        .forks(0)
-                        .warmupIterations(0)
-                        .measurementIterations(1)
-                        .measurementTime(TimeValue.milliseconds(5))
-                        .param("owners", "128")
-                        .param("nodes", "16")
-                        .param("record", "8")
-                        .addProfiler(GCProfiler.class)
-                        .shouldFailOnError(true)
-                        .verbosity(VerboseMode.SILENT)
-                        .build())
-                .run();
+        results = run(
+                new OptionsBuilder().measurementTime(TimeValue.milliseconds(5)).addProfiler(GCProfiler.class));
+    }
+
+    private static Collection<RunResult> run(final ChainedOptionsBuilder options) {
+        try {
+            return new Runner(options.include(".*")
+                            .forks(0)
+                            .warmupIterations(0)
+                            .measurementIterations(1)
+                            .param("owners", "128")
+                            .param("nodes", "16")
+                            .param("record", "8")
+                            .shouldFailOnError(true)
+                            .verbosity(VerboseMode.SILENT)
+                            .build())
+                    .run();
+        } catch (final RunnerException e) {
+            // JMH attaches the benchmark's exceptions as suppressed ones, which Maven's summary omits.
+            final Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new AssertionError("a benchmark failed, errors=" + Arrays.toString(cause.getSuppressed()), e);
+        }
     }
 
     /** The benchmark classes of this package, from the class files. */
@@ -118,6 +128,14 @@ class SmokeTest {
             assertNotNull(row.bytesPerOperation(), row::toString);
             assertTrue((row.baseline() == null) != row.ratios().isEmpty(), row::toString);
         }
+    }
+
+    /** On a busy machine, a short iteration may end after the first call. */
+    @Test
+    void shouldPassTheChecksOfEveryBenchmarkWhenItIsCalledOnlyOnce() {
+        assertEquals(
+                results.size(),
+                run(new OptionsBuilder().mode(Mode.SingleShotTime)).size());
     }
 
     @Test
