@@ -10,7 +10,7 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** A transport of this project, driven as a node drives it: poll, then wait until something can be polled. */
 final class GossipEnd implements PingEnd {
-    private static final int POLL_LIMIT = 64;
+    static final int POLL_LIMIT = 64;
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Transport transport;
