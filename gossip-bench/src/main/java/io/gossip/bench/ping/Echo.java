@@ -29,7 +29,7 @@ final class Echo implements PingEnd.Handler {
                 flooded = 0;
             }
             case Packets.FLOOD -> count();
-            case Packets.HOW_MANY -> tell();
+            case Packets.HOW_MANY -> tell(buffer.getLong(offset + Packets.NUMBER_OFFSET));
             default -> throw new IllegalStateException("unknown kind of packet, length=" + length);
         }
     }
@@ -42,10 +42,11 @@ final class Echo implements PingEnd.Handler {
         flooded++;
     }
 
-    private void tell() {
+    private void tell(final long number) {
         final long rate = flooded < 2 ? 0 : (flooded - 1) * SECOND_NS / Math.max(1, lastNs - firstNs);
         answer.putInt(Packets.KIND_OFFSET, Packets.HOW_MANY);
-        answer.putLong(Packets.NUMBER_OFFSET, rate);
+        answer.putLong(Packets.NUMBER_OFFSET, number);
+        answer.putLong(Packets.RATE_OFFSET, rate);
         end.trySend(answer, 0, Packets.LENGTH);
     }
 }

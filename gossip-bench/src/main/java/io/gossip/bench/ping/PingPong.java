@@ -89,11 +89,10 @@ final class PingPong implements PingEnd.Handler {
 
     @Override
     public void onPacket(final DirectBuffer buffer, final int offset, final int length) {
-        final long number = buffer.getLong(offset + Packets.NUMBER_OFFSET);
         if (buffer.getInt(offset + Packets.KIND_OFFSET) == expectedKind
-                && (expectedKind == Packets.HOW_MANY || number == expectedNumber)) {
+                && buffer.getLong(offset + Packets.NUMBER_OFFSET) == expectedNumber) {
             isAnswered = true;
-            told = number;
+            told = buffer.getLong(offset + Packets.RATE_OFFSET);
         }
     }
 
