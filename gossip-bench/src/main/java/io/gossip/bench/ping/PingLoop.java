@@ -4,12 +4,19 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.gossip.spi.NioBuffer;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.NanoClock;
 
 /** Two ends in one process, which one thread drives without waiting: what a packet costs that is sent and received. */
 public final class PingLoop implements AutoCloseable {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
+    /** Far more than an exchange normally needs, so that it does not read the clock. */
+    private static final int RETRIES_PER_CLOCK_READ = 1 << 10;
+
+    private final NanoClock clock;
     private final MediaDriver driverOrNull;
     private final PingEnd from;
     private final PingEnd to;
@@ -17,6 +24,7 @@ public final class PingLoop implements AutoCloseable {
     private final PingEnd.Handler handler = (buffer, offset, length) -> this.received++;
     private long sent;
     private long received;
+    private long deadlineNs;
 
     /** Over what. */
     public enum Over {
@@ -32,6 +40,7 @@ public final class PingLoop implements AutoCloseable {
 
     /** @param over opened twice */
     public PingLoop(final Over over) {
+        clock = System::nanoTime;
         driverOrNull = over == Over.MEMORY ? AeronEnd.launch(ThreadingMode.SHARED, new BackoffIdleStrategy()) : null;
         final Path directory = Path.of(driverOrNull == null ? "" : driverOrNull.aeronDirectoryName());
         final PingVariant variant =
@@ -47,22 +56,47 @@ public final class PingLoop implements AutoCloseable {
         to.connect(from.port());
     }
 
+    /** Uses two ends that are already connected. */
+    PingLoop(final PingEnd from, final PingEnd to, final NanoClock clock) {
+        this.clock = clock;
+        this.from = from;
+        this.to = to;
+        driverOrNull = null;
+    }
+
     /**
      * Sends one packet and receives it.
      *
      * @return packets received so far
+     * @throws IllegalStateException if the packet has not arrived after a minute
      */
     public long exchange() {
+        long retries = 0;
         while (!from.trySend(packet, 0, Packets.LENGTH)) {
             from.poll(handler);
+            checkDeadline(++retries);
         }
         sent++;
         while (received < sent) {
             if (to.poll(handler) == 0) {
                 from.poll(handler);
+                checkDeadline(++retries);
             }
         }
         return received;
+    }
+
+    private void checkDeadline(final long retries) {
+        if (retries % RETRIES_PER_CLOCK_READ != 0) {
+            return;
+        }
+        final long nowNs = clock.nanoTime();
+        if (retries == RETRIES_PER_CLOCK_READ) {
+            deadlineNs = nowNs + TIMEOUT_NS;
+        } else if (nowNs - deadlineNs > 0) {
+            throw new IllegalStateException("a packet did not arrive in time, timeoutSeconds="
+                    + TimeUnit.NANOSECONDS.toSeconds(TIMEOUT_NS) + " sent=" + sent + " received=" + received);
+        }
     }
 
     @Override
