@@ -54,6 +54,7 @@ public class ReplicationBenchmark {
 
         @Setup(Level.Trial)
         public void setUp() {
+            BenchmarkChecks.requireWholePasses(owners, 1, OWNERS);
             final NodeId[] ids = Workload.owners(owners);
             delta = new DeltaPackets(ids, ids.length, new SplittableRandom(42));
             sources = new ReplicaPeer[OWNERS / owners];
@@ -106,6 +107,7 @@ public class ReplicationBenchmark {
 
         @Setup(Level.Trial)
         public void setUp() {
+            BenchmarkChecks.requireWholePasses(owners, 1, OWNERS);
             final DeltaPackets packets = new DeltaPackets(Workload.owners(owners), OWNERS, new SplittableRandom(42));
             for (int round = 0; round < OWNERS / owners; round++) {
                 packets.addNewer();

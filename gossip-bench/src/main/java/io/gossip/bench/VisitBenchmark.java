@@ -49,6 +49,7 @@ public class VisitBenchmark {
 
         @Setup(Level.Trial)
         public void setUp() {
+            BenchmarkChecks.requireWholePasses(owners, 1, VALUES);
             ids = Workload.owners(owners);
             key = Workload.keys().get(KEY);
             reader = new FilledStore(ids).store().reader();
