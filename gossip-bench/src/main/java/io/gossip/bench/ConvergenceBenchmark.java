@@ -1,11 +1,14 @@
 package io.gossip.bench;
 
+import io.gossip.GossipStore;
 import io.gossip.StoreKey;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.workload.Workload;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
@@ -18,6 +21,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * A simulated cluster of real nodes: each writes its eight keys in one publish, all in the same moment; measured is the
@@ -28,6 +32,9 @@ import org.openjdk.jmh.annotations.State;
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class ConvergenceBenchmark {
     private static final Duration LIMIT = Duration.ofMinutes(5);
+    /** The resolution of the virtual time. A convergence takes a few dozen checks, each of at most one root hash per node. */
+    private static final Duration CHECK_INTERVAL = Duration.ofNanos(100_000);
+
     private static final int KIB = 1 << 10;
 
     /** Of the last convergence. */
@@ -60,6 +67,7 @@ public class ConvergenceBenchmark {
             cluster = VirtualCluster.builder()
                     .nodes(nodes)
                     .seed(42)
+                    .checkInterval(CHECK_INTERVAL)
                     .keepsEvents(false)
                     .start();
             cluster.await("all join", cluster.views()::allSeeTheLive, LIMIT);
@@ -73,6 +81,20 @@ public class ConvergenceBenchmark {
         public void settle() {
             cluster.await("all hold the same", cluster.views()::allHoldTheSame, LIMIT);
             cluster.runTicks(20);
+        }
+
+        /** The stores are equal, so the first one stands for all. */
+        @TearDown(Level.Iteration)
+        public void check() {
+            BenchmarkChecks.equal(1, cluster.views().allHoldTheSame() ? 1 : 0, "converged");
+            final GossipStore store = cluster.nodes().iterator().next().store();
+            int current = 0;
+            for (final VirtualNode owner : cluster.nodes()) {
+                for (final StoreKey<byte[]> key : keys) {
+                    current += Arrays.equals(value, store.value(owner.id(), key).orElse(null)) ? 1 : 0;
+                }
+            }
+            BenchmarkChecks.equal((long) nodes * keys.size(), current, "currentValues");
         }
 
         void write() {
@@ -98,8 +120,8 @@ public class ConvergenceBenchmark {
     public void converge(final Cluster cluster, final Virtual virtual) {
         final long bytes = cluster.bytesSent();
         cluster.write();
-        virtual.virtualMs += cluster.converge().toNanos() / 1e6;
-        virtual.kibPerNode += (cluster.bytesSent() - bytes) / (double) KIB / cluster.nodes;
+        virtual.virtualMs = cluster.converge().toNanos() / 1e6;
+        virtual.kibPerNode = (cluster.bytesSent() - bytes) / (double) KIB / cluster.nodes;
     }
 
     @Benchmark

@@ -24,7 +24,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param unit as JMH prints it
  * @param bytesPerOperation allocated on the heap in the iteration with the least, of a group that of all its threads together;
  *     null when not measured. What the code allocates comes back in every iteration, what the compilers cause does not
- * @param counters what the benchmark itself counted, by name
+ * @param counters what the benchmark itself counted, by name; event counters are the mean per iteration
  */
 record Measurement(
         String type,
@@ -38,6 +38,8 @@ record Measurement(
         Map<String, Double> counters) {
     private static final String ALLOCATED = "gc.alloc.rate.norm";
     private static final String OF_PROFILER = "gc.";
+    /** The unit of JMH's event counters, whose score is the sum over all iterations of all forks. */
+    private static final String EVENTS_UNIT = "#";
 
     /** @return one for each result, and one for each method of a group */
     static List<Measurement> of(final Collection<RunResult> results) {
@@ -99,11 +101,18 @@ record Measurement(
             result.getSecondaryResults().forEach((name, value) -> {
                 // Profilers that print text, such as "stack", have no score.
                 if (!name.startsWith(OF_PROFILER) && Double.isFinite(value.getScore())) {
-                    counters.put(name, value.getScore());
+                    final boolean isSum = value.getScoreUnit().equals(EVENTS_UNIT);
+                    counters.put(name, isSum ? value.getScore() / iterations(result) : value.getScore());
                 }
             });
         }
         return counters;
+    }
+
+    private static int iterations(final RunResult result) {
+        return result.getBenchmarkResults().stream()
+                .mapToInt(fork -> fork.getIterationResults().size())
+                .sum();
     }
 
     private static Double finite(final double value) {
