@@ -1,15 +1,17 @@
 package io.gossip.bench;
 
+import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.bench.baseline.FlatSlots;
-import io.gossip.bench.baseline.PlainCopy;
+import io.gossip.bench.baseline.RepeatedPackets;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.report.GarbageFree;
 import io.gossip.bench.workload.DeltaCutter;
-import io.gossip.bench.workload.DeltaPackets;
 import io.gossip.bench.workload.FilledStore;
+import io.gossip.bench.workload.PacketQueue;
 import io.gossip.bench.workload.ReadOrder;
 import io.gossip.bench.workload.Workload;
+import io.gossip.store.Replica;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -41,13 +43,15 @@ public class DeltaBenchmark {
         public int owners;
 
         DeltaCutter cutter;
+        private Replica replica;
         private long[] hashes;
 
         @Setup(Level.Trial)
         public void setUp() {
             final NodeId[] ids = Workload.owners(owners);
             final FilledStore filled = new FilledStore(ids);
-            cutter = new DeltaCutter(filled.store().replica());
+            replica = filled.store().replica();
+            cutter = new DeltaCutter(replica);
             final int[] order = Workload.ascending(owners);
             Workload.shuffle(order, new SplittableRandom(42));
             hashes = new long[CHUNKS];
@@ -66,21 +70,29 @@ public class DeltaBenchmark {
         }
     }
 
-    /** Bytes of such packets. */
+    /** The packets of one pass over the owners, repeated until they are as long as those of {@link #cutEightKeys}. */
     @State(Scope.Thread)
     public static class Bytes {
         @Param({"128", "1024", "8192"})
         public int owners;
 
-        PlainCopy bytes;
+        RepeatedPackets bytes;
 
         @Setup(Level.Trial)
         public void setUp() {
-            final DeltaPackets packets = new DeltaPackets(Workload.owners(owners), CHUNKS, new SplittableRandom(42));
-            for (int round = 0; round < CHUNKS / owners; round++) {
-                packets.addNewer();
+            final Filled filled = new Filled();
+            filled.owners = owners;
+            filled.setUp();
+            final int chunks = Math.min(owners, CHUNKS);
+            final PacketQueue packets =
+                    new PacketQueue(new NodeAddress("127.0.0.1", 7_946), chunks * PacketQueue.PACKET_LENGTH, chunks);
+            final DeltaCutter recorder = new DeltaCutter(filled.replica, packets);
+            recorder.begin();
+            for (int i = 0; i < chunks; i++) {
+                recorder.cut(filled.hashes[i], 0);
             }
-            bytes = new PlainCopy(packets.queue());
+            recorder.end();
+            bytes = new RepeatedPackets(packets, filled.cut(0));
         }
     }
 
@@ -116,7 +128,7 @@ public class DeltaBenchmark {
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
     @Baseline(value = "copy of the packets", of = "cutEightKeys")
-    public byte copy(final Bytes state) {
+    public long copy(final Bytes state) {
         return state.bytes.copy();
     }
 

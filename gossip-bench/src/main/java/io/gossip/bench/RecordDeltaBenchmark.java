@@ -150,7 +150,10 @@ public class RecordDeltaBenchmark {
     /** Has merged some deltas, so that the record is not freshly compacted. */
     public static class Sender extends Replicated {
         DeltaCutter cutter;
+        /** One packet for each delta, as they are merged. */
         PlainCopy bytes;
+        /** Many deltas in each packet, as they are encoded. */
+        PlainCopy cutBytes;
 
         @Setup(Level.Trial)
         public void setUp() {
@@ -159,6 +162,17 @@ public class RecordDeltaBenchmark {
             reader.read(packets);
             cutter = new DeltaCutter(replica);
             bytes = new PlainCopy(packets);
+            final PacketQueue cutPackets = new PacketQueue(SENDER, packets.capacity(), DELTAS);
+            cutWith(new DeltaCutter(replica, cutPackets));
+            cutBytes = new PlainCopy(cutPackets);
+        }
+
+        final long cutWith(final DeltaCutter deltas) {
+            deltas.begin();
+            for (int i = 0; i < DELTAS; i++) {
+                deltas.cut(OWNER_HASH, version - 1);
+            }
+            return deltas.end();
         }
     }
 
@@ -170,16 +184,18 @@ public class RecordDeltaBenchmark {
     /** Encodes the last write for a peer that has all the others. */
     @Benchmark
     public long cut(final Sender sender) {
-        sender.cutter.begin();
-        for (int i = 0; i < DELTAS; i++) {
-            sender.cutter.cut(OWNER_HASH, sender.version - 1);
-        }
-        return sender.cutter.end();
+        return sender.cutWith(sender.cutter);
     }
 
     @Benchmark
-    @Baseline("checksum of the packets")
+    @Baseline(value = "checksum of the packets", of = "merge")
     public long checksum(final Sender sender) {
         return sender.bytes.checksum();
+    }
+
+    @Benchmark
+    @Baseline(value = "checksum of the packets", of = "cut")
+    public long checksumCut(final Sender sender) {
+        return sender.cutBytes.checksum();
     }
 }

@@ -1,6 +1,8 @@
 package io.gossip.bench.workload;
 
 import io.gossip.core.wire.PacketEncoder;
+import io.gossip.spi.Lane;
+import io.gossip.spi.Transport;
 import io.gossip.store.CutOutcome;
 import io.gossip.store.ForwardingChunkSink;
 import io.gossip.store.OwnerDigest;
@@ -12,6 +14,7 @@ import io.gossip.store.Replica;
  */
 public final class DeltaCutter {
     private final Replica replica;
+    private final PacketQueue packetsOrNull;
     private final PacketEncoder encoder = new PacketEncoder(Workload.HASH.clusterHash(), 1, PacketQueue.PACKET_LENGTH);
     private final LastVersion sink = new LastVersion();
     private final OwnerDigest asker = new OwnerDigest();
@@ -19,7 +22,13 @@ public final class DeltaCutter {
 
     /** @param replica what is cut from */
     public DeltaCutter(final Replica replica) {
+        this(replica, null);
+    }
+
+    /** Creates a cutter that also adds its packets to a queue, so that a baseline can process the same bytes. */
+    public DeltaCutter(final Replica replica, final PacketQueue packetsOrNull) {
         this.replica = replica;
+        this.packetsOrNull = packetsOrNull;
         sink.to(encoder);
     }
 
@@ -49,7 +58,17 @@ public final class DeltaCutter {
     }
 
     private void seal() {
-        sealedLength += encoder.end();
+        final int length = encoder.end();
+        sealedLength += length;
+        if (packetsOrNull != null) {
+            record(packetsOrNull, length);
+        }
+    }
+
+    private void record(final PacketQueue packets, final int length) {
+        if (packets.send(Lane.BEST_EFFORT, packets.localAddress(), encoder.buffer(), 0, length) != Transport.SENT) {
+            throw new IllegalStateException("no room for a packet, packets=" + packets.count());
+        }
     }
 
     /** Seals the last packet. @return bytes of all packets since the begin */

@@ -1,0 +1,41 @@
+package io.gossip.bench;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.bench.baseline.PlainCopy;
+import io.gossip.bench.workload.DeltaCutter;
+import io.gossip.bench.workload.PacketQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DeltaBaselinesTest {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 128, 5_000, 10_000})
+    void shouldCopyAsManyBytesAsTheEncoderWrites(final int owners) {
+        final DeltaBenchmark.Filled filled = new DeltaBenchmark.Filled();
+        filled.owners = owners;
+        filled.setUp();
+        final DeltaBenchmark.Bytes bytes = new DeltaBenchmark.Bytes();
+        bytes.owners = owners;
+        bytes.setUp();
+        final DeltaBenchmark benchmark = new DeltaBenchmark();
+        final long excess = benchmark.copy(bytes) - benchmark.cutEightKeys(filled);
+        assertTrue(excess >= 0 && excess < PacketQueue.PACKET_LENGTH, () -> "excess=" + excess);
+    }
+
+    @Test
+    void shouldChecksumThePacketsThatTheEncoderWrites() {
+        final RecordDeltaBenchmark.Sender sender = new RecordDeltaBenchmark.Sender();
+        sender.record = "8";
+        sender.setUp();
+        final PacketQueue packets =
+                new PacketQueue(sender.packets.localAddress(), sender.packets.capacity(), RecordDeltaBenchmark.DELTAS);
+        sender.cutWith(new DeltaCutter(sender.replica, packets));
+        final RecordDeltaBenchmark benchmark = new RecordDeltaBenchmark();
+        assertEquals(benchmark.cut(sender), packets.totalLength());
+        assertTrue(packets.count() < RecordDeltaBenchmark.DELTAS / 2);
+        assertEquals(new PlainCopy(packets).checksum(), benchmark.checksumCut(sender));
+    }
+}
