@@ -7,6 +7,7 @@ import io.gossip.bench.report.GarbageFree;
 import io.gossip.bench.workload.DeltaPackets;
 import io.gossip.bench.workload.ReplicaPeer;
 import io.gossip.bench.workload.Workload;
+import io.gossip.store.OwnerDigest;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.AuxCounters;
@@ -20,6 +21,7 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Two nodes' stores by the protocol's own anti-entropy until they are equal, per entry that was missing: digests are made,
@@ -48,6 +50,9 @@ public class ReplicationBenchmark {
         @Param({"128", "1024", "8192"})
         public int owners;
 
+        private final OwnerDigest visible = new OwnerDigest();
+        private long[] hashes;
+        private long version;
         private DeltaPackets delta;
         private ReplicaPeer[] sources;
         private ReplicaPeer[] targets;
@@ -56,6 +61,7 @@ public class ReplicationBenchmark {
         public void setUp() {
             BenchmarkChecks.requireWholePasses(owners, 1, OWNERS);
             final NodeId[] ids = Workload.owners(owners);
+            hashes = Workload.hashes(ids);
             delta = new DeltaPackets(ids, ids.length, new SplittableRandom(42));
             sources = new ReplicaPeer[OWNERS / owners];
             targets = new ReplicaPeer[OWNERS / owners];
@@ -69,10 +75,22 @@ public class ReplicationBenchmark {
 
         @Setup(Level.Invocation)
         public void next() {
+            version += Workload.KEYS;
             delta.clear();
             delta.addNewer();
             for (final ReplicaPeer source : sources) {
                 source.receive(delta.queue());
+            }
+        }
+
+        /** Equal root hashes alone would also hold if the writes had been lost. */
+        @TearDown(Level.Invocation)
+        public void check() {
+            for (final ReplicaPeer target : targets) {
+                for (final long hash : hashes) {
+                    final boolean isVisible = target.store().replica().visible(hash, visible);
+                    BenchmarkChecks.equal(version, isVisible ? visible.frontier() : 0, "version");
+                }
             }
         }
 
