@@ -49,6 +49,7 @@ public final class FlowControl {
     // A narrow link between regions must not slow down traffic within this one.
     private final CongestionWindow localWindow = new CongestionWindow();
     private final CongestionWindow remoteWindow = new CongestionWindow();
+    private final RecentRemotePeers remotePeers = new RecentRemotePeers();
     private final Backoff remoteBackoff;
     private long nextRemoteWriteNs = Long.MIN_VALUE;
     private long nextRemoteOtherNs = Long.MIN_VALUE;
@@ -193,6 +194,13 @@ public final class FlowControl {
     private void onPathSample(final LinkTracker link, final long roundTripNs, final long nowNs) {
         roundTrips.onPathSample(link, roundTripNs, nowNs);
         if (link.isFar()) {
+            onRemoteSample(link, nowNs);
+        }
+    }
+
+    private void onRemoteSample(final LinkTracker link, final long nowNs) {
+        remotePeers.add(link);
+        if (!isDelayOfOnePath(link, nowNs)) {
             remoteBackoff.onSample(link.isLate(), nowNs);
         }
     }
@@ -239,7 +247,7 @@ public final class FlowControl {
             peers.onLate(link, nowNs - LinkTracker.LATE_NS, nowNs);
         }
         if (link.isFar() && reflectsPath(link, nowNs) && !isLossOfOnePath(link, nowNs)) {
-            remoteBackoff.onSample(true, nowNs);
+            onRemoteSample(link, nowNs);
         }
         controller.onTimeout();
     }
@@ -255,6 +263,16 @@ public final class FlowControl {
     /** A full link delays the packets that it does not drop, and those to other remote peers too. */
     private boolean isLossOfOnePath(final LinkTracker link, final long nowNs) {
         return !roundTrips.isCongested(link, nowNs) && peers.isOvertaken(link, nowNs - RECENT_NS);
+    }
+
+    /**
+     * A full link delays the packets to a whole region. If few peers are late, and another has answered on time since this one became
+     * late, the delay lies on this peer's own path. It must not be counted: the successor on the ring gets half of all probes.
+     */
+    private boolean isDelayOfOnePath(final LinkTracker link, final long nowNs) {
+        return link.isLate()
+                && peers.isOvertaken(link, Math.max(link.lateSinceNs(), nowNs - RECENT_NS))
+                && remotePeers.areFewLate(nowNs);
     }
 
     /** On busy machines, a peer that is heard only during bursts would be mistaken for a remote one behind a full link. */

@@ -9,7 +9,11 @@ import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.membership.LinkTracker;
 import io.gossip.core.membership.Member;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Time is below 0: monotonic clocks begin anywhere. */
 class RemoteCongestionTest {
@@ -222,6 +226,61 @@ class RemoteCongestionTest {
             }
             assertFalse(flow.isPacingRemotePeers());
         }
+    }
+
+    /** The successor on the ring gets every other probe, so its late acks are as many as all the timely ones. */
+    @Test
+    void shouldNotPaceAllRemotePeersWhenOnlyOneStaysLate() {
+        beginFar();
+        for (int second = 0; second < 60; second++) {
+            beLate(second == 0 ? 1 : 3);
+            flow.onBroadcastTimeout(far, nowNs);
+            answer(alsoFar, 80);
+            assertFalse(flow.isPacingRemotePeers(), "second " + second);
+        }
+    }
+
+    @Test
+    void shouldPaceRemotePeersWhenTheOthersBecomeLateToo() {
+        shouldNotPaceAllRemotePeersWhenOnlyOneStaysLate();
+        for (int second = 0; second < 4; second++) {
+            beLate(2);
+            answer(alsoFar, 880);
+        }
+        assertTrue(flow.isPacingRemotePeers());
+    }
+
+    @Test
+    void shouldEndThePacingWhenOnlyOnePeerStaysLate() {
+        beginFar();
+        beLate(12);
+        assertTrue(flow.isPacingRemotePeers());
+        for (int second = 0; second < 10; second++) {
+            answer(alsoFar, 80);
+            beLate(2);
+        }
+        assertFalse(flow.isPacingRemotePeers());
+    }
+
+    /** Half of the remote peers are a region behind a narrow link. The sample of peers holds 32. */
+    @ParameterizedTest
+    @CsvSource({"20, 4, false", "20, 10, true", "200, 20, false", "200, 100, true"})
+    void shouldPaceRemotePeersOnlyWhenManyOfThemAreLate(final int peers, final int late, final boolean isPaced) {
+        final List<LinkTracker> links =
+                Stream.generate(LinkTracker::new).limit(peers).toList();
+        for (int round = 0; round < 3; round++) {
+            links.forEach(link -> answer(link, 80));
+            nowNs += 1_000 * Cluster.MS;
+        }
+        for (int i = 0; i < 10 * peers; i++) {
+            final boolean isLate = i % (peers / late) == 0;
+            // Retransmissions make a late peer contribute many samples.
+            for (int sample = 0; sample < (isLate ? 20 : 1); sample++) {
+                answer(links.get(i % peers), isLate ? 880 : 80);
+            }
+            nowNs += 100 * Cluster.MS;
+        }
+        assertEquals(isPaced, flow.isPacingRemotePeers());
     }
 
     /** A cable has broken, and packets go round the other half of the world. */
