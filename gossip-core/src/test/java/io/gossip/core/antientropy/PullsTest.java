@@ -198,4 +198,24 @@ class PullsTest {
         withheld.flush(poor.member(2));
         assertEquals(1, poor.transport.take().size());
     }
+
+    @Test
+    void shouldRetryOnceASecondWhenOtherTrafficSpendsTheWholeBudget() {
+        final long tickNs = 200 * Cluster.MS;
+        final Parts poor = new Parts(0, 42, new SendLimits(10_000, tickNs)).withMembers(3);
+        final Pulls withheld = new Pulls(poor.store.replica(), poor.outbox, tickNs, 1_000);
+        withheld.onNews(Cluster.hash(2), 0);
+        int sent = 0;
+        for (long nowNs = 0; nowNs < 5_000 * Cluster.MS; nowNs += tickNs) {
+            poor.outbox.at(nowNs);
+            while (poor.outbox.flow().allows(TrafficClass.GOSSIP)) {
+                poor.outbox.packet().tryMember(Cluster.alive(1));
+                poor.outbox.send(Lane.BEST_EFFORT, Cluster.address(1));
+            }
+            poor.transport.take();
+            withheld.retry(poor.member(1), nowNs);
+            sent += poor.transport.take().size();
+        }
+        assertEquals(5, sent);
+    }
 }
