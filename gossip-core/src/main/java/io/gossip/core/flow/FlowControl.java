@@ -122,6 +122,14 @@ public final class FlowControl {
         return false;
     }
 
+    /**
+     * {@return whether a short request that other traffic would starve may be sent now} It may overdraw the datagram bucket by the
+     * bytes of one tick. Other traffic then waits until the debt is paid, so the rate still holds.
+     */
+    public boolean allowsOverdraft() {
+        return datagrams.tokens() > -bytesPerTick();
+    }
+
     /** {@return how many packets of the length the class may send now} */
     public int affordable(final TrafficClass traffic, final int length) {
         final long available = available(traffic);

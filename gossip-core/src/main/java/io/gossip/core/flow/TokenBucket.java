@@ -2,7 +2,7 @@ package io.gossip.core.flow;
 
 /**
  * A token bucket with one token per byte. A sender may overdraw the bucket while any token is left, so the bytes sent in an
- * interval never exceed the rate times the interval, plus the capacity, plus one send. Not thread-safe.
+ * interval never exceed the rate times the interval, plus the capacity, plus one send, unless the caller allows a further overdraft. Not thread-safe.
  */
 public final class TokenBucket {
     private static final long NS_PER_SECOND = 1_000_000_000;

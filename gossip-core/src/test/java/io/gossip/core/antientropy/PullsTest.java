@@ -11,6 +11,8 @@ import io.gossip.core.fixture.Parts;
 import io.gossip.core.flow.SendLimits;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.spi.Lane;
+import io.gossip.store.ChunkSource;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -217,5 +219,24 @@ class PullsTest {
             sent += poor.transport.take().size();
         }
         assertEquals(5, sent);
+    }
+
+    @Test
+    void shouldOverdrawTheBudgetByOneTickAtMostWhenTinyChunksKeepArriving() {
+        final long tickNs = 200 * Cluster.MS;
+        final Parts poor = new Parts(0, 42, new SendLimits(10_000, tickNs)).withMembers(3);
+        final Pulls limited = new Pulls(poor.store.replica(), poor.outbox, tickNs, 1_000);
+        final ChunkSource chunk = (ChunkSource) Proxy.newProxyInstance(
+                ChunkSource.class.getClassLoader(),
+                new Class<?>[] {ChunkSource.class},
+                (proxy, method, arguments) -> Cluster.hash(2));
+        poor.outbox.at(0);
+        for (int i = 0; i < 10_000; i++) {
+            limited.downloads().onStaged(chunk, 100, poor.member(1), tickNs, 0);
+            limited.downloads().run(0);
+        }
+        final long debt = -poor.outbox.flow().available(TrafficClass.GOSSIP);
+        final long overdraft = poor.outbox.flow().bytesPerTick();
+        assertTrue(debt >= overdraft && debt < overdraft + 200, "debt=" + debt + " overdraft=" + overdraft);
     }
 }

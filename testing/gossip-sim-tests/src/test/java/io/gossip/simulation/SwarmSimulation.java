@@ -8,8 +8,10 @@ import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs fixed seeds of the swarm test. */
@@ -22,6 +24,26 @@ class SwarmSimulation {
     @MethodSource("seeds")
     void shouldKeepSafetyAndProgressWhenFaultsAreRandom(final long seed) {
         Swarm.standard().run(seed);
+    }
+
+    /** A node sees a mass join at 32 or more new members. With seed 9, gossip in jumbo datagrams competes with a download. */
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"28, 9", "28, 16", "36, 22", "36, 27", "36, 42"})
+    void shouldKeepSafetyAndProgressOnBothSidesOfAMassJoin(final int nodes, final long seed) {
+        Swarm.standard()
+                .withNodes(nodes)
+                .replayedBy("Swarm.standard().withNodes(" + nodes + ") and seed ")
+                .run(seed);
+    }
+
+    @Test
+    void shouldRefuseASwarmOfOneMember() {
+        final String message = assertThrows(
+                        IllegalArgumentException.class, () -> Swarm.standard().withNodes(1))
+                .getMessage();
+
+        assertTrue(message.contains("count=1"), message);
     }
 
     @Test

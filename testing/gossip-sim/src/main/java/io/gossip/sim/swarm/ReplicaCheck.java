@@ -3,12 +3,16 @@ package io.gossip.sim.swarm;
 import io.gossip.ClusterView;
 import io.gossip.Retention;
 import io.gossip.sim.VirtualNode;
+import io.gossip.spi.Lane;
 import java.util.Optional;
 
 /** Checks one process's replica of one record: it shows only published states, in order, and either advances or reports its lag. */
 final class ReplicaCheck {
     /** A node reports a lag of 10 s, counted from when it learns of the write, which takes a while on a weak link. */
     private static final long REPORT_TIMEOUT_MILLIS = 20_000;
+
+    /** A node that has received nothing for this long loses its quorum. In a large cluster it still shows most members as UP. */
+    private static final long ISOLATION_MILLIS = 2_500;
 
     final VirtualNode reader;
     private final SwarmRun run;
@@ -17,6 +21,9 @@ final class ReplicaCheck {
     private long highest = RecordHistory.NONE;
     private long stalledSinceMillis;
     private long checkedMillis;
+    private long receivedBytes;
+    private long receivedMillis;
+    private long isolatedMillis;
 
     ReplicaCheck(final SwarmRun run, final RecordWriter writer, final VirtualNode reader) {
         this.run = run;
@@ -54,12 +61,25 @@ final class ReplicaCheck {
         if (mustAdvance && stalledMillis > run.progressTimeout(owner, reader).toMillis()) {
             run.fail(this + " has not advanced for " + stalledMillis + " ms");
         }
-        if (stalledMillis > REPORT_TIMEOUT_MILLIS
+        if (reportsIsolation(nowMillis)) {
+            isolatedMillis = nowMillis;
+        }
+        if (Math.min(stalledMillis, nowMillis - isolatedMillis) > REPORT_TIMEOUT_MILLIS
                 && owner.isLive()
                 && !reportsLag()
                 && reader.gossiper().health().ready()) {
             run.fail(this + " has been behind for " + stalledMillis + " ms without reporting it");
         }
+    }
+
+    /** An isolated node cannot learn of writes, so the time to report a lag begins when it is connected again. */
+    private boolean reportsIsolation(final long nowMillis) {
+        final long bytes = reader.traffic(Lane.BEST_EFFORT).bytesReceived()
+                + reader.traffic(Lane.RELIABLE).bytesReceived();
+        receivedMillis = bytes == receivedBytes ? receivedMillis : nowMillis;
+        receivedBytes = bytes;
+        return nowMillis - receivedMillis > ISOLATION_MILLIS
+                && !reader.gossiper().health().ready();
     }
 
     /** A node that has forgotten an owner may learn an older state of it from another node. */

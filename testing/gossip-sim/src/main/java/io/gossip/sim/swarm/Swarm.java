@@ -3,40 +3,58 @@ package io.gossip.sim.swarm;
 import io.gossip.spi.Arguments;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /** Runs seeds of the swarm test. Immutable, so several threads may run seeds at once. */
 public final class Swarm {
     private final List<Function<SwarmRun, Workload>> workloads;
     private final String replayCommand;
+    private final OptionalInt nodes;
 
-    private Swarm(final List<Function<SwarmRun, Workload>> workloads, final String replayCommand) {
+    private Swarm(
+            final List<Function<SwarmRun, Workload>> workloads, final String replayCommand, final OptionalInt nodes) {
         this.workloads = List.copyOf(workloads);
         this.replayCommand = replayCommand;
+        this.nodes = nodes;
     }
 
     /** {@return the test that {@code gossip sim --scenario swarm} runs} */
     public static Swarm standard() {
         return new Swarm(
                 List.of(MembershipCheck::new, RecordWorkload::new, EventWorkload::new, ListenerWorkload::new),
-                "./gossip sim --scenario swarm --seed ");
+                "./gossip sim --scenario swarm --seed ",
+                OptionalInt.empty());
     }
 
     /** {@return a test with the same faults that checks only membership, as a basis for other workloads} */
     public static Swarm withoutWrites() {
-        return new Swarm(List.of(MembershipCheck::new), "seed ");
+        return new Swarm(List.of(MembershipCheck::new), "seed ", OptionalInt.empty());
     }
 
     /** {@return this test with a further workload, which is created anew for each run} */
     public Swarm with(final Function<SwarmRun, Workload> workload) {
         final List<Function<SwarmRun, Workload>> all = new ArrayList<>(workloads);
         all.add(Arguments.notNull(workload, "workload"));
-        return new Swarm(all, replayCommand);
+        return new Swarm(all, replayCommand, nodes);
     }
 
     /** {@return this test with the command that a failure prints, to which the seed is appended} */
     public Swarm replayedBy(final String command) {
-        return new Swarm(workloads, Arguments.notNull(command, "command"));
+        return new Swarm(workloads, Arguments.notNull(command, "command"), nodes);
+    }
+
+    /**
+     * Returns this test with a fixed number of initial members, instead of the 2 to 12 that a seed draws. Use {@link #replayedBy}
+     * as well, because the default command replays the drawn number.
+     *
+     * @throws IllegalArgumentException if the count is less than 2
+     */
+    public Swarm withNodes(final int count) {
+        if (count < 2) {
+            throw new IllegalArgumentException("too few members for a swarm, count=" + count + "; use at least 2");
+        }
+        return new Swarm(workloads, replayCommand, OptionalInt.of(count));
     }
 
     /**
@@ -46,7 +64,7 @@ public final class Swarm {
      * @throws AssertionError if a check fails; the message has the violation, the schedule and the command that replays it
      */
     public long run(final long seed) {
-        final SwarmRun run = new SwarmRun(seed);
+        final SwarmRun run = new SwarmRun(seed, nodes);
         try {
             new SwarmDriver(
                             run,

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Supplier;
 
 /** Advances a run through its phases, and calls the workloads. */
@@ -140,7 +141,7 @@ final class SwarmDriver {
 
     /** Returns a settled cluster with the same settings, members and links, which has had neither writes nor faults. */
     private VirtualCluster undisturbedCluster() {
-        final SwarmRun twin = new SwarmRun(run.seed);
+        final SwarmRun twin = new SwarmRun(run.seed, OptionalInt.of(run.settings.nodes()));
         twin.links.apply();
         while (twin.cluster().nodes().size() < cluster.nodes().size()) {
             twin.cluster().add("n" + twin.cluster().nodes().size());

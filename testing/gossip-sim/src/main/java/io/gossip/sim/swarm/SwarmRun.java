@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -38,10 +39,10 @@ public final class SwarmRun {
     private List<VirtualNode> repaired = List.of();
     private long dataLength;
 
-    SwarmRun(final long seed) {
+    SwarmRun(final long seed, final OptionalInt nodes) {
         this.seed = seed;
         streams = new RandomStreams(seed);
-        settings = SwarmSettings.draw(streams.stream("swarm/settings"));
+        settings = SwarmSettings.draw(streams.stream("swarm/settings"), nodes);
         cluster = settings.start(seed);
         links = new Links(cluster, streams.stream("swarm/links"));
         schedule.add(settings.toString());

@@ -11,6 +11,7 @@ import io.gossip.sim.network.NetworkLimits;
 import io.gossip.sim.time.SeededRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
 
 /** The cluster that a seed has drawn. A {@code byteBudget} of 0 stands for the default. */
@@ -30,9 +31,9 @@ record SwarmSettings(
             new Retention(Duration.ofSeconds(20), Duration.ofMinutes(1), Duration.ofSeconds(5)),
             new Retention(Duration.ofSeconds(40), Duration.ofMinutes(3), Duration.ofSeconds(20)));
 
-    static SwarmSettings draw(final RandomGenerator random) {
+    static SwarmSettings draw(final RandomGenerator random, final OptionalInt nodes) {
         return new SwarmSettings(
-                Draw.oneOf(random, 2, 3, 3, 4, 5, 5, 6, 8, 12),
+                nodes.orElse(Draw.oneOf(random, 2, 3, 3, 4, 5, 5, 6, 8, 12)),
                 random.nextInt(3) == 0 ? MembershipMode.MANAGED : MembershipMode.OPEN,
                 Draw.oneOf(random, RETENTIONS),
                 StoreLimits.defaults()
