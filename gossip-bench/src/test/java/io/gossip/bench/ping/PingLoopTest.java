@@ -55,7 +55,7 @@ class PingLoopTest {
                 () -> TimeUnit.SECONDS.toNanos(++clockReads));
     }
 
-    private static final class ScriptedEnd implements PingEnd {
+    private static final class ScriptedEnd extends InMemoryEnd {
         private final boolean isAccepting;
         private final long pollsPerPacket;
         private long polls;
@@ -78,19 +78,5 @@ class PingLoopTest {
             handler.onPacket(null, 0, 0);
             return 1;
         }
-
-        @Override
-        public int port() {
-            return 0;
-        }
-
-        @Override
-        public void connect(final int port) {}
-
-        @Override
-        public void idle(final boolean hasWorked) {}
-
-        @Override
-        public void close() {}
     }
 }

@@ -19,7 +19,7 @@ class PingPongTest {
     }
 
     /** Delivers the previous reply once more before each reply. The rate is 0 until the measured stream has begun. */
-    private static final class LateReplies implements PingEnd {
+    private static final class LateReplies extends InMemoryEnd {
         private final Queue<DirectBuffer> replies = new ArrayDeque<>();
         private DirectBuffer previous;
         private long rate;
@@ -50,19 +50,5 @@ class PingPongTest {
             handler.onPacket(replies.remove(), 0, Packets.LENGTH);
             return 1;
         }
-
-        @Override
-        public int port() {
-            return 0;
-        }
-
-        @Override
-        public void connect(final int port) {}
-
-        @Override
-        public void idle(final boolean hasWorked) {}
-
-        @Override
-        public void close() {}
     }
 }
