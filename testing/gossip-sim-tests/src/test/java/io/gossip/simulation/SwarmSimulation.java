@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.InvalidValueException;
 import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
 import java.util.Optional;
@@ -33,6 +34,10 @@ class SwarmSimulation {
     void shouldKeepSafetyAndProgressOnBothSidesOfAMassJoin(final int nodes, final long seed) {
         Swarm.standard()
                 .withNodes(nodes)
+                .with(run -> {
+                    assertEquals(nodes, run.cluster().nodes().size());
+                    return new Workload() {};
+                })
                 .replayedBy("Swarm.standard().withNodes(" + nodes + ") and seed ")
                 .run(seed);
     }
@@ -40,7 +45,7 @@ class SwarmSimulation {
     @Test
     void shouldRefuseASwarmOfOneMember() {
         final String message = assertThrows(
-                        IllegalArgumentException.class, () -> Swarm.standard().withNodes(1))
+                        InvalidValueException.class, () -> Swarm.standard().withNodes(1))
                 .getMessage();
 
         assertTrue(message.contains("count=1"), message);

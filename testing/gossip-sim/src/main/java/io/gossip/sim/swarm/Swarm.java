@@ -48,12 +48,10 @@ public final class Swarm {
      * Returns this test with a fixed number of initial members, instead of the 2 to 12 that a seed draws. Use {@link #replayedBy}
      * as well, because the default command replays the drawn number.
      *
-     * @throws IllegalArgumentException if the count is less than 2
+     * @throws io.gossip.InvalidValueException if the count is less than 2
      */
     public Swarm withNodes(final int count) {
-        if (count < 2) {
-            throw new IllegalArgumentException("too few members for a swarm, count=" + count + "; use at least 2");
-        }
+        Arguments.inRange(count, 2, Integer.MAX_VALUE, "count");
         return new Swarm(workloads, replayCommand, OptionalInt.of(count));
     }
 
