@@ -275,7 +275,8 @@ public final class FlowControl {
 
     /**
      * A full link delays the packets to a whole region. If few peers are late, and another has answered on time since this one became
-     * late, the delay lies on this peer's own path. It must not be counted: the successor on the ring gets half of all probes.
+     * late, the delay lies on this peer's own path. Counting it could pace all remote peers, because
+     * one peer can contribute most samples: the successor on the ring gets half of all probes.
      */
     private boolean isDelayOfOnePath(final LinkTracker link, final long nowNs) {
         return link.isLate()

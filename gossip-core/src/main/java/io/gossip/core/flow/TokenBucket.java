@@ -2,7 +2,8 @@ package io.gossip.core.flow;
 
 /**
  * A token bucket with one token per byte. A sender may overdraw the bucket while any token is left, so the bytes sent in an
- * interval never exceed the rate times the interval, plus the capacity, plus one send, unless the caller allows a further overdraft. Not thread-safe.
+ * interval never exceed the rate times the interval, plus the capacity, plus one send. A caller that sends while the bucket
+ * is in debt adds that overdraft to the bound. Not thread-safe.
  */
 public final class TokenBucket {
     private static final long NS_PER_SECOND = 1_000_000_000;

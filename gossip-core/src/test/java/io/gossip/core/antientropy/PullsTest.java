@@ -226,6 +226,7 @@ class PullsTest {
         final long tickNs = 200 * Cluster.MS;
         final Parts poor = new Parts(0, 42, new SendLimits(10_000, tickNs)).withMembers(3);
         final Pulls limited = new Pulls(poor.store.replica(), poor.outbox, tickNs, 1_000);
+        // Only the owner matters here, so the chunk reports its hash for the versions too.
         final ChunkSource chunk = (ChunkSource) Proxy.newProxyInstance(
                 ChunkSource.class.getClassLoader(),
                 new Class<?>[] {ChunkSource.class},
