@@ -16,7 +16,8 @@ enum Release {
     FIRST("e594c8e"),
     SECOND("3981d403"),
     THIRD("a519a572"),
-    FOURTH("b8b1c6f9");
+    FOURTH("b8b1c6f9"),
+    FIFTH("cf3de54f");
 
     private final String commit;
 

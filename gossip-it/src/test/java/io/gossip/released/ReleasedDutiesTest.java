@@ -44,7 +44,7 @@ class ReleasedDutiesTest {
     private VirtualCluster cluster;
 
     static Stream<Arguments> seeds() {
-        return Stream.of(Release.THIRD, Release.FOURTH)
+        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH)
                 .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", 3))
                         .mapToObj(seed -> Arguments.of(release, seed)));
     }

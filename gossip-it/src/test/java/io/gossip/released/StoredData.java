@@ -79,6 +79,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 49_586)),
                         valuesOfEachType(),
                         Duration.ofDays(3_650));
+            case FIFTH ->
+                new StoredData(
+                        "a",
+                        1_798_542_461_427L,
+                        List.of(new NodeAddress("127.0.0.1", 34_601)),
+                        valuesOfEachType(),
+                        Duration.ofDays(3_650));
         };
     }
 
