@@ -28,6 +28,7 @@ public final class MessageLimits {
         private int queueLength = 1_024;
         private int queueBytes = 4 << 20;
         private long bytesPerSecond = 512_000;
+        private boolean isRateSharedWithLeases;
 
         private Values copy() {
             final Values copy = new Values();
@@ -38,6 +39,7 @@ public final class MessageLimits {
             copy.queueLength = queueLength;
             copy.queueBytes = queueBytes;
             copy.bytesPerSecond = bytesPerSecond;
+            copy.isRateSharedWithLeases = isRateSharedWithLeases;
             return copy;
         }
     }
@@ -170,7 +172,16 @@ public final class MessageLimits {
     }
 
     /**
-     * Sets the send rate. It is independent of {@link NodeConfig#byteBudget}, so messages and gossip do not delay each other.
+     * {@return whether {@link #bytesPerSecond} includes the requests of locks, elections and shards} That is so once {@link
+     * #withBytesPerSecond} has set it. By default, those requests have an allowance of their own.
+     */
+    public boolean isRateSharedWithLeases() {
+        return values.isRateSharedWithLeases;
+    }
+
+    /**
+     * Sets the send rate. It is independent of {@link NodeConfig#byteBudget}, so messages and gossip do not delay each other. Unlike the
+     * default, it also bounds the requests of locks, elections and shards, which take precedence for a quarter of it.
      *
      * @param value 1,024 to 2^33 bytes a second
      * @throws InvalidValueException if it is out of range
@@ -179,12 +190,15 @@ public final class MessageLimits {
         final Values next = values.copy();
         Arguments.inRange(value, MIN_RATE, MAX_RATE, "bytesPerSecond");
         next.bytesPerSecond = value;
+        next.isRateSharedWithLeases = true;
         return new MessageLimits(next);
     }
 
     @Override
     public boolean equals(final Object other) {
-        return other instanceof MessageLimits that && toString().equals(that.toString());
+        return other instanceof MessageLimits that
+                && toString().equals(that.toString())
+                && isRateSharedWithLeases() == that.isRateSharedWithLeases();
     }
 
     @Override

@@ -4,11 +4,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the bytes of lock requests that await a majority's replies. All requests share the node's message budget, so without a limit a burst
+ * Limits the bytes of lock requests that await a majority's replies. All lease requests share one send rate, so without a limit a burst
  * would delay the renewals until leases expire. Renewals do not pass through the window. Not thread-safe.
  */
 final class RequestWindow {
-    /** Sending this much to three voters takes a tenth of a second of the default message budget. */
+    /** Sending this much to three voters takes a tenth of a second if the application has limited the rate to 512,000 bytes a second. */
     static final int FULL_LENGTH = 16_384;
 
     /** Admits a few requests, so that a member with little traffic is not delayed by its renewals. */

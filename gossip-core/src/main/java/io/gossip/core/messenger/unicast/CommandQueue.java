@@ -67,7 +67,7 @@ final class CommandQueue {
     /** Sends a response. If the queue is closed, the requester learns that this node has stopped. */
     void reply(final InboundQuery query, final LetterKind kind, final int reason, final byte[] value) {
         final Letter reply = query.letter.reply(kind, reason, value);
-        putOrGetCause((protocol, nowNs) -> protocol.server.finish(query, reply, nowNs), 0);
+        putOrGetCause((protocol, nowNs) -> protocol.serverOf(query.letter).finish(query, reply, nowNs), 0);
     }
 
     boolean isEmpty() {

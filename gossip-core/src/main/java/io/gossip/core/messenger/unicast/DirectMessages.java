@@ -28,7 +28,8 @@ final class DirectMessages {
 
     void send(final NodeId node, final byte[] topic, final byte[] value) {
         final Letter.Way way = wayOrNull(node);
-        final boolean isSent = way != null && sender.trySend(Letter.telling(way, topic, value));
+        final boolean isSent =
+                way != null && sender.trySend(Letter.telling(way, topic, value), TrafficClass.APPLICATION);
         context.outbox().counters().incrementRelease(isSent ? NodeCounter.MESSAGES_TOLD : NodeCounter.MESSAGES_DROPPED);
     }
 

@@ -49,6 +49,7 @@ final class QueryClient implements TimedTask {
         final LetterKind kind;
         final List<NodeId> nodes;
         final byte[] topic;
+        final TrafficClass traffic;
         final byte[] value;
         final long limitNs;
         final ResponseListener listener;
@@ -63,6 +64,7 @@ final class QueryClient implements TimedTask {
             this.kind = kind;
             this.nodes = nodes;
             this.topic = topic;
+            this.traffic = TrafficClass.of(topic);
             this.value = value;
             this.limitNs = limitNs;
             this.listener = listener;
@@ -151,7 +153,7 @@ final class QueryClient implements TimedTask {
 
     private void trySend(final OutboundQuery query, final long nowNs) {
         final boolean isKnown = query.target == context.hash() || supportsLetters(query.target);
-        if (isKnown && !sender.trySend(letter(query, nowNs))) {
+        if (isKnown && !sender.trySend(letter(query, nowNs), query.request.traffic)) {
             query.nextNs = Math.min(query.endNs, nowNs + UnicastSender.RETRY_NS);
             return;
         }
@@ -175,7 +177,8 @@ final class QueryClient implements TimedTask {
         if (query.target != context.hash()
                 && !others.isEmpty()
                 && supportsLetters(others.get(0).hash())) {
-            sender.trySend(letter(query, nowNs), others.get(0).hash());
+            sender.trySend(
+                    letter(query, nowNs), query.request.traffic, others.get(0).hash());
         }
     }
 
@@ -255,8 +258,10 @@ final class QueryClient implements TimedTask {
             if (query.request.listener == listener) {
                 close(query);
                 if (query.request.kind == LetterKind.ASKED && query.sentCount > 0) {
-                    sender.trySend(Letter.cancelling(
-                            new Letter.Way(query.number, context.hash(), query.target, query.generationTag)));
+                    sender.trySend(
+                            Letter.cancelling(
+                                    new Letter.Way(query.number, context.hash(), query.target, query.generationTag)),
+                            query.request.traffic);
                 }
             }
         });

@@ -13,7 +13,8 @@ import org.agrona.concurrent.EpochClock;
 
 /**
  * Passes each incoming query to its answerer at most once, and repeats the response when the query is retransmitted. A response is
- * cached until its query times out or the cache is full. Protocol thread only.
+ * cached until its query times out or the cache is full. Each {@link TrafficClass} has its own server, so that it cannot fill the
+ * queue, the cache or the deduplication window of the other. Protocol thread only.
  */
 final class QueryServer implements TimedTask {
     private static final byte[] EMPTY = new byte[0];
@@ -26,6 +27,7 @@ final class QueryServer implements TimedTask {
     /** One member may use the queue's limits divided by this number. */
     private static final int MEMBER_SHARE = 2;
 
+    private final TrafficClass traffic;
     private final SenderTable senders;
     private final AnswererRegistry answerers;
     private final MessageLimits limits;
@@ -47,12 +49,14 @@ final class QueryServer implements TimedTask {
     }
 
     QueryServer(
+            final TrafficClass traffic,
             final SenderTable senders,
             final AnswererRegistry answerers,
             final MessageLimits limits,
             final EpochClock clock,
             final UnicastSender sender,
             final UnicastContext context) {
+        this.traffic = traffic;
         this.senders = senders;
         this.answerers = answerers;
         this.limits = limits;
@@ -118,7 +122,7 @@ final class QueryServer implements TimedTask {
 
     private void refuse(final Letter letter, final Refusal refusal) {
         context.outbox().counters().incrementRelease(NodeCounter.QUESTIONS_REFUSED);
-        sender.trySend(letter.reply(LetterKind.NONE, refusal.code(), EMPTY));
+        sender.trySend(letter.reply(LetterKind.NONE, refusal.code(), EMPTY), traffic);
     }
 
     void onCancelled(final Letter letter) {
@@ -169,9 +173,9 @@ final class QueryServer implements TimedTask {
 
     /** Sends a response directly, and also through the query's relay if it had one. */
     private boolean send(final InboundQuery query, final Letter reply) {
-        final boolean isSent = sender.trySend(reply);
+        final boolean isSent = sender.trySend(reply, traffic);
         if (isSent && query.via != 0) {
-            sender.trySend(reply, query.via);
+            sender.trySend(reply, traffic, query.via);
         }
         return isSent;
     }

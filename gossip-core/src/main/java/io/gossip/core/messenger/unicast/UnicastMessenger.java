@@ -42,6 +42,7 @@ public final class UnicastMessenger {
     private final AnswererRegistry answerers;
     private final SequenceNumbers numbers;
     private final SenderTable senders = new SenderTable();
+    private final SenderTable leaseSenders = new SenderTable();
     private volatile MessageLimits limits = MessageLimits.defaults();
     private volatile Executor futures;
 
@@ -87,15 +88,17 @@ public final class UnicastMessenger {
     /** Creates the protocol for one run of the node, and starts to accept commands for it. */
     public UnicastProtocol startProtocol(final UnicastContext context) {
         final UnicastSender sender =
-                new UnicastSender(context.hash(), context.table(), context.outbox(), limits.bytesPerSecond());
+                new UnicastSender(context.hash(), context.table(), context.outbox(), new UnicastBudget(limits));
         final UnicastProtocol protocol = new UnicastProtocol(
                 context,
                 commands,
                 sender,
                 new DirectMessages(context, sender, numbers, senders, members),
                 new QueryClient(numbers, sender, context),
-                new QueryServer(senders, answerers, limits, clock, sender, context));
+                new QueryServer(TrafficClass.APPLICATION, senders, answerers, limits, clock, sender, context),
+                new QueryServer(TrafficClass.LEASE, leaseSenders, answerers, limits, clock, sender, context));
         senders.onGeneration(context.generationTag());
+        leaseSenders.onGeneration(context.generationTag());
         commands.open();
         return protocol;
     }

@@ -21,7 +21,8 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private final UnicastSender sender;
     final DirectMessages messages;
     final QueryClient client;
-    final QueryServer server;
+    private final QueryServer server;
+    private final QueryServer leaseServer;
     private final OwnerDigest visible = new OwnerDigest();
 
     UnicastProtocol(
@@ -30,13 +31,19 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
             final UnicastSender sender,
             final DirectMessages messages,
             final QueryClient client,
-            final QueryServer server) {
+            final QueryServer server,
+            final QueryServer leaseServer) {
         this.context = context;
         this.commands = commands;
         this.sender = sender;
         this.messages = messages;
         this.client = client;
         this.server = server;
+        this.leaseServer = leaseServer;
+    }
+
+    QueryServer serverOf(final Letter query) {
+        return TrafficClass.of(query.topic()) == TrafficClass.LEASE ? leaseServer : server;
     }
 
     /**
@@ -60,9 +67,13 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private void read(final Letter letter, final NodeId source, final long via, final long nowNs) {
         switch (letter.kind()) {
             case TOLD -> messages.onMessage(letter, source);
-            case ASKED -> server.onQuery(letter, source, via, nowNs);
+            case ASKED -> serverOf(letter).onQuery(letter, source, via, nowNs);
             case HELD -> onReplicationQuery(letter);
-            case CANCELLED -> server.onCancelled(letter);
+            case CANCELLED -> {
+                // A cancellation has no topic.
+                server.onCancelled(letter);
+                leaseServer.onCancelled(letter);
+            }
             default -> client.onReply(letter);
         }
     }
@@ -71,7 +82,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private void onReplicationQuery(final Letter letter) {
         if (context.replica().visible(letter.way().source(), visible)
                 && ReplicationQuery.isReplicated(letter.value(), visible)) {
-            sender.trySend(letter.reply(LetterKind.ANSWER, 0, EMPTY));
+            sender.trySend(letter.reply(LetterKind.ANSWER, 0, EMPTY), TrafficClass.APPLICATION);
         }
     }
 
@@ -102,6 +113,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     public void onRemoved(final Member member) {
         client.onGone(member, NoAnswer.LEFT);
         server.onRemoved(member.hash());
+        leaseServer.onRemoved(member.hash());
     }
 
     /** Notes that a member has the same state as this node, which includes this node's writes up to a version. */
@@ -114,12 +126,13 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         commands.close(cause);
         client.abortAll(cause);
         server.abortAll();
+        leaseServer.abortAll();
     }
 
     @Override
     public long deadlineNs() {
         return commands.isEmpty() && !sender.hasLoopback()
-                ? Math.min(client.deadlineNs(), server.deadlineNs())
+                ? Math.min(client.deadlineNs(), Math.min(server.deadlineNs(), leaseServer.deadlineNs()))
                 : context.outbox().nowNs();
     }
 
@@ -133,6 +146,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
                 throw e;
             }
         }
+        leaseServer.run(nowNs);
         client.run(nowNs);
         server.run(nowNs);
         for (Letter letter = sender.pollLoopback(); letter != null; letter = sender.pollLoopback()) {

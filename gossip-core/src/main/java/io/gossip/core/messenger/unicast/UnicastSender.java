@@ -1,7 +1,6 @@
 package io.gossip.core.messenger.unicast;
 
 import io.gossip.NodeCounter;
-import io.gossip.core.flow.TokenBucket;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.send.Outbox;
@@ -11,48 +10,43 @@ import io.gossip.spi.Lane;
 import java.util.ArrayDeque;
 
 /**
- * Sends direct messages and queries. They have their own token bucket and do not consume the gossip budget. Letters to this node
+ * Sends direct messages and queries. They have their own {@link UnicastBudget} and do not consume the gossip budget. Letters to this node
  * itself go through a local queue. Protocol thread only.
  */
 final class UnicastSender {
-    /** The delay before another attempt when the token bucket is empty. */
+    /** The delay before another attempt when the budget is used up. */
     static final long RETRY_NS = 5_000_000;
 
     private final long own;
     private final MemberTable table;
     private final Outbox outbox;
-    private final TokenBucket budget;
+    private final UnicastBudget budget;
     private final ArrayDeque<Letter> loopback = new ArrayDeque<>();
 
-    UnicastSender(final long own, final MemberTable table, final Outbox outbox, final long bytesPerSecond) {
+    UnicastSender(final long own, final MemberTable table, final Outbox outbox, final UnicastBudget budget) {
         this.own = own;
         this.table = table;
         this.outbox = outbox;
-        this.budget = new TokenBucket(bytesPerSecond, bytesPerSecond);
+        this.budget = budget;
     }
 
-    boolean hasRoom() {
-        budget.refill(outbox.nowNs());
-        return budget.tokens() > 0;
-    }
-
-    /** Sends a letter directly, or discards it if the member is unknown. Returns false only if the token bucket is empty. */
-    boolean trySend(final Letter letter) {
-        return trySend(letter, letter.way().target());
+    /** Sends a letter directly, or discards it if the member is unknown. Returns false only if the budget is used up. */
+    boolean trySend(final Letter letter, final TrafficClass traffic) {
+        return trySend(letter, traffic, letter.way().target());
     }
 
     /** Does the same through the member with the hash {@code via}. */
-    boolean trySend(final Letter letter, final long via) {
+    boolean trySend(final Letter letter, final TrafficClass traffic, final long via) {
         if (via == own) {
             loopback.addLast(letter);
             return true;
         }
-        if (!hasRoom()) {
+        if (!budget.hasRoom(traffic, outbox.nowNs())) {
             return false;
         }
         final Member member = table.find(via);
         if (member != null) {
-            budget.charge(send(letter, member));
+            budget.charge(traffic, send(letter, member));
         }
         return true;
     }
@@ -69,10 +63,10 @@ final class UnicastSender {
         return outbox.sendUncharged(lane, member.address(), packet.buffer(), packet.end());
     }
 
-    /** Relays a letter between two other members. */
+    /** Relays a letter between two other members. A response has no topic, so it counts as traffic of the application. */
     void forward(final Letter letter) {
         final Member target = table.find(letter.way().target());
-        if (target != null && target.isPresent() && trySend(letter)) {
+        if (target != null && target.isPresent() && trySend(letter, TrafficClass.of(letter.topic()))) {
             outbox.counters().incrementRelease(NodeCounter.MESSAGES_FORWARDED);
         }
     }

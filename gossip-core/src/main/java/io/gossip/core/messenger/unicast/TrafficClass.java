@@ -1,0 +1,20 @@
+package io.gossip.core.messenger.unicast;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+
+/** Separates the requests of the lease protocol from the application's messages, so that neither has to wait for the other. */
+enum TrafficClass {
+    APPLICATION,
+    LEASE;
+
+    private static final byte[] LEASE_TOPIC = "gossip.duty".getBytes(StandardCharsets.UTF_8);
+
+    /** Returns the class of a query by its topic. Leases use {@code gossip.duty} and the topics below it. */
+    static TrafficClass of(final byte[] topic) {
+        final int length = LEASE_TOPIC.length;
+        final boolean isLease = (topic.length == length || (topic.length > length && topic[length] == '.'))
+                && Arrays.equals(topic, 0, length, LEASE_TOPIC, 0, length);
+        return isLease ? LEASE : APPLICATION;
+    }
+}

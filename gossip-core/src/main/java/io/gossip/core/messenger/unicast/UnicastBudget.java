@@ -1,0 +1,53 @@
+package io.gossip.core.messenger.unicast;
+
+import io.gossip.MessageLimits;
+import io.gossip.core.flow.TokenBucket;
+
+/**
+ * Limits the send rate of direct messages, queries and responses. Protocol thread only.
+ *
+ * <p>By default each {@link TrafficClass} has its own token bucket. If the application has set a rate, both classes are charged to one bucket.
+ * Leases may then overdraw it at a fraction of that rate, and the application's messages wait until the debt is paid. The total rate thus
+ * holds, and neither class can starve the other.
+ */
+final class UnicastBudget {
+    /** Enough for about 8,000 locks and unlocks per second with three voters. */
+    static final long LEASE_BYTES_PER_SECOND = 8_192_000;
+
+    private static final int OVERDRAFT_RATE_DIVISOR = 4;
+    private static final int OVERDRAFT_BURST_DIVISOR = 16;
+
+    private final boolean isShared;
+    private final TokenBucket messages;
+    /** Limits all lease traffic, or only its overdraft if the rate is shared. */
+    private final TokenBucket leases;
+
+    UnicastBudget(final MessageLimits limits) {
+        final long rate = limits.bytesPerSecond();
+        this.isShared = limits.isRateSharedWithLeases();
+        this.messages = new TokenBucket(rate, rate);
+        this.leases = isShared
+                ? new TokenBucket(rate / OVERDRAFT_RATE_DIVISOR, rate / OVERDRAFT_BURST_DIVISOR)
+                : new TokenBucket(LEASE_BYTES_PER_SECOND, LEASE_BYTES_PER_SECOND);
+    }
+
+    /** Returns whether a letter of the class may be sent now. */
+    boolean hasRoom(final TrafficClass traffic, final long nowNs) {
+        messages.refill(nowNs);
+        leases.refill(nowNs);
+        if (traffic == TrafficClass.APPLICATION) {
+            return messages.tokens() > 0;
+        }
+        return leases.tokens() > 0 || (isShared && messages.tokens() > 0);
+    }
+
+    /** Charges a letter for which {@link #hasRoom} has just returned true. */
+    void charge(final TrafficClass traffic, final int length) {
+        if (traffic == TrafficClass.LEASE && (!isShared || messages.tokens() <= 0)) {
+            leases.charge(length);
+        }
+        if (traffic == TrafficClass.APPLICATION || isShared) {
+            messages.charge(length);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+package io.gossip.simulation;
+
+import static io.gossip.simulation.LeaseCluster.HOUR;
+import static io.gossip.simulation.LeaseCluster.VOTERS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.Messenger;
+import io.gossip.NodeId;
+import io.gossip.Question;
+import io.gossip.Topic;
+import io.gossip.duties.DistributedLock;
+import io.gossip.duties.FencedLock;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+/** Leases and the application's messages do not delay each other. */
+class LeaseTrafficSimulation {
+    private static final Topic<String> NOISE = Topic.utf8("noise");
+    private static final Question<String, String> WORK = Question.utf8("work");
+
+    private final LeaseCluster lab = new LeaseCluster(5, 1);
+
+    private Messenger messenger(final String id) {
+        return lab.cluster.node(id).messenger();
+    }
+
+    @Test
+    void shouldRenewWhileTheApplicationsOfHolderAndVotersExceedTheirSendRate() {
+        final FencedLock lock = lab.acquire(lab.duties("n3").lock("job", HOUR));
+        final String value = "x".repeat(60_000);
+        for (int ms = 0; ms < 5_000; ms += 2) {
+            for (int i = 0; i < 4; i++) {
+                messenger("n" + i).tell(NodeId.of("n4"), NOISE, value);
+            }
+            lab.cluster.run(Duration.ofMillis(2));
+            assertTrue(lock.holds());
+        }
+    }
+
+    @Test
+    void shouldRenewWhileTheApplicationFillsTheQueuesOfTheVoters() {
+        final FencedLock lock = lab.acquire(lab.duties("n3").lock("job", HOUR));
+        for (final String voter : VOTERS) {
+            messenger(voter).answer(WORK, asked -> {});
+            for (int i = 0; i < 600; i++) {
+                final Object unused = messenger("n3").ask(NodeId.of(voter), WORK, "", HOUR);
+            }
+        }
+        lab.run(5);
+        assertTrue(lock.holds());
+    }
+
+    /** With the application's rate and its initial burst, the loop would take more than two seconds. */
+    @Test
+    void shouldLockInALoopAtTheSpeedOfTheNetworkAndLeaveTheApplicationItsBudget() {
+        final DistributedLock lock = lab.duties("n3").lock("job" + "x".repeat(190), HOUR);
+        final AtomicInteger told = new AtomicInteger();
+        messenger("n4").subscribe(NOISE, message -> told.incrementAndGet());
+        final CompletableFuture<Void> done = new CompletableFuture<>();
+        lockRepeatedly(lock, 1_000, done);
+        lab.cluster.await("the loop", done::isDone, Duration.ofSeconds(2));
+        lab.run(1);
+        assertEquals(1_000, told.get());
+    }
+
+    private void lockRepeatedly(final DistributedLock lock, final int count, final CompletableFuture<Void> done) {
+        if (count == 0) {
+            done.complete(null);
+            return;
+        }
+        final Object unused = lock.acquireAsync(HOUR).thenAccept(attempt -> {
+            attempt.lock().orElseThrow().close();
+            messenger("n3").tell(NodeId.of("n4"), NOISE, "");
+            lockRepeatedly(lock, count - 1, done);
+        });
+    }
+}
