@@ -86,7 +86,7 @@ public final class DistributedLock {
     }
 
     /** See {@link LockHandle#acquire} for the taker. */
-    LockAttempt tryAcquire(final Duration timeout, final @Nullable Thread taker) throws InterruptedException {
+    LockAttempt tryAcquire(final Duration timeout, final @Nullable LockTaker taker) throws InterruptedException {
         final CompletableFuture<LockAttempt> attempt = acquireAsync(timeout, taker, result -> result);
         try {
             context.waitStrategy().awaitDone(attempt, timeout.plus(context.operationTimeout()));
@@ -113,7 +113,7 @@ public final class DistributedLock {
 
     /** Converts the result before it completes the future, because a dependent future would not pass its cancellation on. */
     <T> CompletableFuture<T> acquireAsync(
-            final Duration timeout, final @Nullable Thread taker, final Function<LockAttempt, T> conversion) {
+            final Duration timeout, final @Nullable LockTaker taker, final Function<LockAttempt, T> conversion) {
         Arguments.inRange(timeout, Duration.ZERO, DutyContext.LONGEST, "timeout");
         context.requireMember();
         final LockLease.Request request =

@@ -23,8 +23,9 @@ final class HandOverTracker {
     private final DutyLog log;
     private final List<Wait> waits = new ArrayList<>();
     /** The threads that took locks through {@link Duties#tryTake} or {@link Duties#takeLater}. */
-    private final Map<Lease, Thread> takers = new HashMap<>();
-    /** Until when to wait for the locks whose own thread has asked for the hand-over. It may have passed them to another thread. */
+    private final Map<Lease, LockTaker> takers = new HashMap<>();
+    /** Until when to wait for the locks whose own thread has asked for the hand-over. A thread to which it has passed one
+     * unnoticed has this long to release or use it. */
     private final Map<Lease, Long> shortDeadlinesNs = new HashMap<>();
     /** The reserved locks that are held or whose release has not been confirmed. */
     private final Set<Lease> reserved = new HashSet<>();
@@ -47,7 +48,7 @@ final class HandOverTracker {
         this.log = log;
     }
 
-    void onAcquired(final LockLease lock, final @Nullable Thread taker) {
+    void onAcquired(final LockLease lock, final @Nullable LockTaker taker) {
         if (taker != null) {
             takers.put(lock, taker);
         }
@@ -70,7 +71,7 @@ final class HandOverTracker {
             final long timeoutNs,
             final long nowNs) {
         takers.forEach((lock, taker) -> {
-            if (taker.equals(caller)) {
+            if (taker.isThread(caller)) {
                 shortDeadlinesNs.putIfAbsent(lock, nowNs + times.validityNs());
             }
         });
@@ -83,7 +84,8 @@ final class HandOverTracker {
     }
 
     private long remainingNs(final Lease lease, final long nowNs) {
-        return shortDeadlinesNs.getOrDefault(lease, Long.MAX_VALUE) - nowNs;
+        final Long deadlineNs = shortDeadlinesNs.get(lease);
+        return deadlineNs == null || takers.get(lease).isPassed() ? Long.MAX_VALUE : deadlineNs - nowNs;
     }
 
     /** Completes the waits that are over. */

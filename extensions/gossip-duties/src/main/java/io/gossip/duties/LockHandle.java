@@ -19,6 +19,7 @@ final class LockHandle implements FencedLock {
     private final AgentLoop loop;
     private final LockTracker locks;
     private final String name;
+    private final @Nullable LockTaker taker;
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     /** The result of the owner's release. It completes after a failure has been logged. */
@@ -33,30 +34,30 @@ final class LockHandle implements FencedLock {
     /** Whether the loop has passed the result to the application. Used by the loop only. */
     private boolean isDelivered;
 
-    private LockHandle(final DutyContext context, final String name) {
+    private LockHandle(final DutyContext context, final String name, final @Nullable LockTaker taker) {
         this.context = context;
         this.loop = context.agent().loop;
         this.locks = context.agent().holder.locks();
         this.name = name;
+        this.taker = taker;
     }
 
-    /** The taker is the thread whose own hand-over waits only briefly for this lock, or null. */
+    /** The taker's own hand-over waits only briefly for a lock that it has not passed on. Without a taker, every hand-over waits in full. */
     static <T> CompletableFuture<T> acquire(
             final DutyContext context,
             final DutyPart part,
             final String name,
             final LockLease.Request request,
-            final @Nullable Thread taker,
+            final @Nullable LockTaker taker,
             final Function<LockAttempt, T> conversion) {
-        final CompletableFuture<T> result = new CompletableFuture<>();
-        final LockHandle handle = new LockHandle(context, name);
-        final Events events = handle.new Events(taker, attempt -> result.complete(conversion.apply(attempt)));
+        final LockHandle handle = new LockHandle(context, name, taker);
+        final CompletableFuture<T> result = taker == null ? new CompletableFuture<>() : taker.newDelivery();
+        final Events events = handle.new Events(attempt -> result.complete(conversion.apply(attempt)));
         handle.loop.execute(() -> {
             context.agent().rejoinIfRestarted();
             handle.lease = handle.locks.acquire(part, request, events, handle.loop.nowNs());
         });
-        final Object unused =
-                result.whenComplete((value, failure) -> handle.loop.tryExecute(handle::cancelIfUndelivered));
+        LockTaker.whenDone(result, () -> handle.loop.tryExecute(handle::cancelIfUndelivered));
         return result;
     }
 
@@ -66,18 +67,27 @@ final class LockHandle implements FencedLock {
         }
     }
 
+    private void onUse() {
+        if (taker != null) {
+            taker.onUse();
+        }
+    }
+
     @Override
     public String duty() {
+        onUse();
         return name;
     }
 
     @Override
     public int part() {
+        onUse();
         return 0;
     }
 
     @Override
     public long number() {
+        onUse();
         return lease.token();
     }
 
@@ -88,6 +98,7 @@ final class LockHandle implements FencedLock {
 
     @Override
     public boolean holds() {
+        onUse();
         return lease.isValid(loop.nowNs());
     }
 
@@ -104,6 +115,7 @@ final class LockHandle implements FencedLock {
 
     @Override
     public CompletableFuture<Boolean> extendAsync(final Duration atMost, final Duration atLeast) {
+        onUse();
         DistributedLock.checkHoldTimes(atMost, atLeast);
         final CompletableFuture<Boolean> result = new CompletableFuture<>();
         if (!loop.tryExecute(
@@ -116,6 +128,7 @@ final class LockHandle implements FencedLock {
     @Override
     public void onLost(final Runnable callback) {
         Arguments.notNull(callback, "callback");
+        onUse();
         synchronized (lossCallbacks) {
             if (!isLost) {
                 lossCallbacks.add(callback);
@@ -153,18 +166,17 @@ final class LockHandle implements FencedLock {
         return isConfirmed;
     }
 
+    /** Does not count as a use, since loggers call it on their own threads. */
     @Override
     public String toString() {
-        return "duty=" + name + " part=0 term=" + number() + " holds=" + holds();
+        return "duty=" + name + " part=0 term=" + lease.token() + " holds=" + lease.isValid(loop.nowNs());
     }
 
     private final class Events implements LockLease.Listener {
-        private final @Nullable Thread taker;
         /** Returns false if the application has completed the future itself. */
         private final Predicate<LockAttempt> delivery;
 
-        Events(final @Nullable Thread taker, final Predicate<LockAttempt> delivery) {
-            this.taker = taker;
+        Events(final Predicate<LockAttempt> delivery) {
             this.delivery = delivery;
         }
 
