@@ -86,6 +86,42 @@ final class CopyBuffer {
         length += count;
     }
 
+    /** Adds the selected ones among some overwrites, by rising version. */
+    void addSelected(final OverwriteList overwrites, final EntrySelector selector) {
+        final int count = overwrites.encode();
+        final NioBuffer entries = overwrites.entries();
+        int range = 0;
+        for (int entry = 0; entry < count; ) {
+            final int keyLength = EntryDescriptor.keyLength(entries, entry);
+            final int end = EntryDescriptor.valueIndex(entry, keyLength)
+                    + EntryDescriptor.valueLength(entries, entry, keyLength);
+            final long version = EntryDescriptor.version(entries, entry);
+            while (range < selector.rangeCount() && version > selector.toVersion(range)) {
+                range++;
+            }
+            if (range < selector.rangeCount() && version > selector.fromVersionExclusive(range)) {
+                addIfSelected(entries, entry, end, selector);
+            }
+            entry = end;
+        }
+    }
+
+    /** Adds an entry if its key is selected. Reads nothing beyond {@code end}, even if the block was reused. */
+    void addIfSelected(final NioBuffer from, final int entry, final int end, final EntrySelector selector) {
+        final int keyLength = EntryDescriptor.keyLength(from, entry);
+        final int value = EntryDescriptor.valueIndex(entry, keyLength);
+        if (value > end || !selector.selects(from, EntryDescriptor.keyIndex(entry), keyLength)) {
+            return;
+        }
+        final int count = (selector.includesValues() ? end : value) - entry;
+        reserve(count);
+        from.getBytes(entry, memory.bytes().array(), length, count);
+        length += count;
+        if (!selector.includesValues()) {
+            buffer().putInt(length - Integer.BYTES, 0);
+        }
+    }
+
     private void add(final ByteBuffer bytes, final int index, final int count) {
         reserve(count);
         bytes.get(index, memory.bytes().array(), length, count);

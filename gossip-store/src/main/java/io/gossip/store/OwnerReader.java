@@ -144,6 +144,26 @@ public interface OwnerReader {
     }
 
     /**
+     * Reads some entries of one version of a record. The time follows the entries in the selector's ranges, and the memory follows the
+     * selected ones.
+     *
+     * @param owner the owner
+     * @param selector chooses the entries
+     * @param viewVisitor called first, once, with the numbers of that version
+     * @param entryVisitor called for the record's {@link EntryKind#PURGE} entry, if it has one, and then for each selected entry by rising
+     *     version
+     * @return whether anything is visible of the owner; if not, no visitor is called
+     * @throws UnsupportedOperationException if this is not the reader of an {@link OwnerStore} of this library
+     */
+    default boolean select(
+            final NodeId owner,
+            final EntrySelector selector,
+            final ViewVisitor viewVisitor,
+            final EntryVisitor entryVisitor) {
+        throw new UnsupportedOperationException("this implementation cannot select entries, owner=" + owner);
+    }
+
+    /**
      * {@return whether anything is visible of the owner}
      *
      * @param owner whose

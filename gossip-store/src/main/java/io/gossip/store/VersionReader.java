@@ -105,17 +105,8 @@ final class VersionReader {
             copy.addEntriesAfter(view, versionExclusive);
             return;
         }
-        isSpoiled = !table.tryReadAll(Math.max(versionExclusive, logVersion), version, overwrites.clear());
-        if (isSpoiled) {
+        if (!tryReadOverwrites(versionExclusive, scratch, slotHash)) {
             return;
-        }
-        overwrittenRows.clear();
-        for (int i = 0; i < overwrites.size(); i++) {
-            final StoreKey<?> key = overwrites.key(i);
-            final int row = scratch.key(key, slotHash).findIn(view);
-            if (row != View.ABSENT) {
-                overwrittenRows.set(row);
-            }
         }
         for (int row = view.firstAfter(versionExclusive);
                 row < view.rows() && copy.length() <= view.length();
@@ -125,6 +116,50 @@ final class VersionReader {
             }
         }
         copy.addEntries(overwrites);
+    }
+
+    /** Copies the purge entry, and then the selected entries by rising version. */
+    void addSelected(final EntrySelector selector, final ThreadScratch scratch, final SlotHash slotHash) {
+        final boolean hasOverwrites = version > logVersion;
+        if (hasOverwrites && !tryReadOverwrites(selector.fromVersionExclusive(0), scratch, slotHash)) {
+            return;
+        }
+        final int purgeRow = view.purgeRow();
+        if (purgeRow != View.ABSENT) {
+            copy.addEntry(view, purgeRow);
+        }
+        for (int range = 0; range < selector.rangeCount(); range++) {
+            final long toVersion = selector.toVersion(range);
+            for (int row = view.firstAfter(selector.fromVersionExclusive(range));
+                    row < view.rows() && view.rowVersion(row) <= toVersion && copy.length() <= view.length();
+                    row = view.currentFrom(row + 1)) {
+                if (row != purgeRow && !(hasOverwrites && overwrittenRows.get(row))) {
+                    final int entry = view.entry(row);
+                    copy.addIfSelected(view.buffer(), entry, view.endOf(entry), selector);
+                }
+            }
+        }
+        if (hasOverwrites) {
+            copy.addSelected(overwrites, selector);
+        }
+    }
+
+    /** Reads the overwrites above a version, and marks the rows that they replace. Returns false if a write interfered. */
+    private boolean tryReadOverwrites(
+            final long versionExclusive, final ThreadScratch scratch, final SlotHash slotHash) {
+        isSpoiled = !table.tryReadAll(Math.max(versionExclusive, logVersion), version, overwrites.clear());
+        if (isSpoiled) {
+            return false;
+        }
+        overwrittenRows.clear();
+        for (int i = 0; i < overwrites.size(); i++) {
+            final StoreKey<?> key = overwrites.key(i);
+            final int row = scratch.key(key, slotHash).findIn(view);
+            if (row != View.ABSENT) {
+                overwrittenRows.set(row);
+            }
+        }
+        return true;
     }
 
     /** Returns whether everything read since {@link #nextAttempt} belongs to the chosen version. */

@@ -253,6 +253,36 @@ final class ViewReader implements OwnerReader {
     }
 
     @Override
+    public boolean select(
+            final NodeId owner,
+            final EntrySelector selector,
+            final ViewVisitor viewVisitor,
+            final EntryVisitor entryVisitor) {
+        final OwnerRecord record = owners.byId(Arguments.notNull(owner, "owner"));
+        Arguments.notNull(selector, "selector");
+        Arguments.notNull(viewVisitor, "viewVisitor");
+        Arguments.notNull(entryVisitor, "entryVisitor");
+        if (record == null) {
+            return false;
+        }
+        final ThreadScratch scratch = ThreadScratch.take();
+        try {
+            final VersionReader reader = scratch.versionReader().begin(record);
+            while (reader.nextAttempt()) {
+                reader.addSelected(selector, scratch, slotHash);
+                if (reader.isValid()) {
+                    reader.visit(viewVisitor);
+                    scratch.copy().forEachEntry(entryVisitor);
+                    return true;
+                }
+            }
+            return false;
+        } finally {
+            scratch.release();
+        }
+    }
+
+    @Override
     public boolean readAll(
             final NodeId owner,
             final List<? extends StoreKey<?>> keys,

@@ -4,6 +4,7 @@ import io.gossip.KeyPrefix;
 import io.gossip.NodeId;
 import io.gossip.PrefixVisitor;
 import io.gossip.store.EntryKind;
+import io.gossip.store.EntrySelector;
 import io.gossip.store.EntryVisitor;
 import io.gossip.store.LifePredicate;
 import io.gossip.store.OwnerReader;
@@ -16,7 +17,7 @@ import org.agrona.DirectBuffer;
  * Visits the entries under a prefix without allocating. Each thread reuses one instance for each depth of nesting. It holds them weakly,
  * so that a pooled thread does not pin the class loader.
  */
-final class PrefixScan implements Consumer<NodeId>, ViewVisitor, EntryVisitor {
+final class PrefixScan implements Consumer<NodeId>, EntrySelector, ViewVisitor, EntryVisitor {
     private static final ThreadLocal<WeakReference<PrefixScan>> OF_THREAD = new ThreadLocal<>();
 
     private PrefixScan nested;
@@ -28,10 +29,7 @@ final class PrefixScan implements Consumer<NodeId>, ViewVisitor, EntryVisitor {
 
     // The record being read.
     private NodeId owner;
-    private long counter;
-    private long nonce;
-    private boolean isChecked;
-    private boolean isReplaced;
+    private boolean isWanted;
 
     private PrefixScan() {}
 
@@ -74,19 +72,20 @@ final class PrefixScan implements Consumer<NodeId>, ViewVisitor, EntryVisitor {
     @Override
     public void accept(final NodeId next) {
         owner = next;
-        do {
-            isChecked = false;
-            isReplaced = false;
-            if (reader.look(owner, this) && isLive.test(owner, counter, nonce)) {
-                reader.forEachEntry(owner, this);
-            }
-        } while (isReplaced);
+        // The first test only saves the scan of a record that is not wanted. The selection tests its own generation.
+        if (reader.look(owner, this) && isWanted) {
+            reader.select(owner, this, this, this);
+        }
     }
 
     @Override
-    public void onView(final long viewCounter, final long viewNonce, final long version, final int liveCount) {
-        counter = viewCounter;
-        nonce = viewNonce;
+    public boolean selects(final DirectBuffer buffer, final int offset, final int length) {
+        return prefix.matches(buffer, offset, length);
+    }
+
+    @Override
+    public void onView(final long counter, final long nonce, final long version, final int liveCount) {
+        isWanted = isLive.test(owner, counter, nonce);
     }
 
     @Override
@@ -98,20 +97,9 @@ final class PrefixScan implements Consumer<NodeId>, ViewVisitor, EntryVisitor {
             final int keyLength,
             final int valueOffset,
             final int valueLength) {
-        if (kind == EntryKind.SET && prefix.matches(buffer, keyOffset, keyLength) && isOfTestedGeneration()) {
+        if (kind == EntryKind.SET && isWanted) {
             count++;
             visitor.onEntry(owner, buffer, keyOffset, keyLength, valueOffset, valueLength);
         }
-    }
-
-    /** The reader copies all entries before it visits the first, so one check covers them all. */
-    private boolean isOfTestedGeneration() {
-        if (!isChecked) {
-            final long testedCounter = counter;
-            final long testedNonce = nonce;
-            isReplaced = !reader.look(owner, this) || counter != testedCounter || nonce != testedNonce;
-            isChecked = true;
-        }
-        return !isReplaced;
     }
 }

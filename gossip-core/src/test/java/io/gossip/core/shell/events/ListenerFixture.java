@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 
 /** A node that is not started, whose listeners run only when the test drains their executor. */
@@ -60,6 +62,19 @@ abstract class ListenerFixture {
                         "",
                         Optional.empty(),
                         Instant.EPOCH)));
+    }
+
+    /** Returns the bytes that a task allocates on a thread that has no buffers of the store yet, once its classes are loaded. */
+    static long allocatedOnNewThread(final Runnable task) throws InterruptedException, ExecutionException {
+        task.run();
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final FutureTask<Long> allocated = new FutureTask<>(() -> {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            task.run();
+            return threads.getCurrentThreadAllocatedBytes() - before;
+        });
+        new Thread(allocated).start();
+        return allocated.get();
     }
 
     /** Returns the fewest bytes that one of several runs of a task allocates. */

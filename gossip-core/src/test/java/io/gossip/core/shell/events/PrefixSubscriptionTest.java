@@ -19,6 +19,7 @@ import io.gossip.spi.StoreLayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
 class PrefixSubscriptionTest extends ListenerFixture implements PrefixListener<Object> {
@@ -130,6 +131,16 @@ class PrefixSubscriptionTest extends ListenerFixture implements PrefixListener<O
                 0,
                 allocatedBy(() -> assertEquals(
                         10_000, node.forEachEntry(USERS, (owner, buffer, key, keyLength, value, length) -> {}))));
+    }
+
+    @Test
+    void shouldCopyOnlyTheMatchesOfALargeRecord() throws InterruptedException, ExecutionException {
+        for (int i = 0; i < 500; i++) {
+            node.updateSelf(StoreKey.bytes("blob/" + i), new byte[20_000]);
+        }
+        node.updateSelf(USERS.key("ann"), "on");
+        assertTrue(
+                allocatedOnNewThread(() -> assertEquals(1, node.entries(USERS).size())) < 500_000);
     }
 
     @Test
