@@ -34,6 +34,9 @@ final class EventLogger {
     private final Set<NodeId> gone = new LinkedHashSet<>();
     private boolean hasJoined;
 
+    /** The quorum at the time of the event that is being logged. Deferred lines show the current one. */
+    private Optional<QuorumStatus> quorumOfEvent = Optional.empty();
+
     EventLogger(final LogContext context, final Logger logger) {
         this.context = context;
         this.logger = logger;
@@ -48,7 +51,16 @@ final class EventLogger {
         gone.clear();
     }
 
-    void onEvent(final GossipEvent event, final long nowNs) {
+    void onEvent(final GossipEvent event, final Optional<QuorumStatus> quorum, final long nowNs) {
+        quorumOfEvent = quorum;
+        try {
+            logOrDefer(event, nowNs);
+        } finally {
+            quorumOfEvent = Optional.empty();
+        }
+    }
+
+    private void logOrDefer(final GossipEvent event, final long nowNs) {
         final LineKind kind = kindOf(event);
         if (kind == null || !logger.isLoggable(kind.level)) {
             return;
@@ -168,7 +180,7 @@ final class EventLogger {
                 .ifPresent(silence ->
                         line.with("silentFor", String.format(Locale.ROOT, "%.1fs", silence.toMillis() / 1_000.0)));
         try {
-            final QuorumStatus quorum = context.quorum();
+            final QuorumStatus quorum = quorumOfEvent.orElseGet(context::quorum);
             return line.withNumbers(quorum).with("needed", quorum.needed());
         } catch (final RuntimeException e) {
             return line;
@@ -184,7 +196,7 @@ final class EventLogger {
     /** Appends the member counts, unless the quorum provider throws. That failure is logged elsewhere. */
     private LogLine withNumbers(final LogLine line) {
         try {
-            return line.withNumbers(context.quorum());
+            return line.withNumbers(quorumOfEvent.orElseGet(context::quorum));
         } catch (final RuntimeException e) {
             return line;
         }

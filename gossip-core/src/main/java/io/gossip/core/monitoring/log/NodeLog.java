@@ -5,8 +5,10 @@ import io.gossip.GossipEvent.QuorumChanged;
 import io.gossip.GossipEvent.SelfStatusChanged;
 import io.gossip.GossipEvent.Snapshot;
 import io.gossip.NodeStatus;
+import io.gossip.QuorumStatus;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 
 /**
  * Writes a node's log: starts and stops, membership and quorum changes, and problems. The caller passes events in order and calls
@@ -67,15 +69,19 @@ public final class NodeLog {
         }
     }
 
-    /** Logs an event, subject to throttling. */
-    public void onEvent(final GossipEvent event, final long nowNs) {
+    /**
+     * Logs an event, subject to throttling.
+     *
+     * @param quorum the quorum when the event happened; if empty, the line shows the current member counts
+     */
+    public void onEvent(final GossipEvent event, final Optional<QuorumStatus> quorum, final long nowNs) {
         if (event instanceof SelfStatusChanged change) {
             hasLeft |= isRunning && change.after() == NodeStatus.DOWN;
         } else if (event instanceof Snapshot) {
             events.begin();
         } else if (!hasLeft) {
             // A node that leaves is expected to lose its members and its quorum.
-            events.onEvent(event, nowNs);
+            events.onEvent(event, quorum, nowNs);
             if (event instanceof QuorumChanged change && !change.quorum().inQuorum()) {
                 readiness.onQuorumLost(nowNs);
             }

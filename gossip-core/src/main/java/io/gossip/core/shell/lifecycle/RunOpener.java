@@ -157,7 +157,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
         events.onEvent(event);
         log.onEvent(event);
         if (journal.isPresent()) {
-            journal.get().onChange();
+            journal.get().onMembersChanged();
         }
     }
 

@@ -38,6 +38,9 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
 
     private static final long FLUSH_TIMEOUT_MS = 500;
 
+    /** Counting the members takes time by their number. A larger burst of events is summarised in the log anyway. */
+    private static final int MAX_COUNTS_PER_SECOND = 100;
+
     private final Supplier<System.Logger> loggers;
     private final LogContext context;
     private final NanoClock clock;
@@ -50,6 +53,9 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
     private List<NodeHealth.Problem> seenOfModules = List.of();
     /** The end of the initial delay. */
     private long beginNs;
+
+    private long countsUntilNs = Long.MIN_VALUE;
+    private int countsLeft;
     /** Created lazily for the first line. */
     private NodeLog log;
 
@@ -147,7 +153,34 @@ public final class AsyncNodeLog implements SerialExecutor.Work {
     /** Queues an event. Protocol thread only. */
     public void onEvent(final GossipEvent event) {
         if (count.get() < CAPACITY) {
-            add((log, nowNs) -> log.onEvent(event, nowNs));
+            final Optional<QuorumStatus> quorum = hasCounts(event) ? currentQuorum() : Optional.empty();
+            add((log, nowNs) -> log.onEvent(event, quorum, nowNs));
+        }
+    }
+
+    private static boolean hasCounts(final GossipEvent event) {
+        return event instanceof GossipEvent.MemberJoined
+                || event instanceof GossipEvent.MemberUpdated
+                || event instanceof GossipEvent.MemberLeft
+                || event instanceof GossipEvent.MemberFailed;
+    }
+
+    /** Reads the member counts now, because they may have changed again when the line is written. */
+    private Optional<QuorumStatus> currentQuorum() {
+        final long nowNs = clock.nanoTime();
+        if (nowNs >= countsUntilNs) {
+            countsUntilNs = nowNs + TimeUnit.SECONDS.toNanos(1);
+            countsLeft = MAX_COUNTS_PER_SECOND;
+        }
+        if (countsLeft == 0) {
+            return Optional.empty();
+        }
+        countsLeft--;
+        try {
+            return Optional.of(context.quorum());
+        } catch (final RuntimeException | Error e) {
+            // The quorum provider has failed, which is logged elsewhere.
+            return Optional.empty();
         }
     }
 

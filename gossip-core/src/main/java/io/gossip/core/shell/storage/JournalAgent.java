@@ -10,6 +10,7 @@ import io.gossip.core.finding.FindingCode;
 import io.gossip.core.node.Durability;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.monitoring.CountedFailures;
+import io.gossip.core.shell.monitoring.ShutdownLogger;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.UserCode;
 import io.gossip.store.journal.Journal;
@@ -53,6 +54,11 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     private volatile long reserved;
     private volatile boolean isClosing;
     private volatile boolean isOver;
+
+    /** Set before the last write of the journal reads the record. */
+    private volatile boolean isSealed;
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
     private volatile Thread thread;
     /** Requests that what is written next will answer. */
     private final List<CompletableFuture<Void>> taken = new ArrayList<>();
@@ -113,9 +119,29 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
 
     @Override
     public void onChange() {
-        if (!isDirty.get() && !isDirty.getAndSet(true)) {
+        if (tryMarkDirty() && isSealed && !hasWarned.getAndSet(true)) {
+            ShutdownLogger.named("io.gossip")
+                    .log(
+                            Level.WARNING,
+                            "a write after close() is neither stored nor replicated: write before the node is closed, nodeId="
+                                    + node);
+        }
+    }
+
+    /** Notes that the known peers may have changed. */
+    public void onMembersChanged() {
+        if (!isClosing) {
+            tryMarkDirty();
+        }
+    }
+
+    /** Wakes the thread and returns true, unless an earlier change is still waiting for it. */
+    private boolean tryMarkDirty() {
+        final boolean isFirst = !isDirty.get() && !isDirty.getAndSet(true);
+        if (isFirst) {
             LockSupport.unpark(thread);
         }
+        return isFirst;
     }
 
     /** See {@link io.gossip.Gossiper#durable}. */
@@ -204,7 +230,11 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     public void run() {
         try {
             UserCode.run(this);
-            cycle();
+            isSealed = true;
+            if (!cycle()) {
+                // Nothing retries this write, and the next change must still find the flag clear.
+                isDirty.set(false);
+            }
         } finally {
             isOver = true;
             journal.close();

@@ -122,7 +122,7 @@ class NodeLogTest {
     /** One after the other, within one cycle. */
     private List<String> after(final GossipEvent... events) {
         for (final GossipEvent event : events) {
-            log.onEvent(event, nowNs);
+            log.onEvent(event, Optional.empty(), nowNs);
         }
         log.logDue(nowNs);
         return lines.take();
