@@ -51,6 +51,9 @@ spec:
               value: /etc/gossip/keys
             - name: GOSSIP_REQUIRE_KEYS
               value: "true"
+            # A pod is not ready until it has the values of the other members.
+            - name: GOSSIP_AWAIT_RECORDS
+              value: 5s
             - name: GOSSIP_HTTP
               value: 0.0.0.0:8080
           livenessProbe:

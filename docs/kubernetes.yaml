@@ -50,6 +50,9 @@ spec:
               value: /etc/gossip/keys
             - name: GOSSIP_REQUIRE_KEYS
               value: "true"
+            # A pod is not ready until it has the values of the other members.
+            - name: GOSSIP_AWAIT_RECORDS
+              value: 5s
             # Lets voters keep their fencing tokens and reservations when several restart together.
             - name: GOSSIP_DURABLE_DIRECTORY
               value: /var/lib/gossip/node

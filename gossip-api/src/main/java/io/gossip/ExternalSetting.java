@@ -27,6 +27,8 @@ enum ExternalSetting {
     EXPECTED_MEMBERS,
     /** {@code forgetFailedAfter}. The default is {@code 5m}. */
     FORGET_FAILED_AFTER,
+    /** {@code awaitRecords}. */
+    AWAIT_RECORDS,
     /** {@code leaveAtShutdown}. The default is {@code 2s}. */
     LEAVE_TIMEOUT,
     /** {@code keyFile}. */
@@ -80,6 +82,7 @@ enum ExternalSetting {
             case ONLOOKER -> builder.onlooker(truth(value));
             case EXPECTED_MEMBERS -> builder.expectedMembers(number(value));
             case FORGET_FAILED_AFTER -> builder.forgetFailedAfter(TimeText.parse(value));
+            case AWAIT_RECORDS -> builder.awaitRecords(TimeText.parse(value));
             case LEAVE_TIMEOUT -> builder.leaveAtShutdown(TimeText.parse(value));
             case KEYS -> builder.keyFile(path(value));
             case TOLERATED_PAUSE -> builder.toleratedPause(TimeText.parse(value));
@@ -99,7 +102,7 @@ enum ExternalSetting {
     String warningOrNull(final String value) {
         return switch (this) {
             case MEMBERS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
-            case LEAVE_TIMEOUT, TOLERATED_PAUSE -> SettingWarnings.secondsWarningOrNull(value);
+            case AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE -> SettingWarnings.secondsWarningOrNull(value);
             default -> SettingWarnings.warningOrNull(value);
         };
     }

@@ -58,6 +58,7 @@ public interface Gossiper extends GossipStore, AutoCloseable {
 
     /**
      * Opens the transport, begins to take part and waits until each address asked has answered, or the join time is over.
+     * The values of other members arrive later, unless {@link GossiperBuilder#awaitRecords} makes this wait for them too.
      * An interrupted thread does not wait. If the quorum provider uses failure domains and this node's domain is inactive, this
      * returns at once and opens no transport. The node opens it and joins when the domain becomes active, and retries until it
      * succeeds.
@@ -249,6 +250,23 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * @throws LifecycleException when it would wait on the thread that drives the node, for itself
      */
     boolean await(Predicate<? super GossipStore> condition, Duration timeout);
+
+    /**
+     * Waits until this node has the first record of every member that is up, so that reads show the values that those members wrote
+     * before this node joined. That includes waiting for the list of members from a seed. A record counts even if it has no values, and
+     * later writes may still be on their way. Otherwise as {@link #awaitStatus}.
+     *
+     * @param timeout longest wait, 0 to 365 days
+     * @return true if the records have arrived, or if this node has neither peers nor seeds; false if one is missing, no seed has
+     *     admitted this node, or this node is not running
+     * @throws InvalidValueException if the timeout is null or out of range
+     * @throws LifecycleException if it would wait on the thread that drives the node
+     * @see GossiperBuilder#awaitRecords
+     */
+    default boolean awaitRecords(final Duration timeout) {
+        throw new UnsupportedOperationException("this implementation cannot wait for records, class="
+                + getClass().getName());
+    }
 
     /** {@return events, messages and questions; the same object each time} */
     default Messenger messenger() {

@@ -34,6 +34,7 @@ public final class GossiperBuilder {
     private static final Duration MIN_FORGET = Duration.ofSeconds(1);
     private static final Duration MAX_FORGET = Duration.ofDays(3_650);
     private static final Duration MAX_LEAVE = Duration.ofMinutes(1);
+    private static final Duration MAX_RECORD_WAIT = Duration.ofHours(1);
     private static final Duration MIN_PAUSE = Duration.ofMillis(1);
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
     private static final int CONFIGURED_PORT = 7_946;
@@ -230,6 +231,19 @@ public final class GossiperBuilder {
     public GossiperBuilder forgetFailedAfter(final Duration value) {
         Arguments.inRange(value, MIN_FORGET, MAX_FORGET, "forgetFailedAfter");
         operations = operations.withForgetFailedAfter(value);
+        return this;
+    }
+
+    /**
+     * Makes {@code start} and readiness wait for the values of the other members, {@code start} for at most this long.
+     *
+     * <p>The range is 0 to 1 hour. With 0, the default, neither waits, and a node can be ready before it has any values. Otherwise
+     * {@link Gossiper#start} joins and then calls {@link Gossiper#awaitRecords}, and {@link Gossiper#health} reports the node as not ready
+     * until the records have arrived, even after this timeout. A node that reaches no member has nothing to wait for.
+     */
+    public GossiperBuilder awaitRecords(final Duration value) {
+        Arguments.inRange(value, Duration.ZERO, MAX_RECORD_WAIT, "awaitRecords");
+        operations = operations.withAwaitRecords(value);
         return this;
     }
 

@@ -32,6 +32,7 @@ public final class NodeOperations {
     private Optional<Duration> leaveAtClose = Optional.empty();
     private Optional<NodeAccess> access = Optional.empty();
     private Optional<Duration> toleratedPause = Optional.empty();
+    private Duration awaitRecords = Duration.ZERO;
     private MessageLimits messageLimits = MessageLimits.defaults();
     private Optional<NodeAddress> http = Optional.empty();
     private Set<NodeId> voters = Set.of();
@@ -54,6 +55,7 @@ public final class NodeOperations {
         copy.leaveAtClose = leaveAtClose;
         copy.access = access;
         copy.toleratedPause = toleratedPause;
+        copy.awaitRecords = awaitRecords;
         copy.messageLimits = messageLimits;
         copy.http = http;
         copy.voters = voters;
@@ -183,6 +185,22 @@ public final class NodeOperations {
     public NodeOperations withToleratedPause(final Duration value) {
         final NodeOperations next = copy();
         next.toleratedPause = Optional.of(Arguments.notNull(value, "toleratedPause"));
+        return next;
+    }
+
+    /** {@return how long a start waits for the first records of the members; zero if neither the start nor readiness waits} */
+    public Duration awaitRecords() {
+        return awaitRecords;
+    }
+
+    /**
+     * {@return a copy with this timeout for the first records}
+     *
+     * @throws InvalidValueException if it is null
+     */
+    public NodeOperations withAwaitRecords(final Duration value) {
+        final NodeOperations next = copy();
+        next.awaitRecords = Arguments.notNull(value, "awaitRecords");
         return next;
     }
 
@@ -345,6 +363,7 @@ public final class NodeOperations {
                 leaveAtClose,
                 access,
                 toleratedPause,
+                awaitRecords,
                 messageLimits,
                 http,
                 voters,
@@ -371,7 +390,7 @@ public final class NodeOperations {
     public String toString() {
         return "seedSources=" + seedSources + " members=" + members + " forgetFailedAfter=" + forgetFailedAfter
                 + " leaveAtShutdown=" + leaveAtShutdown + " leaveAtClose=" + leaveAtClose + " access=" + access
-                + " toleratedPause=" + toleratedPause
+                + " toleratedPause=" + toleratedPause + " awaitRecords=" + awaitRecords
                 + " "
                 + messageLimits + " http=" + http + " voters=" + voters + " dutyTime=" + dutyTime
                 + " maxByteBudget=" + maxByteBudget + " zone=" + zone + " onlooker=" + isOnlooker + " idleStrategy="

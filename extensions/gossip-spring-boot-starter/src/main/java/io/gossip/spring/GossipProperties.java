@@ -28,6 +28,7 @@ record GossipProperties(
         Boolean onlooker,
         Integer expectedMembers,
         Duration forgetFailedAfter,
+        Duration awaitRecords,
         Duration leaveTimeout,
         Path keys,
         Path keyFile,
@@ -65,6 +66,7 @@ record GossipProperties(
         }
         set(expectedMembers, builder::expectedMembers);
         set(forgetFailedAfter, builder::forgetFailedAfter);
+        set(awaitRecords, builder::awaitRecords);
         if (isSet(keys) && isSet(keyFile)) {
             throw new InvalidValueException(
                     "gossip.keys and gossip.key-file are the same setting: remove gossip.keys, keys=" + keys

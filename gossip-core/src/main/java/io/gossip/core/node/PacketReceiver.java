@@ -258,6 +258,7 @@ final class PacketReceiver implements MessageHandler {
             parts.antiEntropy.onRootHash(member, isSame);
             if (isSame) {
                 parts.initialSync.onAgreement();
+                parts.joinProgress.onTable();
                 parts.unicast.onAgreement(member, hashedVersion);
             }
         }
@@ -413,6 +414,7 @@ final class PacketReceiver implements MessageHandler {
         if (from.lane() == Lane.RELIABLE) {
             // The last of a whole table: who was not in it is unknown there, too.
             parts.earlier.release();
+            parts.joinProgress.onTable();
         }
         if ((sync.flags() & 1) != 0 && parts.memberSync.onRequest(member, nowNs)) {
             parts.antiEntropy.meet(member);
@@ -433,6 +435,7 @@ final class PacketReceiver implements MessageHandler {
 
     private void onMembersHash(final Member member, final long membersHash) {
         if (membersHash == parts.table.hash()) {
+            parts.joinProgress.onTable();
             return;
         }
         parts.antiEntropy.onOtherMembers(nowNs);

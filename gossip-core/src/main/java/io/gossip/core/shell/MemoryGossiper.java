@@ -17,6 +17,7 @@ import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.events.EventDispatch;
+import io.gossip.core.shell.lifecycle.FirstRecords;
 import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.HashSet;
@@ -45,6 +46,11 @@ abstract class MemoryGossiper extends DirectStore implements Gossiper {
     public boolean awaitStatus(final NodeStatus status, final Duration timeout) {
         Arguments.notNull(status, "status");
         return await(store -> store.selfStatus() == status, timeout);
+    }
+
+    @Override
+    public boolean awaitRecords(final Duration timeout) {
+        return await(store -> FirstRecords.haveArrived(memory), timeout);
     }
 
     @Override

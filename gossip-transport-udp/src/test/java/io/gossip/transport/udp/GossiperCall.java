@@ -92,6 +92,12 @@ enum GossiperCall {
             return gossiper.await(store -> store.view().members().isEmpty(), Duration.ofMillis(10));
         }
     },
+    AWAIT_RECORDS("awaitRecords(…)", "`false`", "works", "works", "`false`", "`false`") {
+        @Override
+        Object on(final Gossiper gossiper, final NodeAddress peer) {
+            return gossiper.awaitRecords(Duration.ZERO);
+        }
+    },
     SUBSCRIBE("subscribe(…)", "works", "works", "works", "works", "fails") {
         @Override
         Object on(final Gossiper gossiper, final NodeAddress peer) {

@@ -1,0 +1,63 @@
+package io.gossip.core.join;
+
+import io.gossip.ContactState;
+import io.gossip.NodeAddress;
+import io.gossip.core.membership.MemberTable;
+import io.gossip.core.probe.AddressValidator;
+import io.gossip.core.task.TimedTask;
+import java.util.function.BiConsumer;
+
+/** Tracks whether a starting node has learned who the members are. Protocol thread only. */
+public final class JoinProgress implements BiConsumer<NodeAddress, ContactState> {
+    private final MemberTable table;
+    private final Joiner joiner;
+    private final AddressValidator validator;
+    private boolean hasTable;
+    private boolean isComplete;
+    private boolean hasSeed;
+
+    /** How far the join has come. */
+    public enum Stage {
+        /** The node is not running, or its failure domain is inactive. */
+        OFFLINE,
+        /** The node has no peer, and no seed other than itself. */
+        ALONE,
+        /** No seed has admitted the node yet. */
+        CONTACTING,
+        /** The node has met a peer, but does not know all of that peer's members yet. */
+        LEARNING,
+        /** The node knows the members that one of its peers knew. */
+        COMPLETE
+    }
+
+    public JoinProgress(final MemberTable table, final Joiner joiner, final AddressValidator validator) {
+        this.table = table;
+        this.joiner = joiner;
+        this.validator = validator;
+    }
+
+    /** Notes that a peer has sent its whole member table, or has reported the same members as this node. */
+    public void onTable() {
+        hasTable = true;
+    }
+
+    /** Returns the current stage. {@link Stage#COMPLETE} is final. */
+    public Stage stage() {
+        // The members of a table that arrives late are added only when they have answered a ping.
+        isComplete = isComplete || (hasTable && validator.deadlineNs() == TimedTask.NEVER);
+        if (isComplete) {
+            return Stage.COMPLETE;
+        }
+        if (hasTable || !table.peers().isEmpty()) {
+            return Stage.LEARNING;
+        }
+        hasSeed = false;
+        joiner.forEachWanted(this);
+        return hasSeed ? Stage.CONTACTING : Stage.ALONE;
+    }
+
+    @Override
+    public void accept(final NodeAddress seed, final ContactState state) {
+        hasSeed |= state != ContactState.SELF;
+    }
+}

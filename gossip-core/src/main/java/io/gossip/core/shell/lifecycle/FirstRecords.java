@@ -1,0 +1,78 @@
+package io.gossip.core.shell.lifecycle;
+
+import io.gossip.NodeHealth;
+import io.gossip.NodeId;
+import io.gossip.core.join.JoinProgress.Stage;
+import io.gossip.core.monitoring.health.HealthEvaluator;
+import io.gossip.core.node.NodeMemory;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** Reports a node as not ready until it has the first records of the members that it found when it joined. Thread-safe. */
+public final class FirstRecords implements Supplier<NodeHealth> {
+    private final NodeMemory memory;
+    private final Lifecycle lifecycle;
+    private final Supplier<NodeHealth> health;
+
+    /** The run whose start has finished waiting for its seeds, or null. */
+    private volatile Run joined;
+
+    /** The run that has had its records. Members that join afterwards do not affect its readiness. */
+    private volatile Run satisfied;
+
+    /** Creates a check that restricts the readiness which {@code health} reports. */
+    public FirstRecords(final NodeMemory memory, final Lifecycle lifecycle, final Supplier<NodeHealth> health) {
+        this.memory = memory;
+        this.lifecycle = lifecycle;
+        this.health = health;
+    }
+
+    /** Returns the result of {@link io.gossip.Gossiper#awaitRecords} without waiting. */
+    public static boolean haveArrived(final NodeMemory memory) {
+        final Stage stage = memory.joinStage();
+        return (stage == Stage.ALONE || stage == Stage.COMPLETE)
+                && memory.membersWithoutRecord().isEmpty();
+    }
+
+    /** Notes that the start of a run has finished waiting for its seeds. */
+    public void onJoinEnded(final Run run) {
+        joined = run;
+    }
+
+    /** Returns whether a run has had its records, or has reached no member that could send any. */
+    @SuppressWarnings("ReferenceEquality") // a run is identified by its object
+    public boolean isSettled(final Run run) {
+        if (satisfied == run) {
+            return true;
+        }
+        if (joined != run) {
+            return false;
+        }
+        final Stage stage = memory.joinStage();
+        if (haveArrived(memory)) {
+            satisfied = run;
+            return true;
+        }
+        return stage == Stage.CONTACTING || stage == Stage.OFFLINE;
+    }
+
+    @Override
+    public NodeHealth get() {
+        final NodeHealth own = health.get();
+        final Run run = lifecycle.runningOrNull();
+        if (!own.ready() || (run != null && isSettled(run))) {
+            return own;
+        }
+        return new NodeHealth(own.live(), false, HealthEvaluator.NOT_READY + reason() + '.', own.problems());
+    }
+
+    private String reason() {
+        final List<NodeId> missing = memory.membersWithoutRecord();
+        if (missing.isEmpty()) {
+            return "this node is joining, and does not know all members yet; wait";
+        }
+        final String others = missing.size() == 1 ? "" : " and " + (missing.size() - 1) + " more";
+        return "the values of " + missing.get(0) + others
+                + " have not arrived yet; wait, and if this lasts, check the problems of this node";
+    }
+}

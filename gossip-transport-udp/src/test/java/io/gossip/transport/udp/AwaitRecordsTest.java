@@ -1,0 +1,161 @@
+package io.gossip.transport.udp;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.Gossiper;
+import io.gossip.GossiperBuilder;
+import io.gossip.InvalidValueException;
+import io.gossip.NodeHealth;
+import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A node that waits for the first records of the members, on real sockets. */
+class AwaitRecordsTest {
+    private static final StoreKey<String> ENDPOINT = StoreKey.utf8("endpoint");
+    private static final Duration LIMIT = Duration.ofMinutes(1);
+
+    private final List<Gossiper> nodes = new ArrayList<>();
+
+    @AfterEach
+    void closeNodes() {
+        nodes.forEach(Gossiper::close);
+    }
+
+    private static GossiperBuilder node(final String id) {
+        return Gossiper.node(id).bind("127.0.0.1:0").leaveAtClose(Duration.ZERO);
+    }
+
+    private Gossiper build(final GossiperBuilder builder) {
+        final Gossiper node = builder.build();
+        nodes.add(node);
+        return node;
+    }
+
+    /** Starts two members with an endpoint and one without values, and returns the seed. */
+    private Gossiper startCluster() {
+        final Gossiper a = build(node("a"));
+        final Gossiper b = build(node("b"));
+        a.updateSelf(ENDPOINT, "http://a");
+        b.updateSelf(ENDPOINT, "http://b");
+        a.start();
+        b.start(a.address());
+        build(node("empty")).start(a.address());
+        assertTrue(a.awaitRecords(LIMIT));
+        return a;
+    }
+
+    private static void assertHasEndpoints(final Gossiper node) {
+        assertEquals(
+                Set.of("http://a", "http://b"), Set.copyOf(node.values(ENDPOINT).values()));
+    }
+
+    @Test
+    void shouldHaveAllValuesWhenTheCallReturnsTrue() {
+        final Gossiper seed = startCluster();
+        for (int i = 0; i < 10; i++) {
+            final Gossiper joiner = build(node("j" + i));
+            joiner.start(seed.address());
+
+            assertTrue(joiner.awaitRecords(LIMIT));
+            assertHasEndpoints(joiner);
+        }
+    }
+
+    @Test
+    void shouldHaveAllValuesWhenStartReturnsOrTheNodeIsReady() {
+        final Gossiper seed = startCluster();
+        for (int i = 0; i < 10; i++) {
+            final Gossiper joiner = build(node("j" + i).awaitRecords(LIMIT).joinTime(LIMIT));
+            final CompletableFuture<Void> started = CompletableFuture.runAsync(() -> {
+                joiner.start(seed.address());
+                assertHasEndpoints(joiner);
+                assertTrue(joiner.health().ready(), joiner.health().summary());
+            });
+            while (!started.isDone() && !joiner.health().ready()) {
+                Thread.yield();
+            }
+
+            assertHasEndpoints(joiner);
+            started.join();
+        }
+    }
+
+    @Test
+    void shouldNameTheMemberWhenItsRecordCannotArrive() {
+        final Gossiper large = build(node("large"));
+        large.updateSelf(ENDPOINT, "x".repeat(2_000));
+        large.start();
+        final Gossiper joiner = build(node("joiner")
+                .limits(StoreLimits.defaults().withMaxValueLength(1_024))
+                .joinTime(LIMIT)
+                .awaitRecords(Duration.ofMillis(50)));
+
+        assertTrue(joiner.start(large.address()).isJoined());
+        assertTrue(joiner.await(store -> store.view().up().size() == 2, LIMIT));
+
+        assertFalse(joiner.awaitRecords(Duration.ofMillis(50)));
+        final NodeHealth health = joiner.health();
+        assertFalse(health.ready());
+        assertTrue(health.live());
+        assertTrue(health.summary().contains("the values of large have not arrived"), health.summary());
+    }
+
+    @Test
+    void shouldStayReadyWhenAMemberJoinsLaterWhoseRecordCannotArrive() {
+        final Gossiper first = build(node("first")
+                .limits(StoreLimits.defaults().withMaxValueLength(1_024))
+                .awaitRecords(LIMIT));
+        first.start();
+        assertTrue(first.awaitRecords(Duration.ZERO));
+        final Gossiper large = build(node("large"));
+        large.updateSelf(ENDPOINT, "x".repeat(2_000));
+        large.start(first.address());
+        assertTrue(first.await(store -> store.view().up().size() == 2, LIMIT));
+
+        assertTrue(first.health().ready(), first.health().summary());
+        assertFalse(first.awaitRecords(Duration.ZERO));
+    }
+
+    @Test
+    void shouldBeReadyButReportNoRecordsWhenNoSeedAdmitsTheNode() {
+        final Gossiper stranger = build(node("stranger").clusterId("other"));
+        stranger.start();
+        final Gossiper joiner = build(node("joiner").awaitRecords(Duration.ofHours(1)));
+
+        assertFalse(joiner.start(stranger.address()).isJoined());
+
+        assertTrue(joiner.health().ready(), joiner.health().summary());
+        assertFalse(joiner.awaitRecords(Duration.ZERO));
+    }
+
+    @Test
+    void shouldWaitAgainWhenTheNodeIsStartedASecondTime() {
+        final Gossiper joiner = build(node("joiner").awaitRecords(LIMIT).joinTime(LIMIT));
+        joiner.start();
+        joiner.stop();
+        assertFalse(joiner.awaitRecords(LIMIT));
+
+        joiner.start(startCluster().address());
+
+        assertHasEndpoints(joiner);
+    }
+
+    @Test
+    void shouldRefuseANegativeTimeout() {
+        final String message = assertThrows(
+                        InvalidValueException.class, () -> node("a").awaitRecords(Duration.ofSeconds(-1)))
+                .getMessage();
+
+        assertTrue(message.contains("awaitRecords"), message);
+    }
+}
