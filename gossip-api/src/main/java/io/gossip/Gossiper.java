@@ -260,7 +260,7 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * @return true if the records have arrived, or if this node has neither peers nor seeds; false if one is missing, no seed has
      *     admitted this node, or this node is not running
      * @throws InvalidValueException if the timeout is null or out of range
-     * @throws LifecycleException if it would wait on the thread that drives the node
+     * @throws LifecycleException on the thread that drives the node
      * @see GossiperBuilder#awaitRecords
      */
     default boolean awaitRecords(final Duration timeout) {

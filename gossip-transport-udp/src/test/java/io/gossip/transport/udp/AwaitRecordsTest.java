@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +83,7 @@ class AwaitRecordsTest {
                 assertTrue(joiner.health().ready(), joiner.health().summary());
             });
             while (!started.isDone() && !joiner.health().ready()) {
-                Thread.yield();
+                LockSupport.parkNanos(10_000);
             }
 
             assertHasEndpoints(joiner);

@@ -92,7 +92,7 @@ enum GossiperCall {
             return gossiper.await(store -> store.view().members().isEmpty(), Duration.ofMillis(10));
         }
     },
-    AWAIT_RECORDS("awaitRecords(…)", "`false`", "works", "works", "`false`", "`false`") {
+    AWAIT_RECORDS("awaitRecords(…)", "`false`", "works", "fails", "`false`", "`false`") {
         @Override
         Object on(final Gossiper gossiper, final NodeAddress peer) {
             return gossiper.awaitRecords(Duration.ZERO);
