@@ -13,6 +13,7 @@ import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LatencyShape;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.network.SharedLink;
+import io.gossip.sim.swarm.KnownFailures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +23,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. The test allows the flood 50 s. With
- * one or two seeds in ten it takes longer. Compare many seeds when a change of the protocol fails here.
+ * Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. The test allows the flood 50 s. It
+ * runs consecutive seeds, and lists those that fail.
  */
 @Tag("long")
 @Tag("long-simulation")
@@ -38,16 +40,19 @@ class ReleasedRegionsTest {
     private static final int NODES = 30;
     private static final Bandwidth NARROW = Bandwidth.ofKilobits(512);
 
-    private final VirtualCluster cluster = VirtualCluster.builder()
-            .nodes(Regions.ids(NODES - RELEASED, REGIONS))
-            .seed(4)
-            .start();
-    private final List<GossipStore> stores =
-            new ArrayList<>(cluster.nodes().stream().map(VirtualNode::store).toList());
+    private static final KnownFailures KNOWN_FAILURES = KnownFailures.none();
+
+    private VirtualCluster cluster;
+    private final List<GossipStore> stores = new ArrayList<>();
     private final List<Set<NodeAddress>> regions = new ArrayList<>();
     private final List<SharedLink> links = new ArrayList<>();
 
-    private void start(final ReleasedCore released) {
+    private void start(final ReleasedCore released, final long seed) {
+        cluster = VirtualCluster.builder()
+                .nodes(Regions.ids(NODES - RELEASED, REGIONS))
+                .seed(seed)
+                .start();
+        cluster.nodes().forEach(node -> stores.add(node.store()));
         for (int i = 0; i < REGIONS; i++) {
             regions.add(new HashSet<>());
         }
@@ -92,9 +97,14 @@ class ReleasedRegionsTest {
         return (links.stream().mapToLong(SharedLink::bytes).sum() - before) / 1e3 / seconds;
     }
 
-    @Test
-    void shouldEndTheFloodAndLoseNoData() throws IOException {
-        start(ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SECOND)));
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1, 2, 3, 4})
+    void shouldEndTheFloodAndLoseNoData(final long seed) throws IOException {
+        start(ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SECOND)), seed);
+        KNOWN_FAILURES.check(seed, same -> floodAndRecover());
+    }
+
+    private void floodAndRecover() {
         carry(NARROW);
         final double before = kilobytesAcross(10);
         carry(NARROW.filled());
@@ -114,6 +124,6 @@ class ReleasedRegionsTest {
                 assertEquals(Optional.of("written by " + writer.nodeId()), store.value(writer.nodeId(), KEY));
             }
         }
-        assertTrue(after < 2 * before, "before=" + before + " after=" + after);
+        assertTrue(after < 2 * before, "the flood has not ended, before=" + before + " after=" + after);
     }
 }

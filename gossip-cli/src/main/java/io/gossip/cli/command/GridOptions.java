@@ -10,6 +10,8 @@ import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.scenario.Scenarios;
 import io.gossip.sim.scenario.SustainedWrites;
+import io.gossip.sim.swarm.Swarm;
+import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,6 +26,7 @@ import picocli.CommandLine.Option;
 /** What is simulated. Where an option has several values, each is combined with each of the others. */
 final class GridOptions {
     private static final Duration ROUND_TRIP = Duration.ofMillis(80);
+    private static final int MAX_NODES = 50_000;
 
     @CommandLine.Spec(CommandLine.Spec.Target.MIXEE)
     private CommandLine.Model.CommandSpec command;
@@ -55,7 +58,7 @@ final class GridOptions {
             paramLabel = "N",
             split = ",",
             defaultValue = "100",
-            description = "Size of the cluster, 2 to 50000. Default: ${DEFAULT-VALUE}.")
+            description = "Size of the cluster, 2 to 50000. Default: ${DEFAULT-VALUE}; the swarm test draws 2 to 12.")
     private List<Integer> nodes;
 
     @Option(
@@ -134,6 +137,19 @@ final class GridOptions {
                     "the swarm test runs alone, scenario=" + String.join(",", scenarios) + "; use a separate command");
         }
         return scenarios.contains(SwarmRunner.SCENARIO);
+    }
+
+    /** Returns the swarm test, with the size that {@code --nodes} gives or else the one that each seed draws. */
+    Swarm swarm() {
+        if (!command.commandLine().getParseResult().hasMatchedOption("--nodes")) {
+            return Swarm.standard();
+        }
+        if (nodes.size() != 1) {
+            throw new InvalidValueException("the swarm test takes one size, nodes=" + joined(nodes, String::valueOf)
+                    + "; use a separate command for each");
+        }
+        Arguments.inRange(nodes.get(0), 2, MAX_NODES, "nodes");
+        return Swarm.standard().withNodes(nodes.get(0));
     }
 
     private Layout layout() {

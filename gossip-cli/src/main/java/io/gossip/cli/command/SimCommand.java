@@ -8,7 +8,6 @@ import io.gossip.cli.simulation.SimulationSettings;
 import io.gossip.cli.simulation.SwarmRunner;
 import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.scenario.Scenarios;
-import io.gossip.sim.swarm.Swarm;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -35,7 +34,8 @@ import picocli.CommandLine.ParameterException;
                     + "result, on every machine."
         })
 final class SimCommand implements Callable<Integer> {
-    private static final List<String> SWARM_OPTIONS = List.of("--scenario", "--seed", "--seeds", "--jobs", "--json");
+    private static final List<String> SWARM_OPTIONS =
+            List.of("--scenario", "--nodes", "--seed", "--seeds", "--jobs", "--json");
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;
@@ -139,7 +139,7 @@ final class SimCommand implements Callable<Integer> {
                         + option.longestName() + "; use only " + String.join(", ", SWARM_OPTIONS));
             }
         }
-        return new SwarmRunner(Swarm.standard(), seed, seeds, jobs);
+        return new SwarmRunner(grid.swarm(), seed, seeds, jobs);
     }
 
     /** Reports an invalid value as wrong usage. */

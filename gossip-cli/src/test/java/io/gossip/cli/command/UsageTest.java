@@ -106,7 +106,9 @@ class UsageTest {
         demo --json --keep                    | --keep
         sim --scenario earthquake             | no such scenario, scenario='earthquake' present=[write, sustained,
         sim --scenario swarm,crash            | scenario=swarm,crash
-        sim --scenario swarm --nodes 5        | option=--nodes
+        sim --scenario swarm --loss 0.1       | option=--loss
+        sim --scenario swarm --nodes 5,7      | nodes=5,7
+        sim --scenario swarm --nodes 1        | nodes=1
         sim --scenario swarm --seeds 0        | seeds=0
         sim --nodes 1                         | nodes=1
         sim --nodes 100,many                  | 'many'

@@ -46,6 +46,16 @@ class SwarmRunnerTest {
     }
 
     @Test
+    void shouldRunTheGivenSizeWhenNodesIsSet() {
+        RootCommand.commandLine(Map.of())
+                .setOut(new PrintWriter(out))
+                .execute("sim", "--scenario", "swarm", "--nodes", "7", "--seed", "22");
+
+        final long trace = Swarm.standard().withNodes(7).run(22);
+        assertTrue(out.toString().contains(String.format("trace %016x", trace)), out::toString);
+    }
+
+    @Test
     void shouldRunAllSeedsAndPrintTheirSchedulesWhenTheyFail() throws InterruptedException {
         assertFalse(new SwarmRunner(failing(), 5, 3, 2).run(new PrintWriter(out), false));
 

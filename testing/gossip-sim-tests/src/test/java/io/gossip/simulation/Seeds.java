@@ -7,14 +7,17 @@ import java.util.stream.LongStream;
  * {@code -Dseeds.first=77} others.
  */
 public final class Seeds {
-    private static final long FIRST = Long.getLong("seeds.first", 0);
-
     private Seeds() {}
 
     /** @return this many, unless the command line says how many */
     public static long[] few(final int count) {
-        return LongStream.range(FIRST, FIRST + Integer.getInteger("seeds", count))
-                .toArray();
+        return range(0, count);
+    }
+
+    /** Returns consecutive seeds. The command line can override the first seed and the count. */
+    public static long[] range(final long first, final int count) {
+        final long from = Long.getLong("seeds.first", first);
+        return LongStream.range(from, from + Integer.getInteger("seeds", count)).toArray();
     }
 
     /** @return one, where all would take over ten seconds; with {@code -Dlong} this many */

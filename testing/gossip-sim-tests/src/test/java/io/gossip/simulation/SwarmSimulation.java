@@ -5,41 +5,81 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.InvalidValueException;
+import io.gossip.sim.swarm.KnownFailures;
 import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs fixed seeds of the swarm test. */
+/** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
 class SwarmSimulation {
-    static LongStream seeds() {
-        return LongStream.of(Seeds.few(Boolean.getBoolean("long") ? 20 : 12));
+    private static final String STALL = "has not advanced";
+    private static final String PACING =
+            "slow remote peers lower the send rate that a healthy remote member shares with them";
+    private static final String TRANSFER =
+            "a 2 MB record that changes every second reaches one of 27 readers too late, also without pacing";
+
+    private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none();
+    private static final KnownFailures OF_28_MEMBERS =
+            KnownFailures.none().with(8, STALL, PACING).with(9, STALL, TRANSFER);
+    private static final KnownFailures OF_36_MEMBERS = KnownFailures.none().with(1, STALL, PACING);
+
+    static long[] seeds() {
+        return Seeds.few(Boolean.getBoolean("long") ? 20 : 12);
+    }
+
+    static long[] seedsOf28Members() {
+        return Seeds.range(5, 5);
+    }
+
+    static long[] seedsOf36Members() {
+        return Seeds.few(2);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldKeepSafetyAndProgressWhenFaultsAreRandom(final long seed) {
-        Swarm.standard().run(seed);
+        OF_DRAWN_SIZE.check(seed, Swarm.standard()::run);
     }
 
-    /** A node sees a mass join at 32 or more new members. Not every seed passes at these sizes; see docs/simulation.md. */
+    /** A node sees a mass join at 32 or more new members. */
     @Tag("long")
     @ParameterizedTest
-    @CsvSource({"28, 13", "28, 16", "36, 22", "36, 27", "36, 42"})
-    void shouldKeepSafetyAndProgressOnBothSidesOfAMassJoin(final int nodes, final long seed) {
-        Swarm.standard()
-                .withNodes(nodes)
-                .with(run -> {
-                    assertEquals(nodes, run.cluster().nodes().size());
-                    return new Workload() {};
-                })
-                .replayedBy("Swarm.standard().withNodes(" + nodes + ") and seed ")
-                .run(seed);
+    @MethodSource("seedsOf28Members")
+    void shouldKeepSafetyAndProgressBelowAMassJoin(final long seed) {
+        OF_28_MEMBERS.check(seed, ofSize(28)::run);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("seedsOf36Members")
+    void shouldKeepSafetyAndProgressAboveAMassJoin(final long seed) {
+        OF_36_MEMBERS.check(seed, ofSize(36)::run);
+    }
+
+    private static Swarm ofSize(final int nodes) {
+        return Swarm.standard().withNodes(nodes).with(run -> {
+            assertEquals(nodes, run.cluster().nodes().size());
+            return new Workload() {};
+        });
+    }
+
+    @Test
+    void shouldPrintTheSizeInTheCommandWhenItIsFixed() {
+        final Swarm failing = Swarm.standard().withNodes(3).with(run -> new Workload() {
+            @Override
+            public void onStep() {
+                run.fail("a check has failed");
+            }
+        });
+
+        final String message =
+                assertThrows(AssertionError.class, () -> failing.run(7)).getMessage();
+
+        assertTrue(message.endsWith("Replay with: ./gossip sim --scenario swarm --nodes 3 --seed 7"), message);
     }
 
     @Test

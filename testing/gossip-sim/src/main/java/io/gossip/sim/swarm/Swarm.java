@@ -8,6 +8,9 @@ import java.util.function.Function;
 
 /** Runs seeds of the swarm test. Immutable, so several threads may run seeds at once. */
 public final class Swarm {
+    private static final String COMMAND = "./gossip sim --scenario swarm";
+    private static final String DEFAULT_REPLAY = COMMAND + " --seed ";
+
     private final List<Function<SwarmRun, Workload>> workloads;
     private final String replayCommand;
     private final OptionalInt nodes;
@@ -23,7 +26,7 @@ public final class Swarm {
     public static Swarm standard() {
         return new Swarm(
                 List.of(MembershipCheck::new, RecordWorkload::new, EventWorkload::new, ListenerWorkload::new),
-                "./gossip sim --scenario swarm --seed ",
+                DEFAULT_REPLAY,
                 OptionalInt.empty());
     }
 
@@ -45,8 +48,7 @@ public final class Swarm {
     }
 
     /**
-     * Returns this test with a fixed number of initial members, instead of the 2 to 12 that a seed draws. Use {@link #replayedBy}
-     * as well, because the default command replays the drawn number.
+     * Returns this test with a fixed number of initial members, instead of the 2 to 12 that a seed draws.
      *
      * @throws io.gossip.InvalidValueException if the count is less than 2
      */
@@ -75,8 +77,14 @@ public final class Swarm {
             throw new AssertionError(
                     "seed " + seed + " failed at " + run.cluster().elapsed().toMillis() + " ms in phase " + run.phase()
                             + ": " + (e instanceof AssertionError ? e.getMessage() : e.toString())
-                            + "\n  " + String.join("\n  ", run.schedule) + "\nReplay with: " + replayCommand + seed,
+                            + "\n  " + String.join("\n  ", run.schedule) + "\nReplay with: " + replayCommand() + seed,
                     e);
         }
+    }
+
+    private String replayCommand() {
+        return nodes.isPresent() && replayCommand.equals(DEFAULT_REPLAY)
+                ? COMMAND + " --nodes " + nodes.getAsInt() + " --seed "
+                : replayCommand;
     }
 }
