@@ -27,10 +27,11 @@ import java.util.function.Predicate;
  * <p>With {@link AgentMode#OWN_THREAD} a thread runs the protocol between start and stop. With {@link AgentMode#INVOKER} your code does, by
  * {@link #doWork}; calls that wait run duty cycles themselves meanwhile.
  *
- * <p>Listeners, and callbacks of returned futures, run on threads that are made when needed, so a listener that blocks delays neither the
- * node nor another listener. Idle threads end after 5 s, except for one for each open subscription, up to 8.
- * Look-ups of names and the journal have threads of their own. Interrupts do nothing to any
- * of these threads. A call that meets an error, even an {@code OutOfMemoryError}, throws it, and the node goes on.
+ * <p>Listeners, and callbacks of returned futures, run on pools that grow when needed, so a listener that blocks never delays the node.
+ * A listener that finds all threads busy gets a new one after 1 ms. Beyond 16 busy threads a pool grows more slowly, but without a limit.
+ * Idle threads end after 5 s, except that each pool of a running node keeps one for each of its subscriptions, up to 8. Look-ups of names
+ * and the journal have threads of their own. Interrupts do nothing to any of these threads. A call that meets an error, even an {@code
+ * OutOfMemoryError}, throws it, and the node goes on.
  *
  * <p>Addresses may be names. If one has several addresses, each is tried until a member answers there. Packets to a member go to one of
  * them, and to the next one after a probe without an answer.

@@ -662,7 +662,8 @@ public final class GossiperBuilder {
 
     /**
      * Creates the protocol thread and the threads that run listeners and complete futures. By default they are daemon threads named
-     * {@code gossip-ID} and {@code gossip-ID-callback}.
+     * {@code gossip-ID} and {@code gossip-ID-callback}, which have the context class loader of the thread that built the node and inherit no
+     * thread-locals.
      */
     public GossiperBuilder threadFactory(final ThreadFactory value) {
         threadFactory = Optional.of(Arguments.notNull(value, "threadFactory"));
@@ -676,8 +677,9 @@ public final class GossiperBuilder {
     }
 
     /**
-     * The executor that runs listeners. By default each busy listener gets a thread of its own. A listener that the executor runs on
-     * the calling thread must not block, because that is the protocol thread. The node does not shut the executor down.
+     * The executor that runs the application's listeners, which take turns on it. By default they run on pools that grow while listeners
+     * wait. A listener that the executor runs on the calling thread must not block, because that is the protocol thread. The node does not
+     * shut the executor down.
      */
     public GossiperBuilder listenerExecutor(final Executor value) {
         listenerExecutor = Optional.of(Arguments.notNull(value, "listenerExecutor"));

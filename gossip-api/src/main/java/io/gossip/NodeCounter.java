@@ -195,7 +195,7 @@ public enum NodeCounter implements LabelledCounters.Labelled {
 
     /** Events that were replaced by a {@code Resync} because a listener was too slow. Speed it up or raise {@code listenerCapacity}. */
     LISTENER_EVENTS_DROPPED(91, "listener events dropped"),
-    /** Exceptions thrown by listeners. The first is logged. */
+    /** Exceptions thrown by listeners. The first of each listener is logged. */
     LISTENER_FAILURES(92, "listener failures"),
     /** Deliveries that the executor rejected. Each is retried until it is accepted or the executor is shut down. */
     LISTENERS_REJECTED(93, "listener executors that refused"),

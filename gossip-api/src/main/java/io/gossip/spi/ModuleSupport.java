@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 
 /** The services that a node provides to extension modules: health reporting, settings and a hook before a graceful leave. Thread-safe. */
@@ -78,6 +79,25 @@ public interface ModuleSupport {
      */
     default void onClose(final Runnable task) {
         Arguments.notNull(task, "task");
+    }
+
+    /**
+     * Returns a factory for a module's own threads. They are daemon threads and inherit no thread-locals. Their context class loader is
+     * that of the thread that built the node or, in this default implementation, that of the caller.
+     *
+     * @param name the name of each thread
+     * @return the factory
+     * @throws io.gossip.InvalidValueException if the name is null
+     */
+    default ThreadFactory daemonThreads(final String name) {
+        Arguments.notNull(name, "name");
+        final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        return task -> {
+            final Thread thread = new Thread(null, task, name, 0, false);
+            thread.setDaemon(true);
+            thread.setContextClassLoader(loader);
+            return thread;
+        };
     }
 
     /** {@return the {@linkplain io.gossip.GossiperBuilder#voters voters} that grant leases; empty if none is configured} */

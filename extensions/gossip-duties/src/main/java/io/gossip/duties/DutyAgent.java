@@ -101,7 +101,7 @@ final class DutyAgent {
      */
     void start() {
         try {
-            subscriptions.add(node.messenger().answer(Ballot.QUESTION, asked -> {
+            subscriptions.add(node.messenger().answer(Ballot.QUESTION, (ModuleAnswerer) asked -> {
                 if (voter.isPresent()) {
                     voter.get().answer(asked, publisher);
                 } else {
@@ -113,7 +113,7 @@ final class DutyAgent {
                     "this node is closed or already has a Duties instance: share that instance, nodeId="
                             + store.nodeId());
         }
-        subscriptions.add(node.messenger().answer(QueueStatus.NOTIFY, asked -> {
+        subscriptions.add(node.messenger().answer(QueueStatus.NOTIFY, (ModuleAnswerer) asked -> {
             client.onNotification(asked.value());
             asked.answer("");
         }));
@@ -145,7 +145,7 @@ final class DutyAgent {
     /** Registers a handler whose failures, including those on malformed input, are sent back as refusals. */
     private void answer(
             final Question<String, String> question, final Function<String, CompletableFuture<String>> handler) {
-        subscriptions.add(node.messenger().answer(question, asked -> {
+        subscriptions.add(node.messenger().answer(question, (ModuleAnswerer) asked -> {
             final Object unused = CompletableFuture.completedFuture(asked.value())
                     .thenCompose(handler)
                     .thenApply(asked::answer)

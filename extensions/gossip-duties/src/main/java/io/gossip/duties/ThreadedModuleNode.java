@@ -1,5 +1,6 @@
 package io.gossip.duties;
 
+import io.gossip.GossipListener;
 import io.gossip.GossipStore;
 import io.gossip.Gossiper;
 import io.gossip.LifecycleException;
@@ -7,6 +8,7 @@ import io.gossip.Messenger;
 import io.gossip.NodeHealth;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
+import io.gossip.spi.ModuleListener;
 import io.gossip.spi.ModuleNode;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -33,22 +35,20 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
     ThreadedModuleNode(final Gossiper node) {
-        this(node, task -> thread(node, task, "-duty"));
+        this(node, threads(node, "-duty"));
     }
 
     /** The factory creates the threads for the application's callbacks. */
     ThreadedModuleNode(final Gossiper node, final ThreadFactory threads) {
         this.node = node;
-        this.protocol = new ScheduledThreadPoolExecutor(1, task -> thread(node, task, "-duties"));
+        this.protocol = new ScheduledThreadPoolExecutor(1, threads(node, "-duties"));
         this.callbacks = new ThreadPoolExecutor(
                 0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
         protocol.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
-    private static Thread thread(final Gossiper node, final Runnable task, final String suffix) {
-        final Thread thread = new Thread(task, "gossip-" + node.nodeId() + suffix);
-        thread.setDaemon(true);
-        return thread;
+    private static ThreadFactory threads(final Gossiper node, final String suffix) {
+        return node.moduleSupport().daemonThreads("gossip-" + node.nodeId() + suffix);
     }
 
     @Override
@@ -104,7 +104,7 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
 
     @Override
     public Subscription onNews(final StoreKey<?> key, final Runnable task) {
-        return node.subscribe(event -> task.run(), key);
+        return node.subscribe((GossipListener & ModuleListener) event -> task.run(), key);
     }
 
     /** Retries if no thread can be created now, because a dropped callback would leave its shard held but idle. */
@@ -116,7 +116,7 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
             runAfter(RETRY, () -> runAside(task));
         } catch (final RejectedExecutionException e) {
             // Closed. The last notifications are still owed to the application.
-            thread(node, task, "-duty").start();
+            threads(node, "-duty").newThread(task).start();
         }
     }
 

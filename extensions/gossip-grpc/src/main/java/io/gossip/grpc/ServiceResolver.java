@@ -5,6 +5,7 @@ import io.gossip.NodeAddress;
 import io.gossip.Subscription;
 import io.gossip.services.Instance;
 import io.gossip.services.Services;
+import io.gossip.spi.ModuleListener;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.NameResolver;
 import io.grpc.Status;
@@ -12,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +57,8 @@ final class ServiceResolver extends NameResolver {
     public void start(final Listener2 results) {
         listener = results;
         try {
-            subscription = services.watchCandidates(
-                    service, changed -> channel.getSynchronizationContext().execute(this::update));
+            subscription = services.watchCandidates(service, (Consumer<List<Instance>> & ModuleListener)
+                    changed -> channel.getSynchronizationContext().execute(this::update));
         } catch (final LifecycleException e) {
             // An exception from this method would disable the channel with an internal error.
             reportError("the node is closed, service=" + service);

@@ -38,7 +38,8 @@ final class NodeServer implements HttpProvider.Server {
         final RecentEvents events = new RecentEvents(SystemEpochClock.INSTANCE);
         subscription = node.subscribe(events);
         router = new Router(node, events);
-        threads = new RequestExecutor("gossip-" + node.nodeId() + "-http", REQUESTS, timeout);
+        threads = new RequestExecutor(
+                node.moduleSupport().daemonThreads("gossip-" + node.nodeId() + "-http"), REQUESTS, timeout);
         server.setExecutor(threads);
         server.createContext(ALL_PATHS, this::handle);
         // The server's thread inherits the daemon flag of the thread that starts it, and must not keep the JVM alive.

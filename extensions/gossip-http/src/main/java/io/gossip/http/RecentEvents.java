@@ -4,13 +4,14 @@ import io.gossip.GossipEvent;
 import io.gossip.GossipListener;
 import io.gossip.NodeStatus;
 import io.gossip.QuorumStatus;
+import io.gossip.spi.ModuleListener;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import org.agrona.concurrent.EpochClock;
 
 /** Keeps the most recent cluster events as text for the status page. Thread-safe. */
-final class RecentEvents implements GossipListener {
+final class RecentEvents implements GossipListener, ModuleListener {
     private static final int CAPACITY = 100;
 
     private final EpochClock clock;

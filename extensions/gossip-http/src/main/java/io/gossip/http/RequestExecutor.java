@@ -30,16 +30,11 @@ final class RequestExecutor implements Executor, AutoCloseable {
     private final Set<RunningRequest> runningRequests = new LinkedHashSet<>();
 
     /**
-     * @param name the name of the threads
+     * @param factory creates the threads
      * @param count the limit on concurrent requests; one more aborts the oldest
      * @param timeout the timeout of a request
      */
-    RequestExecutor(final String name, final int count, final Duration timeout) {
-        final ThreadFactory factory = task -> {
-            final Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        };
+    RequestExecutor(final ThreadFactory factory, final int count, final Duration timeout) {
         this.count = count;
         // Twice as many threads, because an interrupted request takes a moment to end.
         workers =

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.spi.ModuleSupport;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,8 @@ class RequestExecutorTest {
 
     @Test
     void shouldEndWhatTakesTooLongAndLeaveTheNextOneAlone() {
-        try (RequestExecutor threads = new RequestExecutor("test", 1, Duration.ofMillis(20))) {
+        try (RequestExecutor threads =
+                new RequestExecutor(ModuleSupport.NONE.daemonThreads("test"), 1, Duration.ofMillis(20))) {
             final CompletableFuture<Void> end = new CompletableFuture<>();
             threads.execute(() -> waitForEver(end));
             end.join();
@@ -41,7 +43,8 @@ class RequestExecutorTest {
 
     @Test
     void shouldEndTheOldestForTheNextOne() {
-        try (RequestExecutor threads = new RequestExecutor("test", 2, Duration.ofMinutes(1))) {
+        try (RequestExecutor threads =
+                new RequestExecutor(ModuleSupport.NONE.daemonThreads("test"), 2, Duration.ofMinutes(1))) {
             final List<CompletableFuture<Void>> ends =
                     Stream.generate(CompletableFuture<Void>::new).limit(3).toList();
             for (final CompletableFuture<Void> end : ends) {
@@ -62,7 +65,8 @@ class RequestExecutorTest {
     @Test
     void shouldRefuseMoreWhereNoneCanBeEnded() {
         final AtomicBoolean isOver = new AtomicBoolean();
-        try (RequestExecutor threads = new RequestExecutor("test", 1, Duration.ofMinutes(1))) {
+        try (RequestExecutor threads =
+                new RequestExecutor(ModuleSupport.NONE.daemonThreads("test"), 1, Duration.ofMinutes(1))) {
             assertThrows(RejectedExecutionException.class, () -> {
                 for (int i = 0; i < 100; i++) {
                     threads.execute(() -> {

@@ -7,6 +7,7 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.ModuleListener;
 import io.gossip.spi.ModuleNode;
 import io.gossip.spi.service.PlaceRecord;
 import java.util.List;
@@ -41,7 +42,7 @@ public final class Places implements AutoCloseable {
         this.copies = copies;
         ProcessId.removeIfStale(node.store(), key, PlaceRecord::process);
         table = new RendezvousTable(node.store().values(key), copies);
-        subscription = node.onChange(key, this::refresh);
+        subscription = node.onChange(key, (Runnable & ModuleListener) this::refresh);
     }
 
     /**

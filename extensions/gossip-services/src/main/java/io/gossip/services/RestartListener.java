@@ -6,10 +6,11 @@ import io.gossip.GossipEvent;
 import io.gossip.GossipListener;
 import io.gossip.Gossiper;
 import io.gossip.Subscription;
+import io.gossip.spi.ModuleListener;
 import java.util.concurrent.CompletableFuture;
 
 /** Runs a task once, when a stopping node has been started again. The node delivers its events serially. */
-final class RestartListener implements GossipListener {
+final class RestartListener implements GossipListener, ModuleListener {
     private final Gossiper node;
     private final Runnable task;
     private final Generation stoppedGeneration;

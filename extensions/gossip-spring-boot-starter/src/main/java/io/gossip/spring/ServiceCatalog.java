@@ -1,5 +1,7 @@
 package io.gossip.spring;
 
+import io.gossip.GossipEvent;
+import io.gossip.GossipListener;
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.KeyPrefix;
@@ -9,6 +11,7 @@ import io.gossip.QuorumStatus;
 import io.gossip.Subscription;
 import io.gossip.services.Instance;
 import io.gossip.services.Services;
+import io.gossip.spi.ModuleListener;
 import io.gossip.spi.service.ServiceRecord;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,18 +59,25 @@ final class ServiceCatalog {
 
     /** Runs a task now and whenever {@link #all} may have changed. Besides the offers, that depends on suspicions and the quorum. */
     List<Subscription> onChange(final Runnable task) {
-        final PrefixListener<byte[]> offers = new PrefixListener<>() {
-            @Override
-            public void onPut(final NodeId owner, final String service, final byte[] offer) {
-                task.run();
-            }
+        final Trigger trigger = new Trigger(task);
+        return List.of(node.subscribeToPrefix(OFFERS, trigger), node.subscribe(trigger));
+    }
 
-            @Override
-            public void onRemove(final NodeId owner, final String service) {
-                task.run();
-            }
-        };
-        return List.of(node.subscribeToPrefix(OFFERS, offers), node.subscribe(event -> task.run()));
+    private record Trigger(Runnable task) implements PrefixListener<byte[]>, GossipListener, ModuleListener {
+        @Override
+        public void onPut(final NodeId owner, final String service, final byte[] offer) {
+            task.run();
+        }
+
+        @Override
+        public void onRemove(final NodeId owner, final String service) {
+            task.run();
+        }
+
+        @Override
+        public void onEvent(final GossipEvent event) {
+            task.run();
+        }
     }
 
     /** Returns the live instances or, while this node is cut off from the cluster, the instances that it knew last. */

@@ -15,13 +15,20 @@ import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
  *   <li>The drain is delayed if the executor rejects it or the work throws. It resumes at the retry that its supervisor has scheduled
  *       or, if there is none, at the next signal.
  *   <li>A signal does not throw, and allocates only what the executor allocates.
+ *   <li>Drains that share an executor take turns. A turn ends with the first call that returns after 1 ms, or after {@value
+ *       #MAX_CALLS_PER_TURN} calls, and the drain then goes to the end of the executor's queue. If the executor runs it at once instead,
+ *       the drain continues without recursion.
  * </ol>
  */
 public final class SerialExecutor implements Runnable {
+    static final int MAX_CALLS_PER_TURN = 1_024;
+    private static final long TURN_NS = 1_000_000;
+
     private static final int IDLE = 0;
     private static final int SUBMITTED = 1;
     private static final int RUNNING = 2;
     private static final int DELAYED = 3;
+    private static final int YIELDING = 4;
     private static final AtomicIntegerFieldUpdater<SerialExecutor> STATE =
             AtomicIntegerFieldUpdater.newUpdater(SerialExecutor.class, "state");
 
@@ -53,6 +60,19 @@ public final class SerialExecutor implements Runnable {
         default boolean isRetryScheduled() {
             return false;
         }
+
+        /** Returns the time by which turns are measured. */
+        default long nanoTime() {
+            return 0;
+        }
+
+        /** Submits a drain whose turn is over. Unlike the other methods, this throws what the executor throws. */
+        default void requeue(final Executor executor, final Runnable drain) {
+            executor.execute(drain);
+        }
+
+        /** Is called when a drain has given up its thread for others although it could not be queued. */
+        default void onPaused() {}
     }
 
     /** Creates an executor without a supervisor. */
@@ -76,11 +96,9 @@ public final class SerialExecutor implements Runnable {
         }
     }
 
-    /** Resumes the drain if it is delayed. */
-    void retry() {
-        if (tryMove(DELAYED, SUBMITTED)) {
-            submit();
-        }
+    /** Resumes the drain if it is delayed, and returns whether the executor has accepted it. */
+    boolean retry() {
+        return tryMove(DELAYED, SUBMITTED) && submit();
     }
 
     /** Submits the drain again if it has not started, in case the executor has discarded it. A duplicate does nothing. */
@@ -90,34 +108,73 @@ public final class SerialExecutor implements Runnable {
         }
     }
 
-    private void submit() {
+    private boolean submit() {
         try {
             executor.execute(this);
+            return true;
         } catch (final Throwable e) {
             if (tryMove(SUBMITTED, DELAYED)) {
                 reportDelay(null);
             }
+            return false;
         }
     }
 
     /** Drains the queue. Only the underlying executor calls this. */
     @Override
     public void run() {
+        // The yielding thread is still in tryYield, and continues in place of this one. This test must precede the
+        // next, because that
+        // thread moves the state on to SUBMITTED.
+        if (tryMove(YIELDING, RUNNING)) {
+            return;
+        }
         // After a rejected duplicate, the original task must still be able to start.
         if (!tryMove(SUBMITTED, RUNNING) && !tryMove(DELAYED, RUNNING)) {
             return;
         }
         try {
-            do {
-                do {
-                    isSignalled = false;
-                } while (work.runNext());
-                state = IDLE;
-                // A concurrent signal either sees IDLE and submits, or is seen here.
-            } while (isSignalled && tryMove(IDLE, RUNNING));
+            boolean hasMore = runTurn();
+            while (hasMore && !tryYield()) {
+                hasMore = runTurn();
+            }
         } catch (final Throwable e) {
             state = DELAYED;
             reportDelay(e);
+        }
+    }
+
+    /** Returns true if the turn is over and the drain is still running, and false if the drain has become idle. */
+    private boolean runTurn() {
+        final long startNs = supervisor.nanoTime();
+        int calls = 0;
+        do {
+            isSignalled = false;
+            if (!work.runNext()) {
+                state = IDLE;
+                // A concurrent signal either sees IDLE and submits, or is seen here.
+                if (!isSignalled || !tryMove(IDLE, RUNNING)) {
+                    return false;
+                }
+            }
+        } while (++calls < MAX_CALLS_PER_TURN && supervisor.nanoTime() - startNs < TURN_NS);
+        return true;
+    }
+
+    /** Returns false if this thread must continue the drain. */
+    private boolean tryYield() {
+        state = YIELDING;
+        try {
+            supervisor.requeue(executor, this);
+            return tryMove(YIELDING, SUBMITTED);
+        } catch (final Throwable e) {
+            // A pause lasts until the next retry, so it is worthwhile only if other drains are waiting for that retry.
+            if (supervisor.isRetryScheduled() && tryMove(YIELDING, DELAYED)) {
+                supervisor.onPaused();
+                return true;
+            }
+            state = RUNNING;
+            return false;
         }
     }
 

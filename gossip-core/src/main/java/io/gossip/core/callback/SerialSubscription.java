@@ -2,6 +2,7 @@ package io.gossip.core.callback;
 
 import io.gossip.NodeCounter;
 import io.gossip.Subscription;
+import java.util.concurrent.Executor;
 
 /**
  * The base of all subscriptions: calls one listener serially until it is closed. A subclass keeps what is still to be delivered, and
@@ -12,6 +13,7 @@ public abstract class SerialSubscription implements Subscription {
     private static final int CHECKS_UNTIL_REPORT = 20;
 
     protected final ListenerScheduler scheduler;
+    final ListenerKind kind;
     private final Drain drain = new Drain();
     private final SerialExecutor executor;
     private volatile boolean isClosed;
@@ -21,16 +23,19 @@ public abstract class SerialSubscription implements Subscription {
     private volatile boolean isRejected;
     private volatile boolean hasFailed;
 
+    private volatile boolean isFailureLogged;
+
     /** The number of consecutive checks without progress. Confined to the checking thread. */
     private long stalledChecks;
 
-    protected SerialSubscription(final ListenerScheduler scheduler) {
+    protected SerialSubscription(final ListenerScheduler scheduler, final ListenerKind kind) {
         this.scheduler = scheduler;
-        this.executor = new SerialExecutor(scheduler, drain, drain);
+        this.kind = kind;
+        this.executor = new SerialExecutor(drain, drain, drain);
     }
 
     /**
-     * Delivers the next item, and passes the listener's exceptions to the scheduler. If this method itself throws, it is called again
+     * Delivers the next item, and passes the listener's exceptions to {@link #onFailure}. If this method itself throws, it is called again
      * after a delay, and must then make up for what it did not deliver.
      *
      * @return whether there may be more to deliver
@@ -63,8 +68,14 @@ public abstract class SerialSubscription implements Subscription {
         return isClosed;
     }
 
-    final void retry() {
-        executor.retry();
+    /** Counts an exception of the listener, and logs the first one that the log's rate limit admits. Only the delivery calls this. */
+    protected final void onFailure(final Throwable cause) {
+        isFailureLogged = scheduler.onFailure(cause, isFailureLogged);
+    }
+
+    /** Resumes a delayed delivery, and returns whether the executor has accepted it. */
+    final boolean tryResume() {
+        return executor.retry();
     }
 
     /** See {@link ListenerScheduler#check}. */
@@ -88,7 +99,27 @@ public abstract class SerialSubscription implements Subscription {
         return executor.isRunning() ? DeliveryDelay.BLOCKED : DeliveryDelay.NOT_STARTED;
     }
 
-    private final class Drain implements SerialExecutor.Work, SerialExecutor.Supervisor {
+    private final class Drain implements Executor, SerialExecutor.Work, SerialExecutor.Supervisor {
+        @Override
+        public void execute(final Runnable task) {
+            scheduler.executor(kind).execute(task);
+        }
+
+        @Override
+        public void requeue(final Executor unused, final Runnable task) {
+            scheduler.requeue(kind, task);
+        }
+
+        @Override
+        public long nanoTime() {
+            return scheduler.nanoTime();
+        }
+
+        @Override
+        public void onPaused() {
+            scheduler.scheduleRetry();
+        }
+
         @Override
         public boolean runNext() {
             isRejected = false;
@@ -111,7 +142,7 @@ public abstract class SerialSubscription implements Subscription {
         public void onFailed(final Throwable cause) {
             if (!hasFailed) {
                 hasFailed = true;
-                scheduler.onFailure(cause);
+                onFailure(cause);
             }
             scheduler.scheduleRetry();
         }

@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class ListenerSchedulerTest {
@@ -27,7 +29,7 @@ class ListenerSchedulerTest {
     private SerialSubscription start(final Executor executor, final Runnable delivery) {
         scheduler.runOn(executor, failures::add);
         scheduler.retryOn((delay, task) -> timers.add(task));
-        final SerialSubscription subscription = new SerialSubscription(scheduler) {
+        final SerialSubscription subscription = new SerialSubscription(scheduler, ListenerKind.EVENT) {
             @Override
             protected boolean deliverNext() {
                 delivery.run();
@@ -107,6 +109,50 @@ class ListenerSchedulerTest {
         });
         assertEquals(Arrays.asList(null, DeliveryDelay.BLOCKED), delays);
         assertNull(scheduler.check());
+    }
+
+    /** Opens a subscription that signals itself in each call, which takes a millisecond, until there were 30 calls in all. */
+    private void startBusy(final Executor executor, final String name, final List<String> order) {
+        scheduler.timeTurnsBy(() -> calls * 1_000_000L);
+        final AtomicReference<SerialSubscription> self = new AtomicReference<>();
+        self.set(start(executor, () -> {
+            order.add(name);
+            if (++calls < 30) {
+                self.get().signal();
+            }
+        }));
+    }
+
+    @Test
+    void shouldLetBusySubscriptionsTakeTurns() {
+        final Queue<Runnable> queue = new ArrayDeque<>();
+        final List<String> order = new ArrayList<>();
+        startBusy(queue::add, "a", order);
+        startBusy(queue::add, "b", order);
+        while (!queue.isEmpty()) {
+            queue.remove().run();
+        }
+        assertEquals(List.of("a", "b", "a", "b"), order.subList(0, 4));
+    }
+
+    @Test
+    void shouldLetBusySubscriptionsTakeTurnsOnOneThreadWithoutAQueue() {
+        final Queue<Runnable> running = new ArrayDeque<>();
+        final Executor single = task -> {
+            if (!running.isEmpty()) {
+                reject(task);
+            }
+            running.add(task);
+        };
+        final List<String> order = new ArrayList<>();
+        List.of("a", "b", "c").forEach(name -> startBusy(single, name, order));
+        while (order.size() < 7) {
+            running.element().run();
+            running.remove();
+            timers.remove().run();
+        }
+        assertEquals(Set.of("a", "b", "c"), Set.copyOf(order.subList(1, 4)));
+        assertEquals(order.subList(1, 4), order.subList(4, 7));
     }
 
     @Test

@@ -50,6 +50,54 @@ class SerialExecutorTest {
     }
 
     @Test
+    void shouldGoToTheEndOfTheQueueWhenTheTurnIsOver() {
+        final SerialExecutor serial = new SerialExecutor(this::submit, () -> ++calls < 1_500);
+        serial.signal();
+        submitted.remove().run();
+        assertEquals(SerialExecutor.MAX_CALLS_PER_TURN, calls);
+        serial.signal();
+        submitted.remove().run();
+        assertEquals(1_500, calls);
+        assertEquals(0, submitted.size());
+    }
+
+    @Test
+    void shouldDrainInlineWithoutRecursionOnADirectExecutor() {
+        final int total = 20_000 * SerialExecutor.MAX_CALLS_PER_TURN;
+        new SerialExecutor(Runnable::run, () -> ++calls < total).signal();
+        assertEquals(total, calls);
+    }
+
+    @Test
+    void shouldKeepTheThreadWhenTheExecutorRejectsTheNextTurn() {
+        new SerialExecutor(this::submit, () -> ++calls < 5_000).signal();
+        isFull = true;
+        submitted.remove().run();
+        assertEquals(5_000, calls);
+    }
+
+    @Test
+    void shouldNeitherOverlapCallsNorStallWhenTurnsMoveBetweenThreads() throws InterruptedException {
+        final ExecutorService pool = Executors.newFixedThreadPool(3);
+        final int total = 2_000 * SerialExecutor.MAX_CALLS_PER_TURN;
+        final AtomicInteger checked = new AtomicInteger();
+        final Semaphore done = new Semaphore(0);
+        try {
+            new SerialExecutor(pool, () -> {
+                        final boolean isInOrder = ++calls == checked.incrementAndGet();
+                        if (isInOrder && calls == total) {
+                            done.release();
+                        }
+                        return isInOrder && calls < total;
+                    })
+                    .signal();
+            assertTrue(done.tryAcquire(1, TimeUnit.MINUTES));
+        } finally {
+            pool.shutdown();
+        }
+    }
+
+    @Test
     void shouldNeitherOverlapCallsNorLoseASignalOnAPool() throws InterruptedException {
         final ExecutorService pool = Executors.newFixedThreadPool(3);
         final Queue<Integer> items = new ConcurrentLinkedQueue<>();

@@ -6,6 +6,7 @@ import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.Topic;
 import io.gossip.core.callback.Encoding;
+import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.counters.NodeCounters;
 import java.util.HashMap;
@@ -51,7 +52,7 @@ final class MessageSubscription<T> extends SerialSubscription {
             final MessageListener<T> listener,
             final boolean wantsEarlier,
             final TopicDispatcher dispatcher) {
-        super(dispatcher.scheduler);
+        super(dispatcher.scheduler, ListenerKind.EVENT.unlessModule(listener));
         this.filter = filter;
         this.listener = listener;
         this.wantsEarlier = wantsEarlier;
@@ -160,7 +161,7 @@ final class MessageSubscription<T> extends SerialSubscription {
         try {
             listener.onMessage(message);
         } catch (final Throwable e) {
-            scheduler.onFailure(e);
+            onFailure(e);
         }
     }
 
@@ -197,7 +198,7 @@ final class MessageSubscription<T> extends SerialSubscription {
             try {
                 listener.onMissed(owner, count);
             } catch (final Throwable e) {
-                scheduler.onFailure(e);
+                onFailure(e);
             }
         }
     }

@@ -4,6 +4,7 @@ import io.gossip.Answerer;
 import io.gossip.NodeCounter;
 import io.gossip.Question;
 import io.gossip.core.callback.Encoding;
+import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.wire.LetterKind;
@@ -35,7 +36,7 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
             final ListenerScheduler scheduler,
             final CommandQueue commands,
             final EpochClock clock) {
-        super(scheduler);
+        super(scheduler, ListenerKind.EVENT.unlessModule(answerer));
         this.registry = registry;
         this.commands = commands;
         this.clock = clock;
@@ -85,7 +86,7 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
             answerer.onQuestion(call);
         } catch (final Throwable e) {
             call.refuse("the member's answerer threw an exception, question=" + question);
-            scheduler.onFailure(e);
+            onFailure(e);
         }
     }
 

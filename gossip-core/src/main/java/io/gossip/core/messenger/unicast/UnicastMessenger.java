@@ -197,6 +197,6 @@ public final class UnicastMessenger {
     }
 
     private Executor newFutures() {
-        return new CompletionQueue(futures, listeners::onFailure);
+        return new CompletionQueue(futures, listeners::onCallbackFailure);
     }
 }

@@ -248,9 +248,12 @@ public final class AddressResolver {
     }
 
     private static final class DaemonThreads implements ThreadFactory {
+        private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
         @Override
         public Thread newThread(final Runnable work) {
-            final Thread thread = new Thread(work, "gossip-lookup");
+            final Thread thread = new Thread(null, work, "gossip-lookup", 0, false);
+            thread.setContextClassLoader(loader);
             thread.setDaemon(true);
             return thread;
         }

@@ -5,6 +5,7 @@ import io.gossip.GossipListener;
 import io.gossip.GossipStore;
 import io.gossip.NodeCounter;
 import io.gossip.NodeInfo;
+import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.node.OwnerValues;
 import java.util.Collections;
@@ -50,7 +51,7 @@ final class EventQueue extends SerialSubscription {
     private record Item(GossipEvent event, OwnerValues values, boolean isDelta, long length) {}
 
     EventQueue(final GossipListener listener, final Set<String> keys, final EventDispatch dispatch) {
-        super(dispatch.scheduler);
+        super(dispatch.scheduler, ListenerKind.EVENT.unlessModule(listener));
         this.listener = listener;
         this.feed = new KeyFeed(keys, dispatch.memory);
         this.dispatch = dispatch;
@@ -164,7 +165,7 @@ final class EventQueue extends SerialSubscription {
                 listener.onEvent(event);
             }
         } catch (final Throwable e) {
-            scheduler.onFailure(e);
+            onFailure(e);
         }
         return true;
     }

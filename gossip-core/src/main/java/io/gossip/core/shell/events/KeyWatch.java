@@ -40,7 +40,7 @@ final class KeyWatch<T> extends StoreSubscription {
     }
 
     KeyWatch(final StoreKey<T> key, final Consumer<? super Map<NodeId, T>> listener, final EventDispatch dispatch) {
-        super(dispatch);
+        super(dispatch, listener);
         this.key = Arguments.notNull(key, "key");
         this.name = KeyPrefix.bytes(key.name());
         this.listener = Arguments.notNull(listener, "listener");
@@ -74,7 +74,7 @@ final class KeyWatch<T> extends StoreSubscription {
                 listener.accept(values);
             }
         } catch (final Throwable e) {
-            scheduler.onFailure(e);
+            onFailure(e);
         }
         return true;
     }
@@ -119,7 +119,7 @@ final class KeyWatch<T> extends StoreSubscription {
         try {
             return a.owner.equals(b.owner) && (Arrays.equals(a.bytes, b.bytes) || a.decoded.equals(b.decoded));
         } catch (final Throwable e) {
-            scheduler.onFailure(e);
+            onFailure(e);
             return false;
         }
     }

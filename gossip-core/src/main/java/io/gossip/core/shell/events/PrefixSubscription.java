@@ -56,7 +56,7 @@ final class PrefixSubscription<T> extends StoreSubscription {
 
     PrefixSubscription(
             final KeyPrefix<T> prefix, final PrefixListener<? super T> listener, final EventDispatch dispatch) {
-        super(dispatch);
+        super(dispatch, listener);
         this.prefix = Arguments.notNull(prefix, "prefix");
         this.listener = Arguments.notNull(listener, "listener");
     }
@@ -171,7 +171,7 @@ final class PrefixSubscription<T> extends StoreSubscription {
                 listener.onRemove(current.owner, suffix);
             }
         } catch (final Throwable e) {
-            scheduler.onFailure(e);
+            onFailure(e);
         }
     }
 }

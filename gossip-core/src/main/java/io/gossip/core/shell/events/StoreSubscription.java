@@ -1,6 +1,7 @@
 package io.gossip.core.shell.events;
 
 import io.gossip.NodeId;
+import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.node.NodeMemory;
 import org.agrona.DirectBuffer;
@@ -17,8 +18,8 @@ abstract class StoreSubscription extends SerialSubscription {
     private final EventDispatch dispatch;
     private volatile boolean needsSignal;
 
-    StoreSubscription(final EventDispatch dispatch) {
-        super(dispatch.scheduler);
+    StoreSubscription(final EventDispatch dispatch, final Object listener) {
+        super(dispatch.scheduler, ListenerKind.STORE.unlessModule(listener));
         this.memory = dispatch.memory;
         this.dispatch = dispatch;
     }

@@ -1,97 +1,104 @@
 package io.gossip.core.shell.system;
 
+import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.spi.UserCode;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 
 /**
- * Threads for code of the user: one for each piece that has something to do, so that none waits for another, and most end soon
- * after. Application code therefore runs on the protocol thread only if the application's own executor runs it there.
+ * The threads on which a node runs code that may block. Each {@link ListenerKind} has a pool of its own. As an executor, this class
+ * uses the pool of the modules, which also completes futures, writes the log and looks up seeds. Application code therefore runs on the
+ * protocol thread only if the application's own executor runs it there. Thread-safe.
  */
 public final class CallbackThreads implements Executor, ListenerScheduler.Timer {
-    private static final int MAX_RETAINED = 8;
-    private static final int IDLE_SECONDS = 5;
-    /** Longer than an idle thread takes to end, whatever else there is to do. */
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    private final ThreadStarter starter;
+    private final CallbackPool pool;
 
-    private final Pool pool;
-
-    public CallbackThreads(final ThreadFactory threads) {
-        this.pool = new Pool(threads);
+    /**
+     * Creates the pools without any threads, and makes a scheduler use them.
+     *
+     * @param isNodeActive tests whether the node is running; must not block
+     * @param application the application's executor, which replaces the pools of its listeners
+     */
+    public CallbackThreads(
+            final ThreadFactory threads,
+            final BooleanSupplier isNodeActive,
+            final ListenerScheduler listeners,
+            final Optional<Executor> application) {
+        this.starter = new ThreadStarter(threads, isNodeActive, listeners);
+        this.pool = starter.pool(ListenerKind.MODULE);
+        for (final ListenerKind kind : ListenerKind.values()) {
+            listeners.runOn(kind, starter.pool(kind));
+        }
+        if (application.isPresent()) {
+            listeners.runApplicationOn(application.get());
+            if (application.get() instanceof ForkJoinPool forkJoin) {
+                listeners.requeueThrough(new ForkJoinRequeue(forkJoin, pool));
+            }
+        }
     }
 
-    /** Keeps an idle thread for each open subscription, up to a limit, so that a rare event need not wait for a thread to start. */
-    public void retainFor(final ListenerScheduler listeners) {
-        pool.listeners = listeners;
+    /** Returns a factory for the protocol thread that calls {@link #onStart} after that thread is created, and before it runs. */
+    public ThreadFactory startingWith(final ThreadFactory protocolThreads) {
+        return new ProtocolThreads(protocolThreads, starter);
+    }
+
+    private record ProtocolThreads(ThreadFactory threads, ThreadStarter starter) implements ThreadFactory {
+        @Override
+        public Thread newThread(final Runnable task) {
+            final Thread thread = threads.newThread(task);
+            if (thread != null) {
+                starter.onStart();
+            }
+            return thread;
+        }
+    }
+
+    /** Launches the thread that starts the other threads while the node is running. Idempotent. */
+    public void onStart() {
+        starter.onStart();
+    }
+
+    /** Ends that thread after the node has stopped. The other threads end when they have been idle for 5 s. */
+    public void onStop() {
+        starter.onStop();
     }
 
     @Override
     public void runAfter(final Duration delay, final Runnable task) {
         pool.execute(() -> {
-            LockSupport.parkNanos(delay.toNanos());
+            final long dueNs = System.nanoTime() + delay.toNanos();
+            for (long leftNs = delay.toNanos(); leftNs > 0; leftNs = dueNs - System.nanoTime()) {
+                Thread.interrupted();
+                LockSupport.parkNanos(leftNs);
+            }
             task.run();
         });
     }
 
-    /** Knows which threads have nothing to do. */
-    private static final class Pool extends ThreadPoolExecutor {
-        private final Set<Thread> idle = ConcurrentHashMap.newKeySet();
-        private volatile ListenerScheduler listeners;
-
-        Pool(final ThreadFactory threads) {
-            super(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
-        }
-
-        @Override
-        protected void beforeExecute(final Thread thread, final Runnable task) {
-            idle.remove(thread);
-        }
-
-        @Override
-        protected void afterExecute(final Runnable task, final Throwable thrown) {
-            for (final Thread thread : idle) {
-                if (thread.getState() == Thread.State.TERMINATED) {
-                    idle.remove(thread);
-                }
-            }
-            idle.add(Thread.currentThread());
-            // Never more than exist: below its core size, the pool starts a thread even if one is idle.
-            final int wanted = listeners == null ? 0 : Math.min(MAX_RETAINED, listeners.subscriptionCount());
-            final int retained = Math.min(wanted, getPoolSize());
-            if (retained != getCorePoolSize()) {
-                setCorePoolSize(retained);
-            }
-        }
-    }
-
-    /** @throws RejectedExecutionException after close, or when no thread is to be had */
+    /** @throws RejectedExecutionException if this is closed, or no thread is available */
     @Override
     public void execute(final Runnable task) {
         pool.execute(task);
     }
 
-    /**
-     * @param source completed on the protocol thread
-     * @return completed alike here; after close, where the source is
-     */
+    /** Returns a future that completes like the source, but on one of these threads. After a close it completes on the source's thread. */
     public <T> CompletableFuture<T> handOver(final CompletableFuture<T> source) {
         final HandOver<T> handOver = new HandOver<>(this);
-        source.whenComplete(handOver);
+        final Object unused = source.whenComplete(handOver);
         return handOver.copy;
     }
 
-    /** From one thread to another. Made before there is anything to hand over: by then there may be no memory for it. */
+    /** Passes a result to another thread. It is created in advance, because the heap may be full when the result arrives. */
     private static final class HandOver<T> implements BiConsumer<T, Throwable>, Runnable, UserCode.Steps {
         private final CompletableFuture<T> copy = new CompletableFuture<>();
         private final Executor threads;
@@ -109,12 +116,12 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer 
             try {
                 threads.execute(this);
             } catch (final RuntimeException | Error e) {
-                // Closed, no thread to be had, or a thread factory that throws: better here than never.
+                // The pool is closed or has no thread, and the future must still complete.
                 run();
             }
         }
 
-        /** Tried until it succeeds: who waits has nobody else, and a few bytes of memory turn up sooner or later. */
+        /** Retries on a full heap, because nothing else would complete the future. */
         @Override
         public void run() {
             UserCode.run(this);
@@ -132,23 +139,15 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer 
 
         @Override
         public void onFailure(final Throwable thrown) {
-            Thread.yield();
+            LockSupport.parkNanos(1);
         }
     }
 
     /**
-     * What runs is let finish. Idle threads have ended at return: an application server that undeploys the application takes those that are left for
-     * leaks.
+     * Refuses further tasks, and lets the accepted ones finish. The idle threads have ended when this returns, because an application
+     * server reports the threads that outlive an application as leaks.
      */
     public void close() {
-        pool.shutdown();
-        final long endNs = System.nanoTime() + PATIENCE_NS;
-        try {
-            for (final Thread thread : pool.idle) {
-                TimeUnit.NANOSECONDS.timedJoin(thread, endNs - System.nanoTime());
-            }
-        } catch (final InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        starter.close();
     }
 }

@@ -1,0 +1,274 @@
+package io.gossip.core.shell.system;
+
+import io.gossip.core.callback.ListenerKind;
+import io.gossip.core.callback.ListenerScheduler;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A thread pool without an upper limit, to which a {@link ThreadStarter} adds threads while tasks wait. A {@code ThreadPoolExecutor}
+ * cannot do this, because it starts its threads on the submitting thread.
+ *
+ * <p>Guarantees:
+ *
+ * <ol>
+ *   <li>A task goes straight to an idle thread if there is one, and is queued otherwise. Queued tasks start in order.
+ *   <li>An accepted task runs, also after {@link ThreadStarter#close}.
+ *   <li>The thread that became idle last is used first, so that surplus threads stay idle and end.
+ *   <li>The pool's threads allocate nothing between tasks, so a full heap does not end them. They ignore interrupts.
+ * </ol>
+ *
+ * Thread-safe. The starter's lock guards all mutable fields, and the caller of a package-private method holds it unless stated otherwise.
+ */
+final class CallbackPool implements Executor {
+    static final int MAX_RETAINED = 8;
+    static final long IDLE_NS = TimeUnit.SECONDS.toNanos(5);
+
+    final ListenerKind kind;
+    private final ThreadStarter starter;
+    private final Object lock;
+    private final ListenerScheduler listeners;
+    private final GrowthPolicy policy = new GrowthPolicy(System.nanoTime());
+    private Waiting first;
+    private Waiting last;
+    private Worker idle;
+    private int idleCount;
+    private int threadCount;
+
+    /** A task in the queue. */
+    private static final class Waiting {
+        final Runnable task;
+        final long queuedNs = System.nanoTime();
+        Waiting next;
+
+        Waiting(final Runnable task) {
+            this.task = task;
+        }
+    }
+
+    /** Creates a pool that retains an idle thread for each subscription of a kind, up to {@value #MAX_RETAINED}. */
+    CallbackPool(final ThreadStarter starter, final ListenerScheduler listeners, final ListenerKind kind) {
+        this.starter = starter;
+        this.lock = starter.lock;
+        this.listeners = listeners;
+        this.kind = kind;
+    }
+
+    /** @throws RejectedExecutionException if the pool is closed, or the caller had to start a thread and could not */
+    @Override
+    public void execute(final Runnable task) {
+        final Thread chosen;
+        final boolean needsOnlyWorker;
+        synchronized (lock) {
+            if (starter.isClosed()) {
+                throw new RejectedExecutionException("the node is closed");
+            }
+            if (idle == null && starter.isPresent()) {
+                enqueue(new Waiting(task));
+                return;
+            }
+            chosen = idle == null ? null : handOver(task);
+            needsOnlyWorker = chosen == null && threadCount == 0 && !starter.isNodeActive();
+            if (needsOnlyWorker) {
+                threadCount++;
+            }
+        }
+        if (chosen != null) {
+            LockSupport.unpark(chosen);
+        } else if (needsOnlyWorker) {
+            startWorker(task);
+        } else {
+            submitWithNewStarter(new Waiting(task));
+        }
+    }
+
+    private void submitWithNewStarter(final Waiting waiting) {
+        final ThreadStarter.Agent agent = starter.launch();
+        synchronized (lock) {
+            starter.admit(agent);
+            if (idle == null || starter.isClosed()) {
+                enqueue(waiting);
+            } else {
+                LockSupport.unpark(handOver(waiting.task));
+            }
+        }
+    }
+
+    private Thread handOver(final Runnable task) {
+        final Worker worker = idle;
+        idle = worker.nextIdle;
+        idleCount--;
+        worker.nextIdle = null;
+        worker.task = task;
+        return worker.thread;
+    }
+
+    private void enqueue(final Waiting waiting) {
+        if (first == null) {
+            first = waiting;
+            starter.wakeWithin(growthDelayNs(waiting.queuedNs), waiting.queuedNs);
+        } else {
+            last.next = waiting;
+        }
+        last = waiting;
+    }
+
+    private Runnable dequeue() {
+        final Waiting head = first;
+        first = head.next;
+        if (first == null) {
+            last = null;
+        }
+        return head.task;
+    }
+
+    /** Returns the time until a waiting task is due for a new thread, or {@link Long#MAX_VALUE} if none waits. */
+    long growthDelayNs(final long nowNs) {
+        return first == null ? Long.MAX_VALUE : policy.delayNs(threadCount, first.queuedNs, nowNs);
+    }
+
+    /** Takes the oldest waiting task, and counts the thread that the caller must start for it with {@link #startWorker}. */
+    Runnable takeForNewThread(final long nowNs) {
+        policy.onGrowth(nowNs);
+        threadCount++;
+        return dequeue();
+    }
+
+    /** Starts a thread that is already counted. The caller must not hold the lock, because the factory is application code. */
+    void startWorker(final Runnable task) {
+        boolean isStarted = false;
+        try {
+            starter.start(new Worker(task));
+            isStarted = true;
+        } finally {
+            if (!isStarted) {
+                synchronized (lock) {
+                    threadCount--;
+                }
+            }
+        }
+    }
+
+    /** Queues a task if subscriptions have no idle thread, so that one is started before they need it. Releases surplus threads. */
+    void review(final Runnable nothing) {
+        final int retained = retainedCount(false);
+        if (idleCount > retained) {
+            wakeIdle();
+        } else if (first == null && idleCount == 0 && threadCount < retained) {
+            enqueue(new Waiting(nothing));
+        }
+    }
+
+    private int retainedCount(final boolean isDaemon) {
+        return starter.mayRetain(isDaemon) && listeners.runsOn(kind, this)
+                ? Math.min(MAX_RETAINED, listeners.subscriptionCount(kind))
+                : 0;
+    }
+
+    /** Makes the idle threads decide again whether to stay. */
+    void wakeIdle() {
+        for (Worker worker = idle; worker != null; worker = worker.nextIdle) {
+            LockSupport.unpark(worker.thread);
+        }
+    }
+
+    /** Returns the idle threads, including those that have ended since the pool was closed. */
+    List<Thread> idleThreads() {
+        final List<Thread> threads = new ArrayList<>();
+        for (Worker worker = idle; worker != null; worker = worker.nextIdle) {
+            threads.add(worker.thread);
+        }
+        return threads;
+    }
+
+    private final class Worker implements Runnable {
+        private volatile Runnable task;
+        private Thread thread;
+        private Worker nextIdle;
+
+        Worker(final Runnable task) {
+            this.task = task;
+        }
+
+        @Override
+        public void run() {
+            thread = Thread.currentThread();
+            try {
+                do {
+                    runTask();
+                } while (awaitTask());
+            } finally {
+                synchronized (lock) {
+                    threadCount--;
+                }
+            }
+        }
+
+        /** A separate method, so that an idle thread holds no reference to its last task. */
+        private void runTask() {
+            final Runnable next = task;
+            task = null;
+            Thread.interrupted();
+            next.run();
+        }
+
+        /** Returns false if this thread is to end. */
+        private boolean awaitTask() {
+            final long idleSinceNs = System.nanoTime();
+            boolean isRetained;
+            synchronized (lock) {
+                policy.onTaskFinished(idleSinceNs);
+                if (first != null) {
+                    task = dequeue();
+                    return true;
+                }
+                nextIdle = idle;
+                idle = this;
+                idleCount++;
+                if (starter.isClosed()) {
+                    return false;
+                }
+                isRetained = idleCount <= retainedCount(thread.isDaemon());
+            }
+            for (long leftNs = IDLE_NS; ; ) {
+                Thread.interrupted();
+                if (isRetained) {
+                    LockSupport.park(this);
+                } else {
+                    LockSupport.parkNanos(this, leftNs);
+                }
+                if (task != null) {
+                    return true;
+                }
+                leftNs = IDLE_NS - (System.nanoTime() - idleSinceNs);
+                synchronized (lock) {
+                    if (task != null || starter.isClosed()) {
+                        return task != null;
+                    }
+                    isRetained = idleCount <= retainedCount(thread.isDaemon());
+                    if (!isRetained && leftNs <= 0) {
+                        leaveIdleStack();
+                        return false;
+                    }
+                }
+            }
+        }
+
+        private void leaveIdleStack() {
+            idleCount--;
+            if (idle == this) {
+                idle = nextIdle;
+                return;
+            }
+            Worker above = idle;
+            while (above.nextIdle != this) {
+                above = above.nextIdle;
+            }
+            above.nextIdle = nextIdle;
+        }
+    }
+}

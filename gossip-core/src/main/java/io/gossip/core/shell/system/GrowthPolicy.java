@@ -1,0 +1,54 @@
+package io.gossip.core.shell.system;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when a pool whose threads are all busy gets another one.
+ *
+ * <ol>
+ *   <li>A task first waits for 1 ms, because most listeners return sooner than a thread starts.
+ *   <li>Up to {@value #PROMPT_THREADS} threads, that is the only delay.
+ *   <li>Beyond that, a pool of n threads grows once in n ms, so that a backlog of t ms adds about &radic;(2t) threads.
+ *   <li>If no task has finished for n ms, the threads are probably blocked, and the pool grows once in 1 ms.
+ * </ol>
+ *
+ * Not thread-safe.
+ */
+final class GrowthPolicy {
+    static final int PROMPT_THREADS = 16;
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
+    private long lastGrowthNs;
+    private long lastFinishNs;
+
+    GrowthPolicy(final long nowNs) {
+        lastGrowthNs = nowNs;
+        lastFinishNs = nowNs;
+    }
+
+    void onGrowth(final long nowNs) {
+        lastGrowthNs = nowNs;
+    }
+
+    void onTaskFinished(final long nowNs) {
+        lastFinishNs = nowNs;
+    }
+
+    /**
+     * Returns the time until the next thread is due, which is 0 or less if it is due now.
+     *
+     * @param queuedNs when the oldest waiting task was queued
+     */
+    long delayNs(final int threads, final long queuedNs, final long nowNs) {
+        if (threads == 0) {
+            return 0;
+        }
+        final long graceNs = STEP_NS - (nowNs - queuedNs);
+        if (threads < PROMPT_THREADS) {
+            return graceNs;
+        }
+        final long sinceGrowthNs = nowNs - lastGrowthNs;
+        final long intervalNs = threads * STEP_NS - Math.max(sinceGrowthNs, nowNs - lastFinishNs);
+        return Math.max(graceNs, Math.max(intervalNs, STEP_NS - sinceGrowthNs));
+    }
+}

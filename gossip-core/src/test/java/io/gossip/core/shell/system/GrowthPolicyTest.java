@@ -1,0 +1,50 @@
+package io.gossip.core.shell.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import org.junit.jupiter.api.Test;
+
+class GrowthPolicyTest {
+    private static final long MS = 1_000_000;
+
+    private final GrowthPolicy policy = new GrowthPolicy(0);
+
+    /** Returns the threads after a backlog has lasted for some time, in which a task finishes at the given interval. */
+    private int threadsAfter(final int millis, final int finishIntervalMs) {
+        int threads = 1;
+        for (int ms = 1; ms <= millis; ms++) {
+            if (ms % finishIntervalMs == 0) {
+                policy.onTaskFinished(ms * MS);
+            }
+            while (policy.delayNs(threads, 0, ms * MS) <= 0) {
+                policy.onGrowth(ms * MS);
+                threads++;
+            }
+        }
+        return threads;
+    }
+
+    @Test
+    void shouldStartTheFirstThreadAtOnceAndSixteenAfterOneMillisecond() {
+        assertEquals(0, policy.delayNs(0, 0, 0));
+        assertEquals(MS, policy.delayNs(1, 0, 0));
+        assertEquals(16, threadsAfter(1, Integer.MAX_VALUE));
+    }
+
+    @Test
+    void shouldGrowWithTheSquareRootOfTheTimeWhileTasksFinish() {
+        final int threads = threadsAfter(6_000, 2);
+        assertTrue(threads > 100 && threads < 120, threads + " threads");
+    }
+
+    @Test
+    void shouldAddAThreadEachMillisecondWhileNoTaskFinishes() {
+        assertEquals(1_001, threadsAfter(1_000, Integer.MAX_VALUE));
+    }
+
+    @Test
+    void shouldDelayANewTaskByOneMillisecondWhenManyThreadsHaveLongBeenBlocked() {
+        assertEquals(MS, policy.delayNs(500, 1_000 * MS, 1_000 * MS));
+    }
+}
