@@ -45,6 +45,9 @@ spec:
               value: shop-[0-2]
             - name: GOSSIP_SEEDS
               value: gossip:7946
+            # A CPU quota can pause a pod for seconds. A killed process is detected just as quickly with this setting.
+            - name: GOSSIP_TOLERATED_PAUSE
+              value: 5s
             # Encrypts and authenticates all traffic. Without the key file the pod fails instead of running unprotected.
             - name: GOSSIP_KEYS
               value: /etc/gossip/keys

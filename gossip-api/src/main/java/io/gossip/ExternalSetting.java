@@ -1,5 +1,9 @@
 package io.gossip;
 
+import io.gossip.spi.address.AddressText;
+import io.gossip.spi.file.CommaList;
+import io.gossip.spi.file.LimitText;
+import io.gossip.spi.file.SettingSources;
 import io.gossip.spi.file.SettingWarnings;
 import io.gossip.spi.file.TextFile;
 import io.gossip.spi.file.TimeText;
@@ -52,13 +56,24 @@ enum ExternalSetting {
     /** {@code durableDirectory}. */
     DURABLE_DIRECTORY,
     /** {@code idleStrategy}: {@code block}, {@code backoff}, {@code yield} or {@code spin}. */
-    IDLE_STRATEGY;
-
-    static final String PROPERTY_PREFIX = "gossip.";
-    static final String VARIABLE_PREFIX = "GOSSIP_";
+    IDLE_STRATEGY,
+    /** {@code limits}: {@code maxKeyLength}, as a size. */
+    MAX_KEY_LENGTH,
+    /** {@code limits}: {@code maxValueLength}, as a size such as {@code 1MiB}. */
+    MAX_VALUE_LENGTH,
+    /** {@code limits}: {@code maxKeysPerOwner}. */
+    MAX_KEYS_PER_OWNER,
+    /** {@code limits}: {@code maxOwners}. */
+    MAX_OWNERS,
+    /** {@code limits}: {@code maxUndeclaredOwners}. */
+    MAX_UNDECLARED_OWNERS,
+    /** {@code limits}: {@code maxVersionJump}. */
+    MAX_VERSION_JUMP,
+    /** {@code limits}: {@code maxMemory}, as a size such as {@code 2GiB}. */
+    MAX_MEMORY;
 
     private final String property =
-            PROPERTY_PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
+            SettingSources.PROPERTY_PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
 
     /** Returns the property name, such as {@code gossip.node-id}. */
     String property() {
@@ -67,7 +82,7 @@ enum ExternalSetting {
 
     /** Returns the name of the environment variable, such as {@code GOSSIP_NODE_ID}. */
     String variable() {
-        return VARIABLE_PREFIX + name();
+        return SettingSources.VARIABLE_PREFIX + name();
     }
 
     /** Parses the value and passes it to the corresponding method of the builder. */
@@ -95,15 +110,33 @@ enum ExternalSetting {
             case TRANSPORT_OPTIONS -> setTransportOptions(value, builder);
             case DURABLE_DIRECTORY -> builder.durableDirectory(path(value));
             case IDLE_STRATEGY -> builder.idleStrategy(value);
+            case MAX_KEY_LENGTH,
+                    MAX_VALUE_LENGTH,
+                    MAX_KEYS_PER_OWNER,
+                    MAX_OWNERS,
+                    MAX_UNDECLARED_OWNERS,
+                    MAX_VERSION_JUMP,
+                    MAX_MEMORY -> builder.limits(LimitText.with(builder.limits(), property, value));
         }
     }
 
     /** {@return a warning with a remedy if the value is probably a mistake, otherwise null} */
     String warningOrNull(final String value) {
+        final String ofSyntax =
+                switch (this) {
+                    case MEMBERS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
+                    case FORGET_FAILED_AFTER, AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE, DUTY_TIME ->
+                        SettingWarnings.secondsWarningOrNull(value);
+                    default -> SettingWarnings.warningOrNull(value);
+                };
+        if (ofSyntax != null) {
+            return ofSyntax;
+        }
         return switch (this) {
-            case MEMBERS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
-            case AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE -> SettingWarnings.secondsWarningOrNull(value);
-            default -> SettingWarnings.warningOrNull(value);
+            case NODE_ID, CLUSTER_ID, ZONE -> SettingWarnings.idWarningOrNull(value);
+            case MEMBERS, VOTERS -> SettingWarnings.idWarningOrNull(String.join(",", MemberNames.split(value)));
+            case BIND, ADVERTISE, SEEDS -> AddressText.warningOrNull(value);
+            default -> SettingWarnings.placeholderWarningOrNull(value);
         };
     }
 

@@ -5,9 +5,15 @@ import io.gossip.spi.GossiperResources;
 import io.gossip.spi.NodeAccess;
 import io.gossip.spi.NodeOperations;
 import io.gossip.spi.TransportProvider;
+import io.gossip.spi.address.AddressText;
 import io.gossip.spi.address.BindAddress;
 import io.gossip.spi.address.HostName;
 import io.gossip.spi.address.IpNetwork;
+import io.gossip.spi.address.LocalAddresses;
+import io.gossip.spi.address.SeedText;
+import io.gossip.spi.file.SettingLog;
+import io.gossip.spi.file.SettingSources;
+import io.gossip.spi.file.SettingWarnings;
 import io.gossip.spi.name.ZoneRecord;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +43,6 @@ public final class GossiperBuilder {
     private static final Duration MAX_RECORD_WAIT = Duration.ofHours(1);
     private static final Duration MIN_PAUSE = Duration.ofMillis(1);
     private static final Duration MAX_PAUSE = Duration.ofHours(1);
-    private static final int CONFIGURED_PORT = 7_946;
     private static final Duration MIN_DUTY_TIME = Duration.ofSeconds(1);
     private static final Duration MAX_DUTY_TIME = Duration.ofMinutes(10);
     private static final Duration CONFIGURED_FORGET = Duration.ofMinutes(5);
@@ -45,8 +50,9 @@ public final class GossiperBuilder {
 
     private final NodeConfig.Builder node = new NodeConfig.Builder();
     private OptionalLong generation = OptionalLong.empty();
-    private Optional<NodeAddress> bind = Optional.empty();
-    private Optional<NodeAddress> advertise = Optional.empty();
+    private Optional<AddressText> bind = Optional.empty();
+    private Optional<AddressText> advertise = Optional.empty();
+    private StoreLimits limits = StoreLimits.defaults();
     private Optional<String> transport = Optional.empty();
     private final Map<String, String> transportOptions = new TreeMap<>();
     private AgentMode agentMode = AgentMode.OWN_THREAD;
@@ -92,7 +98,7 @@ public final class GossiperBuilder {
      * @throws InvalidValueException when a setting is unknown or malformed; the message says which, its value and where it came from
      */
     public GossiperBuilder configured() {
-        return configured(System.getenv(), ExternalSettings.systemProperties());
+        return configured(System.getenv(), SettingSources.systemProperties());
     }
 
     /**
@@ -106,7 +112,7 @@ public final class GossiperBuilder {
         final ExternalSettings settings = new ExternalSettings(
                 Arguments.notNull(environment, "environment"), Arguments.notNull(properties, "properties"));
         for (final String warning : settings.warnings()) {
-            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, warning);
+            SettingLog.log(warning);
         }
         emptySettings.addAll(settings.empty());
         isConfigured = true;
@@ -118,7 +124,7 @@ public final class GossiperBuilder {
             nodeId(HostName.of(environment));
         }
         if (bind.isEmpty()) {
-            bind(new NodeAddress(BindAddress.ofAll(), CONFIGURED_PORT));
+            bind(new NodeAddress(BindAddress.ofAll(), AddressText.DEFAULT_PORT));
         }
         if (operations.forgetFailedAfter().isEmpty()) {
             forgetFailedAfter(CONFIGURED_FORGET);
@@ -133,6 +139,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder nodeId(final NodeId value) {
         node.nodeId(value);
+        checkId("nodeId", value.value());
         hasNodeId = true;
         return this;
     }
@@ -145,7 +152,24 @@ public final class GossiperBuilder {
     /** The name of the cluster. Nodes with a different name cannot join. */
     public GossiperBuilder clusterId(final String value) {
         node.clusterId(value);
+        checkId("clusterId", value);
         return this;
+    }
+
+    private static void warnIf(final String name, final String value, final String reasonOrNull) {
+        if (reasonOrNull != null) {
+            SettingLog.warn(name, value, reasonOrNull);
+        }
+    }
+
+    private static void checkId(final String name, final String id) {
+        warnIf(name, id, SettingWarnings.idWarningOrNull(id));
+    }
+
+    private static void checkIds(final String name, final String[] lists) {
+        for (final String list : lists) {
+            checkId(name, MemberNames.hasComma(list) ? String.join(",", MemberNames.split(list)) : list);
+        }
     }
 
     /** See {@link NodeConfig#gossipVersion}. */
@@ -172,6 +196,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder members(final String... names) {
         operations = operations.withMembers(MemberNames.parse(names));
+        checkIds("members", names);
         memberNames = names.clone();
         return this;
     }
@@ -194,7 +219,8 @@ public final class GossiperBuilder {
     /**
      * The addresses that this node contacts to find the cluster, at the start and periodically afterwards.
      *
-     * <p>Each call adds to those before. A seed is {@code host:port}, with all addresses that the name has at the time; {@code
+     * <p>Each call adds to those before. An argument may be a comma-separated list. A seed is {@code host:port}, with all addresses
+     * that the name has at the time, port 7946 if none is given, and optional ranges as in {@code shop-[0-2].gossip}; {@code
      * dnssrv+_service._udp.name} for SRV records; {@code file:/path} with one {@code host:port} a line; or another kind, by a {@link
      * io.gossip.spi.SeedSourceProvider}. Calls before {@link #configured} give way to seeds from outside. With a majority as quorum, say of
      * how many: by {@link #members}, or by {@link #expectedMembers}.
@@ -205,7 +231,10 @@ public final class GossiperBuilder {
     public GossiperBuilder seeds(final String... specifications) {
         final List<SeedSource> sources = new ArrayList<>();
         for (final String specification : Arguments.notNull(specifications, "seeds")) {
-            sources.add(SeedParser.open(specification));
+            for (final String seed : SeedText.split(specification)) {
+                sources.add(SeedParser.open(seed));
+                warnIf("seed", seed, AddressText.warningOrNull(seed));
+            }
         }
         return addSeeds(sources);
     }
@@ -392,6 +421,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder zone(final String value) {
         operations = operations.withZone(ZoneRecord.checked(value));
+        checkId("zone", value);
         return this;
     }
 
@@ -410,7 +440,12 @@ public final class GossiperBuilder {
     /** The limits of the store on keys, values, nodes and memory. */
     public GossiperBuilder limits(final StoreLimits value) {
         node.limits(value);
+        limits = value;
         return this;
+    }
+
+    StoreLimits limits() {
+        return limits;
     }
 
     /** See {@link NodeConfig#retention}. */
@@ -464,13 +499,19 @@ public final class GossiperBuilder {
      * addresses.
      */
     public GossiperBuilder bind(final NodeAddress value) {
-        bind = Optional.of(Arguments.notNull(value, "bind"));
+        bind = Optional.of(AddressText.of(Arguments.notNull(value, "bind")));
         return this;
     }
 
-    /** The same from {@code host:port}. */
+    /**
+     * The same from text, such as {@code 10.0.0.5:7946}, {@code :7946} for all addresses, {@code eth0} or {@code 10.0.0.0/8}.
+     *
+     * <p>The default port is 7946. An IPv6 address needs brackets if a port follows. {@link #build} replaces an interface or a network
+     * with this machine's address in it, and fails if there is none or several. A host name that resolves wins over an interface.
+     */
     public GossiperBuilder bind(final String value) {
-        return bind(address(value, "bind"));
+        bind = Optional.of(address(value, "bind"));
+        return this;
     }
 
     /**
@@ -481,13 +522,20 @@ public final class GossiperBuilder {
      * addresses takes no part until a seed is known.
      */
     public GossiperBuilder advertise(final NodeAddress value) {
-        advertise = Optional.of(Arguments.notNull(value, "advertise"));
+        advertise = Optional.of(AddressText.of(Arguments.notNull(value, "advertise")));
         return this;
     }
 
-    /** The same from {@code host:port}. */
+    /** The same from text, in the forms of {@link #bind(String)}. The host is required, and the default port is that of the bind address. */
     public GossiperBuilder advertise(final String value) {
-        return advertise(address(value, "advertise"));
+        final AddressText address = address(value, "advertise");
+        if (address.host().isEmpty()) {
+            throw new InvalidValueException(
+                    "all addresses cannot be advertised: name a host, an interface or a network, advertise='"
+                            + Checks.shown(value) + "'");
+        }
+        advertise = Optional.of(address);
+        return this;
     }
 
     /**
@@ -618,22 +666,29 @@ public final class GossiperBuilder {
      * <p>From {@link #build} to {@link Gossiper#close}: {@code /live} and {@code /ready} to probes, {@code /metrics} to Prometheus, {@code /}
      * to people. Needs the module io.gossip:gossip-http.
      *
-     * @param value {@code host:port}; a port alone is one of the loopback address; 0 is any free one, {@link Gossiper#httpAddress} tells
+     * @param value {@code host:port}; a port alone is one of the loopback address, and {@code :8080} is on all addresses; 0 is any free one, {@link Gossiper#httpAddress} tells
      *     which
      */
     public GossiperBuilder http(final String value) {
         final boolean isPort =
                 !Arguments.notNull(value, "http").isEmpty() && value.chars().allMatch(c -> c >= '0' && c <= '9');
-        operations = operations.withHttp(address(isPort ? DEFAULT_BIND.host() + ':' + value : value, "http"));
+        final AddressText address = address(isPort ? DEFAULT_BIND.host() + ':' + value : value, "http");
+        if (address.port() == AddressText.NO_PORT) {
+            throw new InvalidValueException("http must be a port or host:port, address='" + Checks.shown(value) + "'");
+        }
+        operations = operations.withHttp(LocalAddresses.toBind(address, "http"));
         return this;
     }
 
     /** There are several: the message says which is wrong. */
-    private static NodeAddress address(final String value, final String name) {
+    private static AddressText address(final String value, final String name) {
+        Arguments.notNull(value, name);
         try {
-            return NodeAddress.parse(Arguments.notNull(value, name));
+            final AddressText address = AddressText.parse(value);
+            warnIf(name, value, AddressText.warningOrNull(value));
+            return address;
         } catch (final InvalidValueException e) {
-            throw value == null ? e : new InvalidValueException(name + " is " + e.getMessage(), e);
+            throw new InvalidValueException(name + " is " + e.getMessage(), e);
         }
     }
 
@@ -644,6 +699,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder voters(final String... names) {
         operations = operations.withVoters(MemberNames.parse(names));
+        checkIds("voters", names);
         voterNames = names.clone();
         return this;
     }
@@ -691,7 +747,8 @@ public final class GossiperBuilder {
      *
      * @throws InvalidValueException when there is no node id, or the generation is not above the durable directory's; when there are
      *     seeds and a majority, and neither members nor their number; when members are declared, and this node is none of them or the
-     *     membership is open; when there is no key in the key file, a key is wrong, or keys are required and none is set
+     *     membership is open; when there is no key in the key file, a key is wrong, or keys are required and none is set; when an
+     *     interface or a network to bind to or advertise has no address or several
      * @throws JournalException when the durable directory is in use, another's, damaged, or cannot be used
      * @throws CountersFileException when the counters file is in use or cannot be made
      * @throws GossipException when no implementation is present; the message names the module to add; or when JMX is asked for and is
@@ -701,8 +758,7 @@ public final class GossiperBuilder {
         final GossiperConfiguration configuration = configuration();
         final List<NodeHealth.Problem> problems = emptySettings.problems(configuration, hasKeys());
         for (final NodeHealth.Problem problem : problems) {
-            System.getLogger("io.gossip")
-                    .log(System.Logger.Level.WARNING, "setting in doubt, " + problem.fact() + ": " + problem.remedy());
+            SettingLog.log(SettingLog.warning(problem.fact(), problem.remedy()));
         }
         final Gossiper gossiper = Implementation.find()
                 .create(configuration, new GossiperResources(threadFactory, listenerExecutor), operations());
@@ -734,11 +790,14 @@ public final class GossiperBuilder {
                     "keys are required and none is set, requireKeys=true: specify a key file with"
                             + " keyFile(…), GOSSIP_KEYS or gossip.keys, and check that the value is not empty");
         }
+        final NodeAddress bound = bind.isPresent() ? LocalAddresses.toBind(bind.get(), "bind") : DEFAULT_BIND;
         return new GossiperConfiguration(
                 config,
                 generation,
-                bind.orElse(DEFAULT_BIND),
-                advertise,
+                bound,
+                advertise.isPresent()
+                        ? Optional.of(LocalAddresses.toAdvertise(advertise.get(), bound))
+                        : Optional.empty(),
                 transport,
                 transportOptions,
                 agentMode,
@@ -753,11 +812,8 @@ public final class GossiperBuilder {
     private static Set<NodeId> resolveCommas(final NodeId self, final String[] names) {
         final Set<NodeId> ids = MemberNames.parseFor(self, names);
         for (final String name : MemberNames.ambiguous(ids, names)) {
-            System.getLogger("io.gossip")
-                    .log(
-                            System.Logger.Level.WARNING,
-                            "setting in doubt, an argument is read as several ids, member='" + Checks.shown(name)
-                                    + "': " + MemberNames.COMMA_HINT);
+            SettingLog.log(SettingLog.warning(
+                    "an argument is read as several ids, member='" + Checks.shown(name) + "'", MemberNames.COMMA_HINT));
         }
         return ids;
     }

@@ -1,14 +1,12 @@
 package io.gossip;
 
 import io.gossip.spi.Arguments;
+import io.gossip.spi.file.RangePattern;
 import io.gossip.spi.file.TextFile;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Parses declared members. Each argument is a node id, a range pattern such as {@code shop-[0-2]}, or a comma-separated list of those.
@@ -20,7 +18,6 @@ final class MemberNames {
 
     static final String COMMA_HINT = "pass each id as a separate argument, and write a comma inside an id as '\\,'";
 
-    private static final Pattern RANGE = Pattern.compile("\\[([0-9]{1,9})-([0-9]{1,9})]");
     private static final String ESCAPED_COMMA = "\\,";
 
     /** Which arguments are split at their commas. */
@@ -123,33 +120,14 @@ final class MemberNames {
     }
 
     private static void expand(final String text, final String name, final Set<NodeId> members) {
-        final int bracket = text.indexOf('[');
-        if (bracket < 0) {
+        for (final String id : RangePattern.expand(text, MAX_MEMBERS, "member")) {
+            if (id.indexOf('[') >= 0) {
+                throw malformed("a bracket must hold a range such as [0-2]", name);
+            }
             if (members.size() == MAX_MEMBERS) {
                 throw malformed("more than " + MAX_MEMBERS + " members", name);
             }
-            members.add(NodeId.of(text));
-            return;
-        }
-        final Matcher range = RANGE.matcher(text);
-        if (!range.find() || range.start() != bracket) {
-            throw malformed("a bracket must hold a range such as [0-2]", name);
-        }
-        final int last = Integer.parseInt(range.group(2));
-        int number = Integer.parseInt(range.group(1));
-        if (number > last) {
-            throw malformed("the range begins above its end", name);
-        }
-        // A leading zero pads all numbers to the same width, as in [01-10].
-        final String format =
-                range.group(1).startsWith("0") ? "%0" + range.group(1).length() + "d" : "%d";
-        for (; number <= last; number++) {
-            expand(
-                    text.substring(0, bracket)
-                            + String.format(Locale.ROOT, format, number)
-                            + text.substring(range.end()),
-                    name,
-                    members);
+            members.add(NodeId.of(id));
         }
     }
 

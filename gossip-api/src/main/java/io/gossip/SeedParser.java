@@ -8,7 +8,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 
-/** Parses a seed specification: either {@code host:port}, or a scheme that selects a provider, followed by the provider's argument. */
+/** Parses a seed specification: either a host with an optional port, or a scheme that selects a provider, followed by the provider's argument. */
 final class SeedParser {
     /** The default scheme. */
     private static final String DNS = "dns";
@@ -33,13 +33,20 @@ final class SeedParser {
         }
         final SeedSourceProvider provider =
                 end <= 0 ? null : providers.get(seed.substring(0, end).toLowerCase(Locale.ROOT));
-        if (provider == null) {
-            throw new InvalidValueException("must be host:port, or begin with one of " + providers.keySet()
-                    + " and : or +, seed='" + Checks.shown(text) + "'");
+        if (provider != null) {
+            return provider.open(seed.substring(end + 1));
         }
-        return provider.open(seed.substring(end + 1));
+        try {
+            return providers.get(DNS).open(seed);
+        } catch (final InvalidValueException e) {
+            throw new InvalidValueException(
+                    "must be host:port, or begin with one of " + providers.keySet() + " and : or +, seed='"
+                            + Checks.shown(text) + "' cause=" + e.getMessage(),
+                    e);
+        }
     }
 
+    /** A complete address wins over a scheme, so {@code file:7946} is a host and a port. */
     private static boolean isAddress(final String seed) {
         try {
             NodeAddress.parse(seed);

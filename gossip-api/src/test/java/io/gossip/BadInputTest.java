@@ -13,6 +13,7 @@ import io.gossip.spi.NodeOperations;
 import io.gossip.spi.SignHandler;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;
+import io.gossip.spi.file.SettingSources;
 import io.gossip.spi.file.Uninterrupted;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
@@ -39,6 +40,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
@@ -111,6 +113,9 @@ class BadInputTest {
             entry(long.class, 1L),
             entry(String.class, "text"),
             entry(Supplier.class, (Supplier<Object>) () -> QuorumMembership.of(Samples.A, 0, List.of())),
+            entry(Consumer.class, (Consumer<Object>) value -> {}),
+            entry(SettingSources.class, new SettingSources(Map.of(), Map.of())),
+            entry(SettingSources.Entry.class, new SettingSources.Entry("name", "value", "origin", false)),
             entry(Object.class, "text"),
             entry(Path.class, Path.of("directory")),
             entry(String[].class, new String[] {"text"}),

@@ -196,8 +196,8 @@ class ConfiguredTest {
         properties.put("gossip.forget-failed-after", "1ms");
         assertFails("gossip.forget-failed-after='1ms'", "out of range [PT1S, PT87600H]");
         properties.remove("gossip.forget-failed-after");
-        write("gossip.bind=nonsense".getBytes(StandardCharsets.UTF_8));
-        assertFails("gossip.bind='nonsense'", "file " + directory, "host:port");
+        write("gossip.bind=non:sense".getBytes(StandardCharsets.UTF_8));
+        assertFails("gossip.bind='non:sense'", "file " + directory, "host:port");
     }
 
     @Test
@@ -294,6 +294,9 @@ class ConfiguredTest {
         "GOSSIP_VOTERS, a b c, the value is read as one name: separate names with commas",
         "GOSSIP_LEAVE_TIMEOUT, 5, without a unit these are milliseconds: write 5s for seconds",
         "GOSSIP_TOLERATED_PAUSE, 10, without a unit these are milliseconds: write 10s for seconds",
+        "GOSSIP_FORGET_FAILED_AFTER, 3600, 'without a unit these are milliseconds: write 3600s for seconds, or 3600ms'",
+        "GOSSIP_DUTY_TIME, 5000, 'without a unit these are milliseconds: write 5000s for seconds, or 5000ms'",
+        "GOSSIP_LEAVE_TIMEOUT, 5000, 'without a unit these are milliseconds: write 5000s for seconds, or 5000ms'",
         "gossip_members, a, it is ignored: write the name in capitals"
     })
     void shouldWarnOfWhatIsReadOtherwiseThanItWasMeant(final String name, final String value, final String reason) {
@@ -301,7 +304,7 @@ class ConfiguredTest {
         assertEquals(1, warnings().size());
         assertTrue(warnings().get(0).endsWith(": " + reason), warnings()::toString);
         environment.put(name, "");
-        environment.putAll(Map.of("GOSSIP_VOTERS", "shop 1, shop 2, c-[1-3]", "GOSSIP_LEAVE_TIMEOUT", "5000"));
+        environment.putAll(Map.of("GOSSIP_VOTERS", "shop 1, shop 2, c-[1-3]", "GOSSIP_LEAVE_TIMEOUT", "5000ms"));
         environment.remove("gossip_members");
         assertEquals(List.of(), warnings());
     }

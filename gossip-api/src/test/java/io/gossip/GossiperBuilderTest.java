@@ -24,9 +24,9 @@ class GossiperBuilderTest {
         final GossiperBuilder builder = Gossiper.builder();
         assertNames("nodeId=''", () -> builder.nodeId(""));
         assertNames("length=256", () -> builder.nodeId("x".repeat(256)));
-        assertNames("address='nonsense'", () -> builder.bind("nonsense"));
+        assertNames("address='non sense'", () -> builder.bind("non sense"));
         assertNames("address='host:65536'", () -> builder.bind("host:65536"));
-        assertNames("address='::1:80'", () -> builder.advertise("::1:80"));
+        assertNames("address='::1:50000'", () -> builder.advertise("::1:50000"));
         assertNames("generation=0", () -> builder.generation(0));
         assertNames("generation=" + ((1L << 47) + 1), () -> builder.generation((1L << 47) + 1));
         assertNames("joinTime=PT-1S", () -> builder.joinTime(Duration.ofSeconds(-1)));

@@ -79,6 +79,25 @@ class ManifestTest {
         assertEquals(labels, at(objects.get("PodDisruptionBudget").get(0), "spec", "selector", "matchLabels"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {STATEFUL_SET, "kubernetes-deployment.yaml"})
+    void shouldTolerateThePausesOfACpuQuota(final String file) throws IOException {
+        final Map<String, List<JsonObject>> objects = read(text(file));
+        final JsonObject pods =
+                objects.getOrDefault("StatefulSet", objects.get("Deployment")).get(0);
+        final JsonObject container = at(pods, "spec", "template", "spec", "containers")
+                .getAsJsonArray()
+                .get(0)
+                .getAsJsonObject();
+        assertEquals(
+                List.of("5s"),
+                container.getAsJsonArray("env").asList().stream()
+                        .map(JsonElement::getAsJsonObject)
+                        .filter(variable -> variable.get("name").getAsString().equals("GOSSIP_TOLERATED_PAUSE"))
+                        .map(variable -> variable.get("value").getAsString())
+                        .toList());
+    }
+
     @Test
     void shouldFindSlipsOfTheFinger() throws IOException {
         final String good = text(STATEFUL_SET);

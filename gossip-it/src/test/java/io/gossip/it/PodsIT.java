@@ -33,8 +33,8 @@ class PodsIT {
     private static final String OK = "HTTP/1.1 200 OK";
     private static final String UNAVAILABLE = "HTTP/1.1 503 Service Unavailable";
 
-    /** More than a round of probes and the longest suspicion in so small a cluster. */
-    private static final Duration DETECTION = Duration.ofSeconds(6);
+    /** More than a round of probes and the longest suspicion in so small a cluster, with the manifests' tolerated pause. */
+    private static final Duration DETECTION = Duration.ofSeconds(8);
 
     /** One is told by its address and one by its name; the first is back before it is missed, the other after that. */
     @ParameterizedTest

@@ -1,14 +1,21 @@
 package io.gossip.spring;
 
 import io.gossip.InvalidValueException;
+import io.gossip.StoreLimits;
+import io.gossip.spi.file.LimitText;
+import io.gossip.spi.file.SettingLog;
 import io.gossip.spi.file.SettingWarnings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -30,16 +37,15 @@ final class BoundSettings {
     private static final List<ConfigurationPropertyName> LISTS_OF_NAMES =
             List.of(PREFIX.append("members"), PREFIX.append("voters"));
 
-    private static final List<ConfigurationPropertyName> SECONDS =
-            List.of(PREFIX.append("leave-timeout"), PREFIX.append("tolerated-pause"), PREFIX.append("drain-time"));
+    private static final List<ConfigurationPropertyName> DURATIONS = Stream.of(
+                    "forget-failed-after", "await-records", "leave-timeout", "tolerated-pause", "duty-time", "drain-time")
+            .map(PREFIX::append)
+            .toList();
 
     /** The sources that other software shares. The node's builder checks them for unknown names. */
     private static final Set<String> SYSTEM_SOURCES = Set.of(
             StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME,
             StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
-
-    /** The prefix of every encryption key. */
-    private static final String KEY = "gossip1:";
 
     /** The properties for which the node warns of an empty value, each with the node's name for it. */
     private static final Map<String, String> WARNED_IF_BLANK = Map.of(
@@ -50,9 +56,11 @@ final class BoundSettings {
 
     private final List<ConfigurationProperty> found = new ArrayList<>();
     private final Set<String> spellings = new HashSet<>();
+    private final PlaceholdersResolver placeholders;
 
     /** @throws InvalidValueException if a configuration file or an argument of the application has an unknown setting */
     BoundSettings(final ConfigurableEnvironment environment) {
+        placeholders = new PropertySourcesPlaceholdersResolver(environment);
         for (final ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             for (final String name : GossipProperties.names()) {
                 final ConfigurationPropertyName whole = PREFIX.append(name);
@@ -62,6 +70,7 @@ final class BoundSettings {
                     index++;
                 }
             }
+            TransportOptionBinder.mapEntries(source).forEach(this::add);
             if (source instanceof IterableConfigurationPropertySource named && !isOfTheProcess(source)) {
                 named.stream().filter(PREFIX::isAncestorOf).forEach(name -> check(name, source));
             }
@@ -115,7 +124,7 @@ final class BoundSettings {
     }
 
     /**
-     * {@return the properties for the node to read: the system properties that Spring Boot has not bound, and the blank values}
+     * {@return the properties for the node to read: the system properties that Spring Boot has not bound, the blank values and the store limits}
      *
      * <p>A blank value usually comes from a placeholder such as <code>${KEY_FILE:}</code>, so placeholders are resolved first.
      */
@@ -127,12 +136,42 @@ final class BoundSettings {
                 properties.putIfAbsent(nodeName, "");
             }
         });
+        for (final String name : GossipProperties.names()) {
+            if (name.startsWith("max-")) {
+                addLimit(PREFIX.append(name), properties);
+            }
+        }
         return properties;
     }
 
-    private static String warningOrNull(final ConfigurationPropertyName name, final String value) {
-        if (SECONDS.contains(name)) {
-            return SettingWarnings.secondsWarningOrNull(value);
+    /** The node merges a limit with those of its settings file. It is validated here, where its source is known. */
+    private void addLimit(final ConfigurationPropertyName name, final Map<String, String> properties) {
+        final Optional<ConfigurationProperty> first = found.stream()
+                .filter(property -> property.getName().equals(name))
+                .findFirst();
+        final String value = first.map(this::resolved).orElse("");
+        if (value.isBlank()) {
+            return;
+        }
+        try {
+            LimitText.with(StoreLimits.defaults(), name.toString(), value);
+        } catch (final InvalidValueException e) {
+            final String origin = String.valueOf(place(first.orElseThrow()));
+            throw new InvalidValueException(
+                    "cannot be used, " + SettingLog.shown(name.toString(), value, origin) + " cause=" + e.getMessage(),
+                    e);
+        }
+        properties.put(name.toString(), value);
+    }
+
+    private String resolved(final ConfigurationProperty property) {
+        return String.valueOf(placeholders.resolvePlaceholders(property.getValue()));
+    }
+
+    private String warningOrNull(final ConfigurationProperty property, final String value) {
+        final ConfigurationPropertyName name = property.getName();
+        if (DURATIONS.contains(name)) {
+            return SettingWarnings.secondsWarningOrNull(resolved(property));
         }
         return LISTS_OF_NAMES.contains(name)
                 ? SettingWarnings.namesWarningOrNull(value)
@@ -149,14 +188,14 @@ final class BoundSettings {
         for (final ConfigurationProperty property : found) {
             final String value = String.valueOf(property.getValue());
             final String setting = property.getName() + " from='" + place(property) + "'";
-            if (value.contains(KEY)) {
+            if (value.contains(SettingLog.KEY_PREFIX)) {
                 throw new InvalidValueException(
                         "a setting must not contain a key: store it in a file, and set the file's path in"
                                 + " gossip.keys, " + setting);
             }
-            final String warning = warningOrNull(property.getName(), value);
+            final String warning = warningOrNull(property, value);
             if (warning != null) {
-                warnings.add("setting in doubt, " + setting + ": " + warning);
+                warnings.add(SettingLog.warning(setting, warning));
             }
         }
         return warnings;

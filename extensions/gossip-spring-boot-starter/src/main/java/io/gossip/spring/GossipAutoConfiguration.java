@@ -3,6 +3,7 @@ package io.gossip.spring;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.micrometer.GossipMetrics;
+import io.gossip.spi.file.SettingLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public class GossipAutoConfiguration {
             final ObjectProvider<GossiperCustomizer> customizers,
             final ConfigurableEnvironment environment) {
         for (final String warning : found.warnings()) {
-            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, warning);
+            SettingLog.log(warning);
         }
         // Spring Boot has bound the known variables. The builder reads the settings file and rejects unknown names.
         final GossiperBuilder builder = Gossiper.builder()
@@ -48,6 +49,7 @@ public class GossipAutoConfiguration {
         // GossipLifecycle leaves the cluster. A shutdown hook would do so while requests are still being served.
         builder.leaveAtShutdown(Duration.ZERO);
         properties.applyTo(builder);
+        TransportOptionBinder.bind(environment).forEach(builder::transportOption);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         return builder.build();
     }

@@ -2,11 +2,12 @@ package io.gossip.spring;
 
 import io.gossip.GossiperBuilder;
 import io.gossip.InvalidValueException;
-import io.gossip.spi.PlainText;
+import io.gossip.spi.file.TimeText;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -14,7 +15,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 /**
  * The properties under {@code gossip}, each null unless set: {@code enabled}, {@code drain-time}, and the external settings of
  * docs/settings.md. {@code key-file} is an alias of {@code keys}. {@link BoundSettings} rejects unknown names, because Spring Boot's own
- * check would also reject empty values.
+ * check would also reject empty values. Durations and limits are bound as text, so that they have the syntax of the other sources.
+ * {@link TransportOptionBinder} binds the transport's options.
  */
 @ConfigurationProperties("gossip")
 record GossipProperties(
@@ -27,30 +29,39 @@ record GossipProperties(
         List<String> members,
         Boolean onlooker,
         Integer expectedMembers,
-        Duration forgetFailedAfter,
-        Duration awaitRecords,
-        Duration leaveTimeout,
+        String forgetFailedAfter,
+        String awaitRecords,
+        String leaveTimeout,
         Path keys,
         Path keyFile,
-        Duration toleratedPause,
+        String toleratedPause,
         String http,
         List<String> voters,
-        Duration dutyTime,
+        String dutyTime,
         String zone,
         Boolean requireKeys,
         String transport,
-        List<String> transportOptions,
         String durableDirectory,
         String idleStrategy,
-        Duration drainTime) {
+        String maxKeyLength,
+        String maxValueLength,
+        String maxKeysPerOwner,
+        String maxOwners,
+        String maxUndeclaredOwners,
+        String maxVersionJump,
+        String maxMemory,
+        String drainTime) {
 
     private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
     /** Returns the property names without their prefix, such as {@code cluster-id}. */
     static List<String> names() {
-        return Stream.of(GossipProperties.class.getRecordComponents())
-                .map(component ->
-                        component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT))
+        return Stream.concat(
+                        Stream.of(GossipProperties.class.getRecordComponents()).map(component -> component
+                                .getName()
+                                .replaceAll("([A-Z])", "-$1")
+                                .toLowerCase(Locale.ROOT)),
+                        Stream.of("transport-options"))
                 .toList();
     }
 
@@ -65,22 +76,21 @@ record GossipProperties(
             builder.onlooker();
         }
         set(expectedMembers, builder::expectedMembers);
-        set(forgetFailedAfter, builder::forgetFailedAfter);
-        set(awaitRecords, builder::awaitRecords);
+        duration("forget-failed-after", forgetFailedAfter).ifPresent(builder::forgetFailedAfter);
+        duration("await-records", awaitRecords).ifPresent(builder::awaitRecords);
         if (isSet(keys) && isSet(keyFile)) {
             throw new InvalidValueException(
                     "gossip.keys and gossip.key-file are the same setting: remove gossip.keys, keys=" + keys
                             + " key-file=" + keyFile);
         }
         Stream.of(keys, keyFile).filter(GossipProperties::isSet).forEach(builder::keyFile);
-        set(toleratedPause, builder::toleratedPause);
+        duration("tolerated-pause", toleratedPause).ifPresent(builder::toleratedPause);
         setText(http, builder::http);
         setList(voters, builder::voters);
-        set(dutyTime, builder::dutyTime);
+        duration("duty-time", dutyTime).ifPresent(builder::dutyTime);
         setText(zone, builder::zone);
         set(requireKeys, builder::requireKeys);
         setText(transport, builder::transport);
-        setList(transportOptions, options -> setTransportOptions(options, builder));
         setText(idleStrategy, name -> builder.idleStrategy(name.strip()));
         // Bound as text, because Spring would resolve a relative path against the class path first.
         setText(durableDirectory, directory -> builder.durableDirectory(Path.of(directory.strip())));
@@ -90,16 +100,11 @@ record GossipProperties(
         return path != null && !path.toString().isBlank();
     }
 
-    private static void setTransportOptions(final String[] options, final GossiperBuilder builder) {
-        for (final String option : options) {
-            final int equals = option.indexOf('=');
-            if (equals <= 0) {
-                throw new InvalidValueException(
-                        "must be name=value pairs, gossip.transport-options='" + PlainText.of(option) + "'");
-            }
-            builder.transportOption(
-                    option.substring(0, equals).strip(),
-                    option.substring(equals + 1).strip());
+    private static Optional<Duration> duration(final String name, final String value) {
+        try {
+            return value == null || value.isBlank() ? Optional.empty() : Optional.of(TimeText.parse(value));
+        } catch (final InvalidValueException e) {
+            throw new InvalidValueException("gossip." + name + " " + e.getMessage(), e);
         }
     }
 
@@ -127,6 +132,11 @@ record GossipProperties(
 
     /** Returns the timeout of the graceful leave at shutdown. */
     Duration timeToLeave() {
-        return leaveTimeout == null ? DEFAULT_LEAVE_TIMEOUT : leaveTimeout;
+        return duration("leave-timeout", leaveTimeout).orElse(DEFAULT_LEAVE_TIMEOUT);
+    }
+
+    /** Returns how long a drained service keeps accepting requests, or null for the default. */
+    Duration timeToDrain() {
+        return duration("drain-time", drainTime).orElse(null);
     }
 }

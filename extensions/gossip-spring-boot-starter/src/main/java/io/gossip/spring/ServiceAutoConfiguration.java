@@ -50,7 +50,7 @@ public class ServiceAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean
     Services gossipServices(final Gossiper node, final GossipProperties properties, final Environment environment) {
-        final Services services = withDrainTime(Services.of(node), properties.drainTime());
+        final Services services = withDrainTime(Services.of(node), properties.timeToDrain());
         try {
             return services.zone(zone(node, environment));
         } catch (final InvalidValueException e) {

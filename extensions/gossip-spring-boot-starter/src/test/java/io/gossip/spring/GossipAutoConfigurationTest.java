@@ -12,7 +12,9 @@ import io.gossip.MembershipMode;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
 import io.gossip.micrometer.GossipMetrics;
+import io.gossip.spi.file.SettingLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -404,6 +406,99 @@ class GossipAutoConfigurationTest {
             assertTrue(all.contains("application.properties] - 3:16': the quotes"), all);
             assertTrue(all.contains("application.properties] - 4:21': without a unit these are milliseconds"), all);
         }
+    }
+
+    @Test
+    void shouldReadDurationsLimitsAndAMapOfOptionsFromYaml(@TempDir final Path folder) throws IOException {
+        final Path file = Files.writeString(
+                folder.resolve("gossip.properties"), "gossip.max-owners=50\ngossip.max-keys-per-owner=7\n");
+        Files.writeString(folder.resolve("application.yaml"), """
+                gossip:
+                  node-id: a
+                  advertise: 127.0.0.1
+                  leave-timeout: 1.5s
+                  duty-time: 10 seconds
+                  drain-time: 1m30s
+                  forget-failed-after: ${FORGET:3600}
+                  max-keys-per-owner: 5000
+                  max-value-length: ${LENGTH:128KiB}
+                  transport-options:
+                    maxOutgoing: 7
+                    maxIncoming: ${INCOMING:9}
+                    queueLength:
+                """);
+        try (ConfigurableApplicationContext context = run(
+                Plain.class,
+                Map.of("GOSSIP_CONFIG", file.toString(), "GOSSIP_MAX_MEMORY", "2GiB"),
+                Map.of("gossip.transport-options.maxOutgoing", "8"),
+                "spring.config.location=file:" + folder + "/")) {
+            final Gossiper node = context.getBean(Gossiper.class);
+            assertEquals(
+                    Map.of("maxOutgoing", "8", "maxIncoming", "9"),
+                    node.configuration().transportOptions());
+            assertEquals(
+                    StoreLimits.defaults()
+                            .withMaxOwners(50)
+                            .withMaxKeysPerOwner(5_000)
+                            .withMaxValueLength(128 << 10)
+                            .withMaxMemory(2L << 30),
+                    node.configuration().node().limits());
+            assertEquals(
+                    Optional.of(Duration.ofSeconds(10)), node.moduleSupport().dutyTime());
+            final GossipProperties properties = context.getBean(GossipProperties.class);
+            assertEquals(Duration.ofMillis(1_500), properties.timeToLeave());
+            assertEquals(Duration.ofSeconds(90), properties.timeToDrain());
+            final List<String> warnings = context.getBean(BoundSettings.class).warnings();
+            assertEquals(1, warnings.size(), warnings::toString);
+            assertTrue(warnings.get(0).contains("write 3600s for seconds"), warnings::toString);
+        }
+    }
+
+    @Test
+    void shouldReadTransportOptionsAsAListInEachSpelling() {
+        final Map<String, String> expected = Map.of("maxOutgoing", "7", "maxIncoming", "9");
+        try (ConfigurableApplicationContext context = run(
+                Plain.class,
+                "gossip.transportOptions[0]=maxOutgoing=7",
+                "gossip.transportOptions[1]=maxIncoming = 9")) {
+            assertEquals(
+                    expected, context.getBean(Gossiper.class).configuration().transportOptions());
+        }
+        try (ConfigurableApplicationContext context = run(
+                Plain.class,
+                Map.of("GOSSIP_TRANSPORT_OPTIONS", "maxOutgoing=7, maxIncoming=1"),
+                Map.of(),
+                "gossip.transport-options.maxIncoming=9")) {
+            assertEquals(
+                    expected, context.getBean(Gossiper.class).configuration().transportOptions());
+        }
+    }
+
+    @Test
+    void shouldNameThePropertyOfAMalformedDurationOrLimit() {
+        Map.of(
+                        "gossip.tolerated-pause=soon", "gossip.tolerated-pause must be a number with the unit",
+                        "gossip.max-memory=lots",
+                                "gossip.max-memory='lots' from='\"gossip.max-memory\" from property source")
+                .forEach((property, message) -> {
+                    final RuntimeException error = assertThrows(RuntimeException.class, () -> run(Plain.class, property)
+                            .close());
+                    assertTrue(
+                            causes(error)
+                                    .anyMatch(cause -> String.valueOf(cause).contains(message)),
+                            error::toString);
+                });
+    }
+
+    @Test
+    void shouldWarnOnlyOfAPlaceholderThatSpringCannotResolve() {
+        final List<String> warnings = new ArrayList<>();
+        SettingLog.redirect(
+                        warnings::add,
+                        () -> run(Plain.class, "gossip.node-id=${POD}", "gossip.cluster-id=${CLUSTER:shop}"))
+                .close();
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(warnings.get(0).contains("nodeId='${POD}': the placeholder"), warnings::toString);
     }
 
     /** Two halves that forget each other would both have a quorum. */

@@ -32,6 +32,7 @@ class PropertiesTest {
                     "gossip." + GossipProperties.names().get(i),
                     components[i].getGenericType().getTypeName());
         }
+        types.put("gossip.transport-options", "java.util.Map<java.lang.String,java.lang.String>");
         return types;
     }
 

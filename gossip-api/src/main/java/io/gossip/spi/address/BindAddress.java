@@ -104,7 +104,10 @@ public final class BindAddress {
             return lookUp(Arguments.notNull(bind, "bind").host(), names);
         } catch (final UnknownHostException e) {
             throw new TransportException(
-                    "unknown host, bind=" + bind + "; correct the name, or set an address that this machine has", e);
+                    "unknown host, bind=" + bind
+                            + "; correct the name, or set an address that this machine has, candidates="
+                            + LocalAddresses.describeMachine(),
+                    e);
         }
     }
 

@@ -1,11 +1,18 @@
 package io.gossip.spi.file;
 
 import io.gossip.spi.Arguments;
+import java.util.regex.Pattern;
 
 /** Detects likely mistakes in the value of a setting. */
 public final class SettingWarnings {
     private static final String QUOTES =
             "\"'`\u00B4\u2018\u2019\u201A\u201B\u201C\u201D\u201E\u201F\u2039\u203A\u00AB\u00BB\uFF02\uFF07";
+
+    /** The soft hyphen, the zero-width space, the direction marks, the word joiner and the byte-order mark. */
+    private static final String INVISIBLE = "\u00AD\u200B\u200E\u200F\u2060\uFEFF";
+
+    /** A smaller number is hardly meant as milliseconds. */
+    private static final int MIN_PLAUSIBLE_MILLIS = 100;
 
     private SettingWarnings() {}
 
@@ -32,11 +39,44 @@ public final class SettingWarnings {
                 : warning;
     }
 
-    /** As {@link #warningOrNull}, for a duration that is normally several seconds long. */
+    /** As {@link #warningOrNull}, for a duration. */
     public static String secondsWarningOrNull(final String value) {
-        return Arguments.notNull(value, "value").matches("[1-9][0-9]?")
-                ? "without a unit these are milliseconds: write " + value + "s for seconds"
-                : warningOrNull(value);
+        final String bare = TextFile.strip(Arguments.notNull(value, "value"));
+        final long millis = TimeText.isUnitless(bare) ? Long.parseLong(bare) : 0;
+        if (millis == 0) {
+            return warningOrNull(value);
+        }
+        return "without a unit these are milliseconds: write " + millis + "s for seconds"
+                + (millis < MIN_PLAUSIBLE_MILLIS ? "" : ", or " + millis + "ms");
+    }
+
+    /** Returns a warning if the value contains a reference to a variable that no shell or template has expanded, otherwise null. */
+    public static String placeholderWarningOrNull(final String value) {
+        final boolean hasMark =
+                Arguments.notNull(value, "value").indexOf('$') >= 0 || value.indexOf('%') >= 0 || value.contains("{{");
+        return hasMark && Placeholder.PATTERN.matcher(value).find()
+                ? "the placeholder was not expanded and is part of the value: define the variable where the value is"
+                        + " written, or write the value itself"
+                : null;
+    }
+
+    /** Returns a warning if an id contains a placeholder, or a character that is invisible or looks like a space, otherwise null. */
+    public static String idWarningOrNull(final String id) {
+        for (int i = 0; i < Arguments.notNull(id, "id").length(); i++) {
+            final char c = id.charAt(i);
+            if ((c != ' ' && Character.isSpaceChar(c)) || INVISIBLE.indexOf(c) >= 0) {
+                return String.format(
+                        "the no-break space or invisible character U+%04X is part of the value: type the value again",
+                        (int) c);
+            }
+        }
+        return placeholderWarningOrNull(id);
+    }
+
+    /** Compiled on first use, because every node checks its id when it is built. */
+    private static final class Placeholder {
+        /** The syntax of shells and Spring, Kubernetes, Windows, and Helm. */
+        static final Pattern PATTERN = Pattern.compile("\\$[{(]|\\$[A-Z][A-Z_]+\\b|%[A-Z][A-Z_]{2,}%|\\{\\{");
     }
 
     private static boolean hasComment(final String value) {

@@ -1,2 +1,2 @@
-/** Reads the text files that users write, such as settings and keys, and shields file operations from interrupts. */
+/** Reads the settings and the text files that users write, and shields file operations from interrupts. */
 package io.gossip.spi.file;

@@ -63,7 +63,8 @@ class BindAddressTest {
                     throw new UnknownHostException(host);
                 }));
         assertEquals(
-                "unknown host, bind=pods.service:7; correct the name, or set an address that this machine has",
+                "unknown host, bind=pods.service:7; correct the name, or set an address that this machine has, candidates="
+                        + LocalAddresses.describeMachine(),
                 error.getMessage());
     }
 

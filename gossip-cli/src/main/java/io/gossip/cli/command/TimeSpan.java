@@ -6,7 +6,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts a duration option. It has the syntax of a setting, such as {@code 10s} or {@code PT10S}, but requires a unit. */
+/** Converts a duration option. It has the syntax of a setting, such as {@code 1m30s} or {@code PT10S}, but requires a unit. */
 final class TimeSpan implements ITypeConverter<Duration> {
     private static final Duration MAX = Duration.ofHours(999_999_999);
 
@@ -29,9 +29,7 @@ final class TimeSpan implements ITypeConverter<Duration> {
     }
 
     private static TypeConversionException malformed(final String text) {
-        return new TypeConversionException(
-                "must be a whole number with the unit ms, s, m, h or d, or have the form PT10S, duration='" + text
-                        + "'");
+        return new TypeConversionException(TimeText.SYNTAX + ", duration='" + text + "'");
     }
 
     /** Formats a duration in whole seconds or milliseconds. */

@@ -56,6 +56,18 @@ class SeedsTest {
     }
 
     @Test
+    void shouldMeetWhenBoundByNetworkAndSeededByARange() {
+        final Gossiper a = open(node("a").bind("127.0.0.1/32:0").advertise("[127.0.0.1]"));
+        a.start();
+        final int port = a.address().port();
+        assertEquals(new NodeAddress("127.0.0.1", port), a.address());
+        final Gossiper b = open(node("b").seeds("127.0.0.[1-1]:" + port + ", [127.0.0.1]:" + port));
+        b.start();
+        assertBothUp(a);
+        assertBothUp(b);
+    }
+
+    @Test
     void shouldStartWithoutArgumentsAndMeetWhomTheSeedsName() throws IOException {
         final Gossiper a = open(node("a"));
         assertEquals(List.of(), a.start().asked(), "nobody to wait for");

@@ -5,6 +5,9 @@ import io.gossip.NodeAddress;
 import io.gossip.SeedSource;
 import io.gossip.core.shell.address.Names;
 import io.gossip.spi.SeedSourceProvider;
+import io.gossip.spi.address.AddressText;
+import io.gossip.spi.address.SeedText;
+import io.gossip.spi.file.SettingLog;
 import io.gossip.spi.file.TextFile;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
@@ -14,10 +17,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Provides the seed source {@code file:/path}. The file has one {@code host:port} per line and {@code #} comments, and is read for
+ * Provides the seed source {@code file:/path}. The file has one {@linkplain SeedText#addresses address} per line and {@code #} comments, and is read for
  * each lookup.
  */
 public final class FileSeeds implements SeedSourceProvider {
+    /** As many as the longest file can list as {@code host:port}. Ranges must not multiply that. */
+    private static final int MAX_SEEDS = TextFile.MAX_LENGTH / "h:1\n".length();
+
     /** For ServiceLoader. */
     public FileSeeds() {}
 
@@ -42,36 +48,60 @@ public final class FileSeeds implements SeedSourceProvider {
     /**
      * Returns the unresolved addresses in the text of a file.
      *
+     * @param warnings receives a warning for each line that is probably a mistake
      * @throws IOException if a line is invalid, in which case the previous seeds stay in use
      */
-    static List<NodeAddress> parse(final String text, final Path file) throws IOException {
+    static List<NodeAddress> parse(final String text, final Path file, final List<String> warnings) throws IOException {
         final List<NodeAddress> names = new ArrayList<>();
         final String[] lines = text.split("\r\n|\r|\n", -1);
         for (int i = 0; i < lines.length; i++) {
             final int comment = lines[i].indexOf('#');
             final String line = TextFile.strip(lines[i].substring(0, comment < 0 ? lines[i].length() : comment));
             if (!line.isEmpty()) {
-                names.add(parse(line, file, i + 1));
+                names.addAll(parse(line, file, i + 1));
+                if (names.size() > MAX_SEEDS) {
+                    throw new IOException("more than " + MAX_SEEDS + " seeds, file=" + file + " line=" + (i + 1));
+                }
+                final String reason = AddressText.warningOrNull(line);
+                if (reason != null) {
+                    warnings.add(SettingLog.warning(
+                            SettingLog.shown("seed", line, "file " + file + " line " + (i + 1)), reason));
+                }
             }
         }
         return names;
     }
 
-    private static NodeAddress parse(final String line, final Path file, final int number) throws IOException {
+    private static List<NodeAddress> parse(final String line, final Path file, final int number) throws IOException {
         if (!TextFile.isText(line)) {
             throw new IOException("not in UTF-8, save the file as UTF-8, file=" + file + " line=" + number);
         }
         try {
-            return NameSeeds.parse(line);
+            return SeedText.addresses(line);
         } catch (final InvalidValueException e) {
             throw new IOException(e.getMessage() + " file=" + file + " line=" + number, e);
         }
     }
 
-    private record Source(Path file) implements SeedSource {
+    private static final class Source implements SeedSource {
+        private final Path file;
+        /** The file is read every few seconds, so a warning is logged only when it is new. */
+        private volatile String lastWarning = "";
+
+        Source(final Path file) {
+            this.file = file;
+        }
+
         @Override
         public Set<NodeAddress> seeds() throws IOException {
-            return Names.lookUp(parse(TextFile.read(file), file));
+            final List<String> warnings = new ArrayList<>();
+            final List<NodeAddress> names = parse(TextFile.read(file), file, warnings);
+            final String warning = warnings.isEmpty() ? "" : warnings.get(0);
+            if (!warning.isEmpty() && !warning.equals(lastWarning)) {
+                SettingLog.log(warning);
+            }
+            lastWarning = warning;
+            return Names.lookUp(names);
         }
 
         @Override

@@ -1,17 +1,19 @@
 package io.gossip.core.shell.seeds;
 
-import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.SeedSource;
 import io.gossip.core.shell.address.Names;
-import io.gossip.spi.Arguments;
 import io.gossip.spi.SeedSourceProvider;
+import io.gossip.spi.address.SeedText;
 import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Set;
 
-/** Provides the seed source {@code host:port}, which yields all current addresses of the name. The JDK caches them for 30 s by default. */
+/**
+ * Provides the seed source {@code host:port}, which yields all current addresses of the name, or of each name in a range. The JDK
+ * caches them for 30 s by default.
+ */
 public final class NameSeeds implements SeedSourceProvider {
     /** For ServiceLoader. */
     public NameSeeds() {}
@@ -28,29 +30,20 @@ public final class NameSeeds implements SeedSourceProvider {
 
     @Override
     public SeedSource open(final String specification) {
-        return new Source(parse(specification));
+        final List<NodeAddress> names = SeedText.addresses(specification);
+        return new Source(names, names.size() == 1 ? names.get(0).toString() : specification);
     }
 
-    /**
-     * Parses a seed.
-     *
-     * @throws InvalidValueException if it is not {@code host:port} with a positive port
-     */
-    static NodeAddress parse(final String text) {
-        final NodeAddress name = NodeAddress.parse(text);
-        Arguments.inRange(name.port(), 1, NodeAddress.MAX_PORT, "seedPort");
-        return name;
-    }
-
-    private record Source(NodeAddress name) implements SeedSource {
+    /** A range is one source, so that it needs one thread, and a pod that does not exist yet is not reported as a problem. */
+    private record Source(List<NodeAddress> names, String description) implements SeedSource {
         @Override
         public Set<NodeAddress> seeds() throws IOException {
-            return Names.lookUp(List.of(name));
+            return Names.lookUp(names);
         }
 
         @Override
         public String toString() {
-            return name.toString();
+            return description;
         }
     }
 }

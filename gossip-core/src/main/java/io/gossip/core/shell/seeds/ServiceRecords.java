@@ -77,7 +77,7 @@ record ServiceRecords(String name, String server, NameService hosts) implements 
             return Optional.empty();
         }
         try {
-            return Optional.of(NameSeeds.parse(target + ":" + fields[PORT_FIELD]));
+            return Optional.of(Names.reachable(NodeAddress.parse(target + ":" + fields[PORT_FIELD]), "seed"));
         } catch (final InvalidValueException e) {
             throw new IOException("not an address, record='" + entry + "'", e);
         }

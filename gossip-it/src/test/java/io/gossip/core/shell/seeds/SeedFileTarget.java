@@ -6,6 +6,7 @@ import io.gossip.spi.file.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** A list of seeds, up to where names would be looked up: any bytes are addresses that can be asked, or an error that names the file. */
@@ -15,7 +16,7 @@ public final class SeedFileTarget implements FuzzTarget {
     @Override
     public void read(final byte[] input) {
         try {
-            for (final NodeAddress seed : FileSeeds.parse(TextFile.textOf(input), FILE)) {
+            for (final NodeAddress seed : FileSeeds.parse(TextFile.textOf(input), FILE, new ArrayList<>())) {
                 if (seed.port() == 0 || !NodeAddress.parse(seed.toString()).equals(seed)) {
                     throw new AssertionError("cannot be asked, seed=" + seed);
                 }

@@ -1,17 +1,17 @@
-package io.gossip;
+package io.gossip.spi.file;
 
-import io.gossip.spi.file.TextFile;
+import io.gossip.spi.Arguments;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The syntax of a list in a setting: items separated by commas. */
-final class CommaList {
+public final class CommaList {
     private CommaList() {}
 
     /** {@return the items without surrounding white space; empty items are left out} */
-    static List<String> split(final String text) {
+    public static List<String> split(final String text) {
         final List<String> items = new ArrayList<>();
-        for (final String part : text.split(",", -1)) {
+        for (final String part : Arguments.notNull(text, "text").split(",", -1)) {
             final String item = TextFile.strip(part);
             if (!item.isEmpty()) {
                 items.add(item);

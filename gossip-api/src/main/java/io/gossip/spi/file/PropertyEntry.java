@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.spi.file;
 
 import java.io.IOException;
 import java.io.StringReader;

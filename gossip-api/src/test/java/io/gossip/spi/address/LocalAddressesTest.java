@@ -1,0 +1,110 @@
+package io.gossip.spi.address;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.InvalidValueException;
+import io.gossip.NodeAddress;
+import io.gossip.spi.file.SettingLog;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Selects among the interfaces of an imaginary machine, whose resolver knows only the name {@code storage}. */
+class LocalAddressesTest {
+    private final List<String> lookups = new ArrayList<>();
+    private final LocalAddresses machine = new LocalAddresses(
+            Map.of(
+                    "lo", addresses("::1", "127.0.0.1"),
+                    "eth0", addresses("fe80::1%2", "fd00::5%2", "10.0.0.5"),
+                    "eth1", addresses("192.168.1.5", "192.168.2.5"),
+                    "eth2", addresses(),
+                    "wg0", addresses("fe80::7%4", "fd07::7%4"),
+                    "usb0", addresses("fe80::9%5"),
+                    "storage", addresses("172.16.0.5")),
+            this::lookUp);
+
+    private static List<InetAddress> addresses(final String... literals) {
+        return Stream.of(literals).map(IpLiteral::parseOrNull).toList();
+    }
+
+    private InetAddress[] lookUp(final String host) throws UnknownHostException {
+        lookups.add(host);
+        if (!host.equals("storage")) {
+            throw new UnknownHostException(host);
+        }
+        return addresses("10.0.0.9").toArray(InetAddress[]::new);
+    }
+
+    private String bind(final String text) {
+        return machine.select("bind", AddressText.parse(text), null);
+    }
+
+    private String advertise(final String text, final String bind) {
+        return machine.select("advertise", AddressText.parse(text), NodeAddress.parse(bind));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "eth0, 10.0.0.5",
+        "eth0:8000, 10.0.0.5",
+        "lo, 127.0.0.1",
+        "wg0, fd07::7",
+        "usb0, fe80::9%5",
+        "10.0.0.0/8, 10.0.0.5",
+        "192.168.2.0/24:8000, 192.168.2.5",
+        "fd00::/16, fd00::5",
+        "[fd00::/16]:8000, fd00::5"
+    })
+    void shouldSelectTheAddressOfAnInterfaceOrANetwork(final String text, final String expected) {
+        assertEquals(expected, bind(text));
+        assertEquals(expected, advertise(text, "[::]:7946"));
+    }
+
+    @Test
+    void shouldPreferANameThatResolvesAndLookUpNoOtherHost() {
+        assertEquals("storage", bind("storage"));
+        assertEquals("shop-0", bind("shop-0"));
+        assertEquals("shop-0", advertise("shop-0", "0.0.0.0:7946"));
+        assertEquals(List.of("storage"), lookups);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        eth1           | several addresses | candidates=[192.168.1.5, 192.168.2.5]
+        192.168.0.0/16 | several addresses | candidates=[192.168.1.5, 192.168.2.5]
+        eth2           | no address        | eth0=[10.0.0.5, fd00::5, fe80::1%2], eth1=
+        100.64.0.0/10  | no address        | eth0=[10.0.0.5, fd00::5, fe80::1%2], eth1=
+        """)
+    void shouldNameTheCandidatesWhenThereAreNoneOrSeveral(
+            final String text, final String fact, final String candidates) {
+        final String message =
+                assertThrows(InvalidValueException.class, () -> bind(text)).getMessage();
+        assertTrue(message.startsWith(fact) && message.contains("bind='" + text + "'"), message);
+        assertTrue(message.contains(candidates), message);
+    }
+
+    @Test
+    void shouldAdvertiseOnlyAFamilyThatTheNodeListensOn() {
+        assertEquals("fd00::5", advertise("eth0", "[fd00::5]:7946"));
+        final String message = assertThrows(InvalidValueException.class, () -> advertise("wg0", "0.0.0.0:7946"))
+                .getMessage();
+        assertTrue(message.endsWith(BindAddress.FOR_BOTH_FAMILIES), message);
+    }
+
+    @Test
+    void shouldWarnWithTheCandidatesWhenAnAdvertisedInterfaceDoesNotExist() {
+        final List<String> warnings = new ArrayList<>();
+        assertEquals("ens5", SettingLog.redirect(warnings::add, () -> advertise("ens5", "0.0.0.0:7946")));
+        assertEquals(1, warnings.size());
+        assertTrue(warnings.get(0).contains("advertise='ens5': no interface has this name"), warnings::toString);
+        assertTrue(warnings.get(0).contains("eth0=[10.0.0.5"), warnings::toString);
+    }
+}
