@@ -73,7 +73,9 @@ public final class GossiperBuilder {
     private String[] memberNames = {};
     private String[] voterNames = {};
     private boolean areKeysRequired;
-    private boolean hasNodeId;
+    /** Null until it is set. */
+    private NodeId nodeId;
+
     private boolean isConfigured;
     private boolean isOpenToAll;
     private boolean doSeedsGiveWay;
@@ -120,7 +122,7 @@ public final class GossiperBuilder {
         doSeedsGiveWay = true;
         settings.apply(this);
         doSeedsGiveWay = true;
-        if (!hasNodeId) {
+        if (nodeId == null) {
             nodeId(HostName.of(environment));
         }
         if (bind.isEmpty()) {
@@ -139,8 +141,10 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder nodeId(final NodeId value) {
         node.nodeId(value);
-        checkId("nodeId", value.value());
-        hasNodeId = true;
+        if (!value.equals(nodeId)) {
+            checkId("nodeId", value.value());
+        }
+        nodeId = value;
         return this;
     }
 
@@ -772,7 +776,7 @@ public final class GossiperBuilder {
     }
 
     GossiperConfiguration configuration() {
-        if (!hasNodeId) {
+        if (nodeId == null) {
             throw new InvalidValueException(
                     "no node id: call nodeId(…), or configured(), which takes the host name, nodeId=null");
         }

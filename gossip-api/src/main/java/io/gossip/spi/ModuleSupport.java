@@ -121,6 +121,18 @@ public interface ModuleSupport {
     }
 
     /**
+     * Returns whether a member is down because it has left gracefully or was {@linkplain io.gossip.Gossiper#forget forgotten}.
+     *
+     * @param member the id of any node
+     * @return false if the member is up, has failed or is unknown
+     * @throws io.gossip.InvalidValueException if it is null
+     */
+    default boolean hasLeft(final NodeId member) {
+        Arguments.notNull(member, "member");
+        return false;
+    }
+
+    /**
      * Returns whether this node has declared a member dead although the fault may be in its own network. A failure is confirmed if the
      * member's port refused connections, or if the member was silent while this node reached most of the cluster.
      *

@@ -2,6 +2,8 @@ package io.gossip.released;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gossip.Gossiper;
+import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.cli.agent.AgentSettings;
@@ -43,17 +45,16 @@ final class PresentAgent implements AutoCloseable {
     PresentAgent(final Path folder, final Path keyFile, final int expectedMembers, final String onEvent) {
         final AgentSettings settings = new AgentSettings(
                 NodeId.of(ID),
-                StoredData.CLUSTER,
-                new NodeAddress("127.0.0.1", 0),
-                Optional.empty(),
+                Gossiper.builder()
+                        .clusterId(StoredData.CLUSTER)
+                        .membershipMode(MembershipMode.OPEN)
+                        .expectedMembers(expectedMembers)
+                        .intervals(Preset.LOCAL.intervals())
+                        .transport(UDP.name())
+                        .keyFile(keyFile)
+                        .http("0"),
                 List.of(),
-                List.of(),
-                expectedMembers,
-                Preset.LOCAL,
-                UDP,
-                Optional.of(keyFile),
-                Optional.empty(),
-                Optional.of("0"),
+                AgentSettings.DEFAULT_LEAVE_TIMEOUT,
                 Map.of("role", ID),
                 new HookSettings(Optional.of(onEvent), Map.of(TOPIC, "cat")),
                 DutySettings.NONE);

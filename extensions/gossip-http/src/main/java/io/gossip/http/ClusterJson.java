@@ -6,6 +6,7 @@ import io.gossip.NodeHealth;
 import io.gossip.QuorumStatus;
 import io.gossip.core.monitoring.export.Json;
 import io.gossip.core.monitoring.export.PeerViewReport;
+import io.gossip.core.monitoring.export.ReadableValue;
 import io.gossip.spi.PlainText;
 import java.util.Map;
 import org.agrona.concurrent.EpochClock;
@@ -22,8 +23,12 @@ final class ClusterJson {
         this.clock = clock;
     }
 
-    /** @param hasValues whether to include the members' values, which may be confidential */
-    String text(final boolean hasValues) {
+    /**
+     * @param hasValues whether to include the members' values, which may be confidential
+     * @param isForPage whether to format binary values for people and to mark the members that have left. Programs that read the plain
+     *     path get the format of earlier releases
+     */
+    String text(final boolean hasValues, final boolean isForPage) {
         final ClusterView view = node.view();
         final NodeHealth health = node.health();
         final Json json = Json.object()
@@ -40,14 +45,15 @@ final class ClusterJson {
                         "problems",
                         health.problems().stream().map(ClusterJson::problem).toList())
                 .put("quorum", quorum(view.quorum()));
-        final ValuePreview preview = hasValues ? ValuePreview.read(node) : new ValuePreview();
+        final ValuePreview preview =
+                hasValues ? ValuePreview.read(node, isForPage ? ReadableValue::of : PlainText::of) : new ValuePreview();
         final ModuleTables tables = hasValues ? ModuleTables.read(node) : new ModuleTables();
         json.put("hasValues", hasValues).put("keysLeftOut", preview.keysLeftOut());
         json.put(
                 "members",
                 view.members().values().stream()
                         .filter(member -> PeerViewReport.isMember(view, node.moduleSupport(), member.id()))
-                        .map(member -> member(member, preview.of(member.id()))
+                        .map(member -> member(member, preview.of(member.id()), isForPage)
                                 .put("services", tables.rows("services", member.id())))
                         .toList());
         json.put("duties", tables.rows("duties")).put("places", tables.rows("places"));
@@ -72,7 +78,7 @@ final class ClusterJson {
                 .put("up", quorum.up());
     }
 
-    private static Json member(final ClusterView.Member member, final Map<String, String> values) {
+    private Json member(final ClusterView.Member member, final Map<String, String> values, final boolean isForPage) {
         final Json preview = Json.object();
         values.forEach(preview::put);
         final Json json = Json.object()
@@ -86,6 +92,11 @@ final class ClusterJson {
                 .put("since", member.since().toEpochMilli())
                 .put("link", member.link().state().name())
                 .put("values", preview);
+        if (isForPage) {
+            json.put(
+                    "left",
+                    !member.status().countsAsUp() && node.moduleSupport().hasLeft(member.id()));
+        }
         // The last round-trip time of a member that is down would look current.
         return member.status().countsAsUp() && member.link().roundTrip().isPresent()
                 ? json.put("roundTripNs", member.link().roundTrip().get().toNanos())

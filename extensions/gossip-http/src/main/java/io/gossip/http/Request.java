@@ -3,6 +3,7 @@ package io.gossip.http;
 import com.sun.net.httpserver.HttpExchange;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
@@ -10,10 +11,11 @@ import java.util.regex.Pattern;
  *
  * @param method for example {@code GET}
  * @param path the path without the query string
+ * @param query the query string, which may be empty
  * @param isAllowed false if the server is bound to loopback and the Host header names another machine, which indicates DNS rebinding
  * @param isLocalClient whether the client and the Host header are both local
  */
-record Request(String method, String path, boolean isAllowed, boolean isLocalClient) {
+record Request(String method, String path, String query, boolean isAllowed, boolean isLocalClient) {
     private static final Pattern PORT = Pattern.compile(":[0-9]*$");
     private static final Pattern LOOPBACK =
             Pattern.compile("localhost|.+\\.localhost|127(\\.[0-9]{1,3}){3}|\\[::1]|\\[0:0:0:0:0:0:0:1]");
@@ -27,6 +29,7 @@ record Request(String method, String path, boolean isAllowed, boolean isLocalCli
         return new Request(
                 exchange.getRequestMethod(),
                 String.valueOf(exchange.getRequestURI().getPath()),
+                Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""),
                 isLocalName || !isLoopback,
                 isLocalName && exchange.getRemoteAddress().getAddress().isLoopbackAddress());
     }

@@ -47,7 +47,11 @@ final class Router {
     private Response read(final Request request) {
         return switch (request.path()) {
             case "/" -> Page.RESPONSE;
-            case "/cluster.json" -> Response.of(Response.OK, "application/json", cluster.text(request.isLocalClient()));
+            case "/cluster.json" ->
+                Response.of(
+                        Response.OK,
+                        "application/json",
+                        cluster.text(request.isLocalClient(), request.query().equals("page")));
             case "/views.json" -> Response.of(Response.OK, "application/json", views.text(request.isLocalClient()));
             case "/live" -> probe(NodeHealth::live);
             case "/ready" -> probe(NodeHealth::ready);

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 
 /**
@@ -25,7 +26,8 @@ final class ValuePreview {
     private int total;
     private int keysLeftOut;
 
-    static ValuePreview read(final Gossiper node) {
+    /** @param format turns the start of a value into text that is safe to display */
+    static ValuePreview read(final Gossiper node, final Function<byte[], String> format) {
         final ValuePreview preview = new ValuePreview();
         int shown = 0;
         for (final String name : new TreeSet<>(node.storeKeys())) {
@@ -40,18 +42,21 @@ final class ValuePreview {
                 node.forEachValue(
                         StoreKey.bytes(name),
                         (id, counter, nonce, version, buffer, offset, length) ->
-                                preview.add(id, name, buffer, offset, length));
+                                preview.add(id, name, text(format, buffer, offset, length)));
             }
         }
         return preview;
     }
 
-    private void add(
-            final NodeId node, final String key, final DirectBuffer buffer, final int offset, final int length) {
+    private static String text(
+            final Function<byte[], String> format, final DirectBuffer buffer, final int offset, final int length) {
         final int shown = length <= MAX_LENGTH ? length : cut(buffer, offset);
         final byte[] bytes = new byte[shown];
         buffer.getBytes(offset, bytes);
-        final String text = PlainText.of(bytes) + (shown < length ? "…" : "");
+        return format.apply(bytes) + (shown < length ? "…" : "");
+    }
+
+    private void add(final NodeId node, final String key, final String text) {
         total += key.length() + text.length();
         // Services use the same label.
         final String name = key.equals(ZoneRecord.KEY.name()) ? "zone" : PlainText.of(key);

@@ -8,10 +8,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
+import io.gossip.GossiperBuilder;
 import io.gossip.StoreKey;
+import io.gossip.ValueCodec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
@@ -26,12 +29,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What can be said of the page without a browser; {@link MadeUpCluster} shows it in one. */
 class PageTest {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Instant NOW = Instant.ofEpochMilli(1_700_000_000_000L);
 
     private static JsonNode cluster(final Gossiper node, final boolean hasValues) throws IOException {
+        return cluster(node, hasValues, true);
+    }
+
+    private static JsonNode cluster(final Gossiper node, final boolean hasValues, final boolean isForPage)
+            throws IOException {
         final RecentEvents events = new RecentEvents(NOW::toEpochMilli);
         node.subscribe(events);
-        final String json = new ClusterJson(node, events, NOW::toEpochMilli).text(hasValues);
+        final String json = new ClusterJson(node, events, NOW::toEpochMilli).text(hasValues, isForPage);
         return new ObjectMapper().readTree(json);
     }
 
@@ -121,6 +130,67 @@ class PageTest {
             assertEquals("x" + "é".repeat(59) + "…", values.get("long-odd").asText());
             assertEquals("0xff00", values.get("bytes").asText());
         }
+    }
+
+    @Test
+    void shouldShowBinaryValuesInHexadecimalOnlyOnThePage() throws IOException {
+        try (Gossiper node = Gossiper.builder().nodeId("a").build()) {
+            node.updateSelf(StoreKey.int64("queue-length"), 42);
+            node.updateSelf(StoreKey.of("load", ValueCodec.float64()), 0.75);
+            node.updateSelf(StoreKey.utf8("text"), "8 bytes\n");
+            node.updateSelf(StoreKey.bytes("zeros"), new byte[1_000]);
+            final JsonNode values = cluster(node, true).at("/members/0/values");
+            assertEquals("0x2a00000000000000 (42)", values.get("queue-length").asText());
+            assertEquals(
+                    "0x000000000000e83f (4604930618986332160 or 0.75)",
+                    values.get("load").asText());
+            assertEquals("8 bytes\\u000a", values.get("text").asText());
+            assertEquals("0x" + "00".repeat(120) + "…", values.get("zeros").asText());
+            final JsonNode plain = cluster(node, true, false).at("/members/0");
+            assertEquals(
+                    "*" + "\\u0000".repeat(7), plain.at("/values/queue-length").asText());
+            assertFalse(plain.has("left"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTellAMemberThatLeftFromOneThatFailed(final boolean isManaged) throws IOException {
+        try (Gossiper a = member("a", isManaged);
+                Gossiper leaving = member("b", isManaged)) {
+            a.start();
+            leaving.start(a.address());
+            try (Gossiper failing = member("c", isManaged)) {
+                failing.start(a.address());
+                awaitUp(a, 3);
+                awaitUp(leaving, 3);
+                leaving.stop(TIMEOUT);
+            }
+            awaitUp(a, 1);
+            assertEquals(
+                    List.of("false", "true", "false"),
+                    cluster(a, false).get("members").findValuesAsText("left"));
+            leaving.start(a.address());
+            awaitUp(a, 2);
+            assertEquals(
+                    List.of("false", "false", "false"),
+                    cluster(a, false).get("members").findValuesAsText("left"));
+        }
+    }
+
+    private static Gossiper member(final String id, final boolean isManaged) {
+        final GossiperBuilder builder = Gossiper.node(id).leaveAtClose(Duration.ZERO);
+        return (isManaged ? builder.members("a,b,c") : builder).build();
+    }
+
+    private static void awaitUp(final Gossiper node, final long count) {
+        assertTrue(node.await(
+                seen -> seen.view().members().values().stream()
+                                .filter(member -> member.id().equals(seen.nodeId())
+                                        || member.status().countsAsUp())
+                                .count()
+                        == count,
+                TIMEOUT));
     }
 
     @Test

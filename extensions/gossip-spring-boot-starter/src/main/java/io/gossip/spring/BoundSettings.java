@@ -38,7 +38,12 @@ final class BoundSettings {
             List.of(PREFIX.append("members"), PREFIX.append("voters"));
 
     private static final List<ConfigurationPropertyName> DURATIONS = Stream.of(
-                    "forget-failed-after", "await-records", "leave-timeout", "tolerated-pause", "duty-time", "drain-time")
+                    "forget-failed-after",
+                    "await-records",
+                    "leave-timeout",
+                    "tolerated-pause",
+                    "duty-time",
+                    "drain-time")
             .map(PREFIX::append)
             .toList();
 

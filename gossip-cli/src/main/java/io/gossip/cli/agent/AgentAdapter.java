@@ -42,6 +42,7 @@ public final class AgentAdapter implements RequestHandler {
     private final Semaphore lasting = new Semaphore(MAX_LASTING);
     private final Gossiper gossiper;
     private final ClientListeners listeners;
+    private final ClientWatches watches;
     private final ClientQueries questions;
     private final BooleanSupplier leave;
     private final Runnable end;
@@ -54,6 +55,7 @@ public final class AgentAdapter implements RequestHandler {
     public AgentAdapter(final Gossiper gossiper, final BooleanSupplier leave, final Runnable end) {
         this.gossiper = gossiper;
         this.listeners = new ClientListeners(gossiper.messenger());
+        this.watches = new ClientWatches(gossiper);
         this.questions = new ClientQueries(gossiper);
         this.leave = leave;
         this.end = end;
@@ -66,6 +68,8 @@ public final class AgentAdapter implements RequestHandler {
             case GET -> get(request, reply);
             case ENTRIES -> entries(request, reply);
             case SET -> set(request);
+            case SET_EXPIRING -> setExpiring(request);
+            case WATCH -> serveLasting(watches::serve, request, reply);
             case DELETE -> delete(request, reply);
             case PING -> ping(request, reply);
             case FORGET -> forget(request, reply);
@@ -82,7 +86,7 @@ public final class AgentAdapter implements RequestHandler {
             throws IOException {
         if (!lasting.tryAcquire()) {
             throw new ControlException(
-                    "too many listen and ask commands are running: stop one of them, limit=" + MAX_LASTING);
+                    "too many listen, watch and ask commands are running: stop one of them, limit=" + MAX_LASTING);
         }
         try {
             handler.handle(request, reply);
@@ -100,14 +104,14 @@ public final class AgentAdapter implements RequestHandler {
         }
     }
 
-    private static MemberRow row(final ClusterView.Member member, final NodeInfo info, final OptionalInt wireVersion) {
+    private MemberRow row(final ClusterView.Member member, final NodeInfo info, final OptionalInt wireVersion) {
         return new MemberRow(
                 member.id(),
                 member.status(),
                 member.reportedStatus(),
                 member.suspected(),
                 member.address(),
-                member.quorumMember(),
+                member.quorumMember() && !gossiper.moduleSupport().hasLeft(member.id()),
                 member.incarnation().toString(),
                 info == null ? 0 : liveKeys(info),
                 member.since().toEpochMilli(),
@@ -158,6 +162,14 @@ public final class AgentAdapter implements RequestHandler {
         final byte[] value = request.bytes();
         request.end();
         gossiper.updateSelf(key, value);
+    }
+
+    private void setExpiring(final FieldReader request) {
+        final StoreKey<byte[]> key = StoreKey.bytes(request.text());
+        final byte[] value = request.bytes();
+        final Duration ttl = Duration.ofMillis(request.int64());
+        request.end();
+        gossiper.updateSelf(key, value, ttl);
     }
 
     private void delete(final FieldReader request, final Reply reply) throws IOException {

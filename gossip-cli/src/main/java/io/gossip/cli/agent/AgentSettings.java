@@ -2,76 +2,58 @@ package io.gossip.cli.agent;
 
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
-import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * What an agent is told at its start.
+ * The settings of one agent.
  *
- * @param node who it is
- * @param clusterId its cluster
- * @param bind where to listen; port 0 for any free one
- * @param advertise what to tell others instead, if anything
- * @param join addresses of nodes to join through
- * @param sources where to look for more of them
- * @param expectedMembers least number of members a quorum is taken of
- * @param preset its rhythm
- * @param transport what carries its packets
- * @param keyFile lists the keys by which its packets are sealed, if they are
- * @param durableDirectory where it keeps its values and peers across restarts, if it does
- * @param http where it answers over HTTP, if it does
- * @param values its first keys and values
- * @param hooks what it runs on what members say
- * @param duties with whom it confirms who has which duty
+ * @param node its id, which also names its control socket and its counters file
+ * @param builder holds the other settings of its node, and is used once
+ * @param join the addresses to contact at the start
+ * @param leaveTimeout the timeout of its graceful leave
+ * @param values its initial keys and values
+ * @param hooks the commands that it runs for events and requests
+ * @param duties the voters that were given as options
  */
 public record AgentSettings(
         NodeId node,
-        String clusterId,
-        NodeAddress bind,
-        Optional<NodeAddress> advertise,
+        GossiperBuilder builder,
         List<NodeAddress> join,
-        List<String> sources,
-        int expectedMembers,
-        Preset preset,
-        TransportSettings transport,
-        Optional<Path> keyFile,
-        Optional<Path> durableDirectory,
-        Optional<String> http,
+        Duration leaveTimeout,
         Map<String, String> values,
         HookSettings hooks,
         DutySettings duties) {
+    /** A leave normally takes a few milliseconds. */
+    public static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * @param countersFile where it copies its counters to
-     * @return a node that has not been started, with its first values
-     * @throws io.gossip.InvalidValueException when a setting is out of range
-     * @throws io.gossip.LimitExceededException when a value is too long
+     * Creates the node with its initial values, without starting it.
+     *
+     * @throws io.gossip.InvalidValueException if a setting is invalid
+     * @throws io.gossip.LimitExceededException if a value is too long
      */
     Gossiper build(final Path countersFile) {
-        final GossiperBuilder builder = Gossiper.builder()
-                .nodeId(node)
-                .clusterId(clusterId)
-                .bind(bind)
-                .membershipMode(MembershipMode.OPEN)
-                .expectedMembers(expectedMembers)
-                .intervals(preset.intervals())
-                .countersFile(countersFile)
-                .transport(transport.name());
-        transport.options().forEach(builder::transportOption);
-        advertise.ifPresent(builder::advertise);
-        keyFile.ifPresent(builder::keyFile);
-        durableDirectory.ifPresent(builder::durableDirectory);
-        http.ifPresent(builder::http);
         duties.applyTo(builder);
-        builder.seeds(sources.toArray(String[]::new));
-        final Gossiper gossiper = builder.build();
-        gossiper.updateSelf(batch -> values.forEach((key, value) -> batch.put(StoreKey.utf8(key), value)));
-        return gossiper;
+        // Departure leaves the cluster at a signal, so the node needs no shutdown hook of its own.
+        final Gossiper gossiper = builder.nodeId(node)
+                .countersFile(countersFile)
+                .leaveAtShutdown(Duration.ZERO)
+                .build();
+        try {
+            // An onlooker refuses even an empty batch.
+            if (!values.isEmpty()) {
+                gossiper.updateSelf(batch -> values.forEach((key, value) -> batch.put(StoreKey.utf8(key), value)));
+            }
+            return gossiper;
+        } catch (final RuntimeException e) {
+            gossiper.close();
+            throw e;
+        }
     }
 }

@@ -31,16 +31,17 @@ public record DutySettings(List<String> voters, Optional<Duration> dutyTime) {
     }
 
     /**
-     * Creates the voter, if voters are configured. It must be closed before the node.
+     * Creates the voter, if the agent is one. It must be closed before the node. External settings name the same voters on all nodes, so
+     * they need not include this agent.
      *
      * @param node a node that has not been started
-     * @throws InvalidValueException if the agent is not one of the voters
+     * @throws InvalidValueException if voters were given here, and the agent is not one of them
      */
-    static Optional<Duties> open(final Gossiper node) {
-        if (node.moduleSupport().voters().isEmpty()) {
-            return Optional.empty();
-        }
+    Optional<Duties> open(final Gossiper node) {
         if (!node.moduleSupport().voters().contains(node.nodeId())) {
+            if (voters.isEmpty()) {
+                return Optional.empty();
+            }
             throw new InvalidValueException("an agent can only vote, so its id must be among the voters, nodeId="
                     + node.nodeId() + " voters=" + node.moduleSupport().voters());
         }

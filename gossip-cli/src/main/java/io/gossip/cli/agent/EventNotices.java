@@ -16,6 +16,20 @@ final class EventNotices {
         return isAboutSelf(event) ? aboutSelf(event) : aboutMember(event);
     }
 
+    /** As {@link #of}, but without the status INVALID, which only means that a member is not in the view. */
+    static Notice forTerminal(final GossipEvent event) {
+        final Notice notice = of(event);
+        if (event instanceof GossipEvent.PeerStatusChanged change) {
+            if (change.before() == NodeStatus.INVALID) {
+                return new Notice(change.node() + " is " + change.after(), notice.json());
+            }
+            if (change.after() == NodeStatus.INVALID) {
+                return new Notice(change.node() + " is no longer a member", notice.json());
+            }
+        }
+        return notice;
+    }
+
     private static boolean isAboutSelf(final GossipEvent event) {
         return event instanceof GossipEvent.Snapshot
                 || event instanceof GossipEvent.Resync

@@ -16,6 +16,7 @@ public final class NoticePrinter implements GossipListener {
 
     private final PrintStream out;
     private final boolean isJson;
+    private final boolean isTerminal;
     private final Clock clock;
 
     /**
@@ -24,6 +25,12 @@ public final class NoticePrinter implements GossipListener {
      * @param clock time of the lines
      */
     public NoticePrinter(final PrintStream out, final boolean isJson, final Clock clock) {
+        this(out, isJson, false, clock);
+    }
+
+    /** @param isTerminal whether a person reads the text. In a pipe or a file, it keeps the wording that scripts may rely on */
+    public NoticePrinter(final PrintStream out, final boolean isJson, final boolean isTerminal, final Clock clock) {
+        this.isTerminal = isTerminal;
         this.out = out;
         this.isJson = isJson;
         this.clock = clock;
@@ -31,7 +38,7 @@ public final class NoticePrinter implements GossipListener {
 
     @Override
     public void onEvent(final GossipEvent event) {
-        print(EventNotices.of(event));
+        print(isTerminal ? EventNotices.forTerminal(event) : EventNotices.of(event));
     }
 
     void print(final Notice notice) {

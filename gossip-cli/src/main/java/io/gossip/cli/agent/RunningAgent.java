@@ -24,9 +24,6 @@ import java.util.concurrent.TimeUnit;
  * the end of its input; others wait for that. Any thread.
  */
 public final class RunningAgent implements AutoCloseable {
-    /** Longest wait for others to be told; it takes some packets, so a few milliseconds as a rule. */
-    private static final Duration LEAVE_TIME = Duration.ofSeconds(2);
-
     private static final Duration EXCHANGE_TIME = Duration.ofSeconds(5);
 
     /** For the last line, which nobody may be reading. */
@@ -53,7 +50,7 @@ public final class RunningAgent implements AutoCloseable {
         directory.requireFree(settings.node());
         this.gossiper = settings.build(directory.countersOf(settings.node()));
         try {
-            this.duties = DutySettings.open(gossiper);
+            this.duties = settings.duties().open(gossiper);
             this.control = ControlServer.open(
                     directory, settings.node(), new AgentAdapter(gossiper, this::leave, this::end), EXCHANGE_TIME);
         } catch (final RuntimeException e) {
@@ -194,7 +191,7 @@ public final class RunningAgent implements AutoCloseable {
 
     private boolean stop() {
         try {
-            return gossiper.stop(LEAVE_TIME);
+            return gossiper.stop(settings.leaveTimeout());
         } catch (final LifecycleException e) {
             // It never ran, so nobody has to be told.
             return true;

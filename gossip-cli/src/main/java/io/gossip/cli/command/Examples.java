@@ -11,6 +11,7 @@ final class Examples {
             Map.entry("members", "gossip members"),
             Map.entry("get", "gossip get role --node b"),
             Map.entry("set", "gossip set role primary"),
+            Map.entry("watch", "gossip watch --prefix jobs/"),
             Map.entry("ping", "gossip ping b"),
             Map.entry("forget", "gossip forget b"),
             Map.entry("keygen", "gossip keygen /etc/gossip/keys"),

@@ -8,6 +8,7 @@ import io.gossip.cli.query.EntryRow;
 import io.gossip.cli.query.ValueRow;
 import io.gossip.cli.report.Table;
 import io.gossip.core.monitoring.export.Json;
+import io.gossip.core.monitoring.export.ReadableValue;
 import io.gossip.spi.PlainText;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Prints the values of a key, or one node's. */
@@ -24,7 +26,7 @@ import picocli.CommandLine.Parameters;
             "Print each node's value of a key, or all values if no key is given. With --node, print only that node's, "
                     + "without a heading.",
             "Fails if there is no value. Values are never truncated, and are printed in hexadecimal after 0x if "
-                    + "they are not UTF-8."
+                    + "they are not UTF-8. A terminal shows all binary values in hexadecimal, with their number if they have 8 bytes."
         })
 final class GetCommand implements Callable<Integer> {
     @Mixin
@@ -39,8 +41,17 @@ final class GetCommand implements Callable<Integer> {
             description = "Node whose value to print, alone and without a heading.")
     private Optional<NodeId> node;
 
+    @Option(
+            names = "--type",
+            paramLabel = "TYPE",
+            description = "Decode the values of KEY as " + ValueType.NAMES + ". Fails if one has another type.")
+    private Optional<ValueType> type;
+
     @Override
     public Integer call() {
+        if (type.isPresent() && key.isEmpty()) {
+            throw new ParameterException(choice.command(), "--type needs a key, type=" + type.get());
+        }
         final AgentProxy agent = choice.agent();
         if (key.isPresent()) {
             printValues(
@@ -74,22 +85,43 @@ final class GetCommand implements Callable<Integer> {
         choice.print(
                 () -> Json.object()
                         .put("key", name.text())
-                        .put(
-                                "values",
-                                values.stream()
-                                        .map(value -> json(value.node(), value.status())
-                                                .putValue(value.value()))
-                                        .toList()),
-                () -> node.isPresent() ? PlainText.of(values.get(0).value()) + "\n" : table(values));
+                        .put("values", values.stream().map(this::json).toList()),
+                () -> node.isPresent() ? text(values.get(0)) + "\n" : table(values));
+        type.ifPresent(wanted -> requireType(wanted, values));
+    }
+
+    /** Runs after the values are printed, so that one node with another type does not hide the others. */
+    private void requireType(final ValueType wanted, final List<ValueRow> values) {
+        for (final ValueRow value : values) {
+            if (!wanted.accepts(value.value())) {
+                throw new ControlException("a value has another type and is printed in hexadecimal, node='"
+                        + value.node() + "' type=" + wanted + " length=" + value.value().length
+                        + ": choose another --type, or omit it");
+            }
+        }
+    }
+
+    private String text(final ValueRow value) {
+        if (type.isPresent()) {
+            return type.get().text(value.value());
+        }
+        return RootCommand.isTerminal(choice.command().getCommandSpec())
+                ? ReadableValue.of(value.value())
+                : PlainText.of(value.value());
+    }
+
+    private Json json(final ValueRow value) {
+        final Json json = json(value.node(), value.status());
+        return type.isPresent() ? type.get().put(json, value.value()) : json.putValue(value.value());
     }
 
     private static Json json(final NodeId owner, final NodeStatus status) {
         return Json.object().put("node", owner.value()).put("status", status.name());
     }
 
-    private static String table(final List<ValueRow> values) {
+    private String table(final List<ValueRow> values) {
         final Table table = new Table("NODE", "STATUS", "VALUE");
-        values.forEach(value -> table.row(value.node(), value.status(), PlainText.of(value.value())));
+        values.forEach(value -> table.row(value.node(), value.status(), text(value)));
         return table.toString();
     }
 
@@ -108,11 +140,8 @@ final class GetCommand implements Callable<Integer> {
                                         .toList()),
                 () -> {
                     final Table table = new Table("NODE", "STATUS", "KEY", "VALUE");
-                    entries.forEach(entry -> table.row(
-                            entry.value().node(),
-                            entry.value().status(),
-                            entry.key(),
-                            PlainText.of(entry.value().value())));
+                    entries.forEach(entry ->
+                            table.row(entry.value().node(), entry.value().status(), entry.key(), text(entry.value())));
                     return table.toString();
                 });
     }

@@ -10,7 +10,7 @@ import io.gossip.cli.query.MemberRow;
 import io.gossip.cli.report.DurationText;
 import io.gossip.cli.report.Table;
 import io.gossip.core.monitoring.export.Json;
-import io.gossip.spi.PlainText;
+import io.gossip.core.monitoring.export.ReadableValue;
 import io.gossip.spi.duty.DutyRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +62,7 @@ final class MembersCommand implements Callable<Integer> {
             if (!entry.key().equals(DutyRecord.KEY.name())) {
                 values.merge(
                         entry.value().node(),
-                        entry.key() + "=" + PlainText.of(entry.value().value()),
+                        entry.key() + "=" + ReadableValue.of(entry.value().value()),
                         (a, b) -> a + " " + b);
             }
         }
@@ -84,7 +84,7 @@ final class MembersCommand implements Callable<Integer> {
                 .put("status", member.status().name())
                 .put("reportedStatus", member.reportedStatus().name())
                 .put("suspected", member.isSuspected())
-                .put("left", !member.isQuorumMember());
+                .put("left", hasLeft(member));
         member.address()
                 .ifPresentOrElse(address -> json.put("address", address.toString()), () -> json.putNull("address"));
         if (member.roundTripNs() == MemberRow.UNKNOWN) {
@@ -137,8 +137,11 @@ final class MembersCommand implements Callable<Integer> {
     }
 
     private static String status(final MemberRow member) {
-        return member.status()
-                + (member.isSuspected() ? " (suspected)" : "")
-                + (member.isQuorumMember() ? "" : " (left)");
+        return member.status() + (member.isSuspected() ? " (suspected)" : "") + (hasLeft(member) ? " (left)" : "");
+    }
+
+    /** An agent that is an onlooker does not count for the quorum either. */
+    private static boolean hasLeft(final MemberRow member) {
+        return !member.isQuorumMember() && member.status() == NodeStatus.DOWN;
     }
 }

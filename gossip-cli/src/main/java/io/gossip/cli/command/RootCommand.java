@@ -30,6 +30,7 @@ import picocli.CommandLine.TypeConversionException;
             MembersCommand.class,
             GetCommand.class,
             SetCommand.class,
+            WatchCommand.class,
             PingCommand.class,
             ForgetCommand.class,
             KeygenCommand.class,
@@ -96,6 +97,7 @@ public final class RootCommand implements Runnable {
                 .registerConverter(NodeId.class, checked(NodeId::of))
                 .registerConverter(NodeAddress.class, checked(NodeAddress::parse))
                 .registerConverter(KeyName.class, checked(KeyName::parse))
+                .registerConverter(ValueType.class, checked(ValueType::parse))
                 .registerConverter(Preset.class, RootCommand::preset)
                 .setExpandAtFiles(false)
                 .setParameterExceptionHandler(RootCommand::onWrongUsage)
@@ -129,6 +131,11 @@ public final class RootCommand implements Runnable {
                     .orElse(Integer.MAX_VALUE);
         }
         return root.columns;
+    }
+
+    /** Returns whether standard output is a terminal, for the command of that model. */
+    static boolean isTerminal(final CommandLine.Model.CommandSpec spec) {
+        return columns(spec) != Integer.MAX_VALUE;
     }
 
     private static <T> ITypeConverter<T> checked(final ITypeConverter<T> converter) {

@@ -24,7 +24,7 @@ final class FrameChannel implements Closeable {
     static final byte VERSION = 1;
 
     /** What an agent can be asked: 0 in the first release, one more in each that knows other requests. */
-    static final int REQUESTS = 2;
+    static final int REQUESTS = 3;
 
     /** Room for a value of 64 KiB, its key and its owner. */
     static final int MAX_LENGTH = 128 << 10;

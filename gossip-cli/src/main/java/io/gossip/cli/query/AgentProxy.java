@@ -78,6 +78,20 @@ public final class AgentProxy {
         ask(Verb.SET, new FieldWriter().text(key).bytes(value), row -> row, USUAL);
     }
 
+    /** Writes a key of the agent's own, which the agent deletes after the time to live. */
+    public void set(final String key, final byte[] value, final Duration ttl) {
+        ask(Verb.SET_EXPIRING, new FieldWriter().text(key).bytes(value).int64(ttl.toMillis()), row -> row, USUAL);
+    }
+
+    /**
+     * Follows the entries of a key or a prefix. Blocks until no more is wanted.
+     *
+     * @param wantsMore receives each entry and each change, and an empty value as a heartbeat; returns whether to continue
+     */
+    public void watch(final String name, final boolean isPrefix, final Predicate<Optional<ChangeRow>> wantsMore) {
+        follow(Verb.WATCH, new FieldWriter().text(name).flag(isPrefix), ChangeRow::fromFields, wantsMore);
+    }
+
     /**
      * Deletes a key of the agent's own.
      *

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param reportedStatus what the node itself last said of its own; INVALID when nothing yet
  * @param isSuspected whether a suspicion is open
  * @param address where it is reached, if known
- * @param isQuorumMember whether it counts for quorum; in open membership, whether it has not left
+ * @param isQuorumMember whether it counts for quorum and has not left
  * @param incarnation what it last said of itself, as {@link Incarnation} prints it
  * @param keys live keys of it that the agent holds, from 0
  * @param sinceMs when it came up or went missing as far as the agent knows, epoch milliseconds

@@ -27,7 +27,11 @@ public enum Verb {
     /** A topic, a value, milliseconds, nodes to ask, none for all. One {@link AnswerRow} for each, as it gets known. */
     ASK(1),
     /** No argument. One row: whether all others were told in time. The agent ends after the answer. */
-    LEAVE(0);
+    LEAVE(0),
+    /** A key, a value, and its time to live in milliseconds. No row. */
+    SET_EXPIRING(3),
+    /** A name, and whether it is a prefix. One {@link ChangeRow} for each entry and each change, and heartbeats without fields. */
+    WATCH(3);
 
     private final int since;
 

@@ -58,7 +58,7 @@ class AgentAdapterTest {
                 clients.add(listen(server));
             }
             assertEquals(
-                    "too many listen and ask commands are running: stop one of them, limit=16",
+                    "too many listen, watch and ask commands are running: stop one of them, limit=16",
                     assertThrows(ControlException.class, () -> listen(server)).getMessage());
             clients.remove(0).close();
             while (clients.size() < AgentAdapter.MAX_LASTING) {

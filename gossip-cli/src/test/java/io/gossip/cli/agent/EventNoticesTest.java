@@ -103,6 +103,18 @@ class EventNoticesTest {
     }
 
     @Test
+    void shouldNotCallAJoiningMemberInvalidInATerminal() {
+        final NodeId b = NodeId.of("b");
+        final GossipEvent join = new GossipEvent.PeerStatusChanged(b, NodeStatus.INVALID, NodeStatus.UP);
+        final GossipEvent removal = new GossipEvent.PeerStatusChanged(b, NodeStatus.DOWN, NodeStatus.INVALID);
+        assertEquals("b is UP", EventNotices.forTerminal(join).text());
+        assertEquals(
+                "b is no longer a member", EventNotices.forTerminal(removal).text());
+        assertTrue(printed(join, false).endsWith("b INVALID -> UP\n"), "a pipe keeps its wording");
+        assertTrue(printed(join, true).contains("\"before\":\"INVALID\""));
+    }
+
+    @Test
     void shouldPrintEachAsOnePhraseThatIsSafeToShow() {
         for (final GossipEvent event : ALL) {
             final String line = printed(event, false);

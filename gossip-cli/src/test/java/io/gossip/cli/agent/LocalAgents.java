@@ -1,10 +1,11 @@
 package io.gossip.cli.agent;
 
+import io.gossip.Gossiper;
+import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Settings of agents in the tests' own process. */
 public final class LocalAgents {
@@ -15,17 +16,12 @@ public final class LocalAgents {
             final String id, final List<NodeAddress> join, final HookSettings hooks, final DutySettings duties) {
         return new AgentSettings(
                 NodeId.of(id),
-                "default",
-                NodeAddress.parse("127.0.0.1:0"),
-                Optional.empty(),
+                Gossiper.builder()
+                        .membershipMode(MembershipMode.OPEN)
+                        .intervals(Preset.LOCAL.intervals())
+                        .transport("udp"),
                 join,
-                List.of(),
-                0,
-                Preset.LOCAL,
-                new TransportSettings("udp", Map.of()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
+                AgentSettings.DEFAULT_LEAVE_TIMEOUT,
                 Map.of("role", id),
                 hooks,
                 duties);

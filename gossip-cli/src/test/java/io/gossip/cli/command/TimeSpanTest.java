@@ -14,7 +14,17 @@ class TimeSpanTest {
     private final TimeSpan converter = new TimeSpan();
 
     @ParameterizedTest
-    @CsvSource({"PT10S, 10000", "PT0.5S, 500", "500ms, 500", "10s, 10000", "2m, 120000", "1d, 86400000"})
+    @CsvSource({
+        "PT10S, 10000",
+        "PT0.5S, 500",
+        "500ms, 500",
+        "10s, 10000",
+        "2m, 120000",
+        "1d, 86400000",
+        "1m30s, 90000",
+        "1.5s, 1500",
+        "10 seconds, 10000"
+    })
     void shouldAcceptTheSyntaxOfSettings(final String text, final long millis) {
         final Duration time = converter.convert(text);
         assertEquals(Duration.ofMillis(millis), time);

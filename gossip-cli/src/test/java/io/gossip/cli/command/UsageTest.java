@@ -28,6 +28,7 @@ class UsageTest {
             "members",
             "get",
             "set",
+            "watch",
             "ping",
             "forget",
             "keygen",
@@ -68,9 +69,9 @@ class UsageTest {
         members all                           | unexpected argument, argument='all' (see
         agent --id                            | --id
         agent --id=                           | must not be empty, nodeId=''
-        agent --id a --bind here              | address='here'
+        agent --id a --bind 7946              | address='7946': write a port alone with a colon
         agent --id a --bind 127.0.0.1:70000   | address='127.0.0.1:70000'
-        agent --id a --join 127.0.0.1         | address='127.0.0.1'
+        agent --id a --join 127.0.0.1,127.0.1 | address='127.0.1'
         agent --id a --join file:/seeds       | require --expect
         agent --id a --join x:y --expect 2    | must be host:port, or begin with one of [dns, dnssrv, file]
         agent --id a --expect many            | 'many'
@@ -89,6 +90,18 @@ class UsageTest {
         get k more                            | more
         set k                                 | either a value or --delete, key='k'
         set k v --delete                      | either a value or --delete, key='k'
+        set k --delete --ttl 1s               | cannot be used with --delete
+        set k v --ttl 30                      | duration='30'
+        set k v --ttl 0s                      | must be 1ms to 3650d, ttl=0s
+        set k v --type number                 | present=[utf8, int64, float64, bool, bytes]
+        set k 1.5 --type int64                | such as 42, value='1.5'
+        set k 9223372036854775808 --type int64 | 64 bits
+        set k 5d --type float64               | value='5d'
+        set k 1e999 --type float64            | value='1e999'
+        set k yes --type bool                 | must be true or false
+        set k 0x2 --type bytes                | pairs of hexadecimal digits
+        get --type int64                      | --type needs a key
+        watch                                 | KEY
         publish                               | TOPIC
         publish t                             | VALUE
         publish t v w                         | w

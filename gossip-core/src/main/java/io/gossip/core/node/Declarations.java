@@ -252,6 +252,12 @@ public final class Declarations {
         return Instant.ofEpochMilli(clock.time());
     }
 
+    /** See {@link io.gossip.spi.ModuleSupport#hasLeft}. */
+    public boolean hasLeft(final NodeId node) {
+        final MemberSnapshot member = snapshots.member(Arguments.notNull(node, "member"));
+        return member != null && member.hasLeft();
+    }
+
     /** Reports on a member's status; see {@link io.gossip.spi.ModuleSupport#isFailureUnconfirmed}. */
     public boolean isFailureUnconfirmed(final NodeId node) {
         final MemberSnapshot member = snapshots.member(Arguments.notNull(node, "member"));
