@@ -12,11 +12,14 @@ import io.gossip.duties.vote.ReservationTable;
 import io.gossip.duties.vote.Voter;
 import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.DutyRecord;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,6 +38,7 @@ final class DutyProblems {
     static final String DUTY_BLOCKS = "duty-blocks";
     static final String TOO_MANY = "duty-parts-too-many";
     static final String NO_HOLDER = "duty-without-holder";
+    static final String TOKENS_AHEAD = "tokens-ahead-of-clock";
 
     private static final String START_VOTERS =
             "check the voters' names, and start the missing ones, each with gossip-duties and the same list of voters";
@@ -43,6 +47,8 @@ final class DutyProblems {
     private static final long RETENTION_NS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int MAX_NAMES = 5;
+    /** Above the skew of clocks that are merely not synchronised. */
+    private static final long MAX_TOKEN_LEAD_MS = TimeUnit.MINUTES.toMillis(10);
 
     private final List<NodeId> voters;
     private final long leaseNs;
@@ -60,6 +66,8 @@ final class DutyProblems {
     private long formerTimeMs;
     private boolean isVoterFull;
     private boolean isVoterAlone;
+    /** The wall-clock time that this voter's bound on tokens corresponds to, if that is far in the future. */
+    private Optional<Instant> tokensAheadUntil = Optional.empty();
 
     private record Failure(String cause, long atNs) {}
 
@@ -131,6 +139,16 @@ final class DutyProblems {
         isVoterAlone = isAlone;
     }
 
+    /** Records until when a restart of this member's voter, which has no disk, could make the tokens fall. */
+    void onTokenBound(final long safeRestartEpochMs, final long epochMs) {
+        // Rounded up, so that the text does not change with each new bound.
+        tokensAheadUntil = safeRestartEpochMs - epochMs > MAX_TOKEN_LEAD_MS
+                ? Optional.of(Instant.ofEpochMilli(safeRestartEpochMs)
+                        .truncatedTo(ChronoUnit.MINUTES)
+                        .plus(1, ChronoUnit.MINUTES))
+                : Optional.empty();
+    }
+
     /** Compares the shards that are offered in the cluster with those that are held. */
     void onAssignment(final Set<DutyPart> offered, final Collection<DutyRecord> up, final long nowNs) {
         shardCount = offered.size();
@@ -159,6 +177,14 @@ final class DutyProblems {
         addLimits(problems);
         addCallbacks(problems, nowNs);
         addUnheld(problems, nowNs);
+        tokensAheadUntil.ifPresent(
+                until -> problems.add(
+                        new Problem(
+                                TOKENS_AHEAD,
+                                "fencing tokens can fall if a majority of the voters restarts without disks before "
+                                        + until
+                                        + ", because a voter has started with a clock that was ahead, or this voter's clock is behind",
+                                "correct the clocks; until that time restart the voters one at a time, or give them durable directories")));
         return problems;
     }
 

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps a voter's {@link ReservationTable} in its own keys of the store. From there the pages reach its durable directory, if it has one, and
@@ -20,14 +21,48 @@ import java.util.Optional;
 final class ReservationStore {
     private static final StoreKey<String> HEADER = StoreKey.utf8("gossip.duties.reservations");
     private static final long HEADER_INTERVAL_MS = 900;
+    /** A voter whose header has not changed for this long has no active reservation, or no longer maintains its pages. */
+    private static final long STALE_HEADER_NS = TimeUnit.SECONDS.toNanos(2);
+    /** Two of the intervals at which a starting voter reads the other voters' records. */
+    private static final long LAST_READS_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private final ModuleNode node;
     private final GossipStore store;
     private final ReservationTable table;
-    /** The other voters' pages as they were last copied. */
-    private final Map<NodeId, String[]> copied = new HashMap<>();
+    private final Map<NodeId, Peer> peers = new HashMap<>();
 
     private long savedClockMs;
+
+    /** What this voter has read of another one. */
+    private static final class Peer {
+        /** The pages as they were last copied. */
+        private final String[] pages = new String[ReservationTable.MAX_PAGES];
+
+        private final long firstReadNs;
+        private long clockMs;
+        private boolean hasGivenCurrentReading;
+
+        Peer(final long clockMs, final long nowNs) {
+            this.clockMs = clockMs;
+            this.firstReadNs = nowNs;
+        }
+
+        /**
+         * Returns whether to extend this voter's deadlines to the peer's now. That happens once, when the peer's clock is first seen to advance:
+         * each comparison can add the age of the reading, and voters that kept comparing would extend each other's deadlines forever. A voter
+         * that is about to vote cannot wait for that, and trusts a reading that it does not know to be old.
+         */
+        boolean tryUseReading(final long readingMs, final boolean isUp, final long startupWaitNs, final long nowNs) {
+            final boolean hasAdvanced = readingMs != clockMs;
+            clockMs = readingMs;
+            if (!isUp || hasGivenCurrentReading) {
+                return false;
+            }
+            hasGivenCurrentReading = hasAdvanced;
+            return hasAdvanced
+                    || (startupWaitNs > 0 && startupWaitNs <= LAST_READS_NS && nowNs - firstReadNs < STALE_HEADER_NS);
+        }
+    }
 
     private enum WriteResult {
         WRITTEN,
@@ -140,8 +175,8 @@ final class ReservationStore {
         }
     }
 
-    /** Copies the reservations of another voter, see {@link ReservationTable#copyFrom}. */
-    void copyFrom(final NodeId peer, final boolean isUp, final boolean isRecovering, final long nowNs) {
+    /** Copies the reservations of another voter, see {@link ReservationTable#copyFrom} and {@link ReservationTable#extendFrom}. */
+    void copyFrom(final NodeId peer, final boolean isUp, final long startupWaitNs, final long nowNs) {
         // The header is read first: an older reading of the clock only makes reservations last longer.
         final Optional<Header> header = read(peer, HEADER).flatMap(Header::parse);
         if (header.isEmpty()) {
@@ -151,12 +186,18 @@ final class ReservationStore {
         // skew.
         final long clockMs =
                 isUp ? header.get().clockMs() : header.get().clockAt(node.epochMs() - ReservationTable.RETENTION_MS);
-        final String[] known = copied.computeIfAbsent(peer, any -> new String[ReservationTable.MAX_PAGES]);
+        final Peer known =
+                peers.computeIfAbsent(peer, any -> new Peer(header.get().clockMs(), nowNs));
+        final boolean isCurrent = known.tryUseReading(header.get().clockMs(), isUp, startupWaitNs, nowNs);
+        final boolean isRecovering = startupWaitNs > 0;
         for (int page = 0; page < header.get().pages(); page++) {
             final String text = read(peer, pageKey(page)).orElse("");
-            if (isRecovering || !text.equals(known[page])) {
-                known[page] = text;
+            if (isRecovering || !text.equals(known.pages[page])) {
+                known.pages[page] = text;
                 table.copyFrom(text, clockMs, isRecovering, nowNs);
+            }
+            if (isCurrent) {
+                table.extendFrom(text, clockMs, nowNs);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.gossip.duties;
 
 import io.gossip.Asked;
 import io.gossip.GossipException;
+import io.gossip.Gossiper;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
@@ -40,6 +41,7 @@ final class VoterAgent {
     private final ModuleNode node;
     private final long originNs;
     private final long leaseNs;
+    private final boolean hasDisk;
     private final List<NodeId> voters;
     private final ReservationStore reservations;
     private final Voter voter;
@@ -56,6 +58,8 @@ final class VoterAgent {
         this.node = node;
         this.originNs = node.nanoTime();
         this.leaseNs = times.grantNs();
+        this.hasDisk = node.store() instanceof Gossiper real
+                && real.configuration().durableDirectory().isPresent();
         this.voters = voters;
         this.reservations = new ReservationStore(node);
         this.voter = new Voter(times, hashes, reservations.table(), 0);
@@ -180,7 +184,7 @@ final class VoterAgent {
         peers.forEach((peer, record) -> {
             // After a downgrade a voter still has its pages, but no longer maintains them.
             if (record.revision() > 0) {
-                reservations.copyFrom(peer, records.up().containsKey(peer), voter.startupWaitNs(nowNs) > 0, nowNs);
+                reservations.copyFrom(peer, records.up().containsKey(peer), voter.startupWaitNs(nowNs), nowNs);
             }
         });
         voter.learn(peers.values(), nowNs);
@@ -197,6 +201,9 @@ final class VoterAgent {
         // rollout that starts them.
         final boolean isAlone = !voter.hasMetMajority() && nowNs - notUpNs > leaseNs;
         problems.onVoterState(voter.formerTimeMs(nowNs), voter.isFull(nowNs), isAlone);
+        if (!hasDisk) {
+            problems.onTokenBound(voter.safeRestartEpochMs(), node.epochMs());
+        }
         if (!isReady && (voter.isVoting(nowNs) || isAlone)) {
             isReady = true;
             node.delayReadiness(DutyAgent.SOURCE, "");

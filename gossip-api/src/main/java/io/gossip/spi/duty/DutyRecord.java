@@ -48,9 +48,10 @@ public record DutyRecord(
 
     /**
      * The current revision of the lease protocol. Revision 1 added reservations, wait queues and the even division of shards. Revision 2 added
-     * notifications for waiters, and the restoration and forced release of reservations.
+     * notifications for waiters, and the restoration and forced release of reservations. Revision 3 added the restoration of unequal
+     * reservations in one request.
      */
-    public static final int REVISION = 2;
+    public static final int REVISION = 3;
 
     /** The empty record. */
     public static final DutyRecord NONE = new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), 0, 0);

@@ -70,6 +70,30 @@ final class LeaseCluster {
         }
     }
 
+    /** Kills a voter, steps its wall clock while it is down, and waits until it votes again. */
+    void restartVoter(final String id, final boolean hasDisk, final Duration clockStep) {
+        final VoterDisk disk = VoterDisk.of(cluster.node(id).store());
+        cluster.crash(id);
+        cluster.stepClock(id, clockStep);
+        run(1);
+        cluster.restart(id);
+        if (hasDisk) {
+            disk.loadInto(cluster.node(id).store());
+        }
+        open(id);
+        awaitReady(id);
+    }
+
+    /** Kills voters at the same moment, and starts them without disks after the given time. */
+    void restartTogether(final List<String> voters, final Duration downtime) {
+        voters.forEach(cluster::crash);
+        cluster.run(downtime);
+        for (final String voter : voters) {
+            cluster.restart(voter);
+            open(voter);
+        }
+    }
+
     <T> T await(final CompletableFuture<T> future) {
         cluster.await("a result", future::isDone, TIMEOUT);
         return future.join();

@@ -38,12 +38,7 @@ class LockRecoverySimulation {
     }
 
     private static void restartTogether(final LeaseCluster lab, final List<String> voters) {
-        voters.forEach(lab.cluster::crash);
-        lab.run(1);
-        for (final String voter : voters) {
-            lab.cluster.restart(voter);
-            lab.open(voter);
-        }
+        lab.restartTogether(voters, Duration.ofSeconds(1));
         lab.run(7);
     }
 

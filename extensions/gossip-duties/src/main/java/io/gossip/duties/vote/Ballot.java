@@ -8,13 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
  * A member's request to the voters, sent as text. The first line has the kind, the requester, its duty time in milliseconds, the voters and
- * the minimum hold time, optionally followed by the other {@link LockFields}. Further lines name the shards as {@code TOKEN 0-5,7 NAME}. A {@link
- * Kind#RENEW_ALL} has only the kind, the requester, the count and the digest.
+ * the minimum hold time, optionally followed by the other {@link LockFields}, and then by {@code HOLD:RESERVE:SERIAL,...} for each name in
+ * sorted order. Further lines name the shards as {@code TOKEN 0-5,7 NAME}. A {@link Kind#RENEW_ALL} has only the kind, the requester, the count and the digest.
  *
  * @param kind the operation
  * @param requester the random id of the requesting process, which is new at each start
@@ -24,6 +26,8 @@ import java.util.stream.Collectors;
  * @param tokens the fencing token of each lease; empty for {@link Kind#RENEW_ALL}
  * @param count the number of leases of a {@link Kind#RENEW_ALL}
  * @param digest a digest of their names and tokens
+ * @param reservations the times and the serial number of each name if several reservations are restored together, and otherwise empty. Voters
+ *     before revision 3 apply {@code lock} to all names instead
  */
 public record Ballot(
         Kind kind,
@@ -33,13 +37,15 @@ public record Ballot(
         LockFields lock,
         Map<DutyPart, Long> tokens,
         int count,
-        long digest) {
+        long digest,
+        Map<DutyPart, LockFields> reservations) {
     /** Carries the text of a ballot to a voter, and the text of its {@link Reply} back. */
     public static final Question<String, String> QUESTION = Question.utf8("gossip.duty");
 
     private static final int RADIX = 36;
     private static final int WORDS = 5;
     private static final int WORDS_OF_ALL = 4;
+    private static final int RESERVATIONS_WORD = 9;
     /** Digests are truncated to this length. Two sets collide with a probability of about 10^-15. */
     private static final int DIGEST_BITS = 50;
 
@@ -71,6 +77,29 @@ public record Ballot(
             }
             throw new InvalidValueException("unknown kind of ballot, letter='" + letter + "'");
         }
+    }
+
+    /** Creates a ballot whose lock fields apply to all names. */
+    public Ballot(
+            final Kind kind,
+            final long requester,
+            final long dutyTimeMs,
+            final List<Integer> voters,
+            final LockFields lock,
+            final Map<DutyPart, Long> tokens,
+            final int count,
+            final long digest) {
+        this(kind, requester, dutyTimeMs, voters, lock, tokens, count, digest, Map.of());
+    }
+
+    /** Returns this ballot with separate lock fields for each of its names. */
+    Ballot withReservations(final Map<DutyPart, LockFields> fields) {
+        return new Ballot(kind, requester, dutyTimeMs, voters, lock, tokens, count, digest, fields);
+    }
+
+    /** Returns the lock fields that apply to a name. */
+    LockFields lockOf(final DutyPart name) {
+        return reservations.getOrDefault(name, lock);
     }
 
     /** Returns whether a reply to this ballot applies to the given lease. */
@@ -140,8 +169,21 @@ public record Ballot(
         final String names = voters.stream().map(Integer::toHexString).collect(Collectors.joining(","));
         final String appended = lock.needsRevision1()
                 ? " " + lock.reserveMs() + ' ' + lock.serial() + ' ' + lock.ticket() + ' ' + lock.mode().letter
+                        + reservationsText()
                 : "";
         return head + dutyTimeMs + ' ' + names + ' ' + lock.holdMs() + appended + '\n' + PartLines.write(fields);
+    }
+
+    private String reservationsText() {
+        final StringJoiner text = new StringJoiner(",", " ", "").setEmptyValue("");
+        new TreeMap<>(reservations)
+                .values()
+                .forEach(one -> text.add(Long.toString(one.holdMs(), RADIX)
+                        + ':'
+                        + Long.toString(one.reserveMs(), RADIX)
+                        + ':'
+                        + Long.toString(one.serial(), RADIX)));
+        return text.toString();
     }
 
     /** Parses a ballot, and returns empty if it is malformed or of an unknown kind. */
@@ -180,7 +222,32 @@ public record Ballot(
                 number(words, 6),
                 number(words, 7),
                 LockFields.Mode.of(words.length > 8 ? words[8] : ""));
-        return new Ballot(Kind.of(words[0]), requester, Long.parseLong(words[2]), voters, lock, tokens, 0, 0);
+        final Map<DutyPart, LockFields> reservations =
+                words.length > RESERVATIONS_WORD && lock.mode() == LockFields.Mode.RESTORE
+                        ? parseReservations(words[RESERVATIONS_WORD], tokens.keySet())
+                        : Map.of();
+        return new Ballot(
+                Kind.of(words[0]), requester, Long.parseLong(words[2]), voters, lock, tokens, 0, 0, reservations);
+    }
+
+    private static Map<DutyPart, LockFields> parseReservations(final String word, final Set<DutyPart> sortedNames) {
+        final String[] entries = word.split(",", -1);
+        if (entries.length != sortedNames.size()) {
+            throw new InvalidValueException("malformed ballot, reservations=" + entries.length);
+        }
+        final Map<DutyPart, LockFields> reservations = new TreeMap<>();
+        for (final DutyPart name : sortedNames) {
+            final String[] fields = entries[reservations.size()].split(":", -1);
+            reservations.put(
+                    name,
+                    new LockFields(
+                            Long.parseLong(fields[0], RADIX),
+                            Long.parseLong(fields[1], RADIX),
+                            Long.parseLong(fields[2], RADIX),
+                            0,
+                            LockFields.Mode.RESTORE));
+        }
+        return reservations;
     }
 
     /** Returns 0 for a field that the sender has left out. */

@@ -20,6 +20,9 @@ import java.util.concurrent.TimeUnit;
 record BallotFactory(long requester, DutyTimes times, List<Integer> voters) {
     /** Approximate bytes of a ballot without its names, including the packet's headers. */
     static final int HEADER_LENGTH = 128;
+    /** Approximate bytes of one entry of {@link Ballot#reservations}. */
+    static final int RESERVATION_LENGTH = 16;
+
     /** Bytes of names in a batch of lock requests, which then fits one datagram. */
     static final int LOCK_BATCH_LENGTH = 800;
 
@@ -65,6 +68,24 @@ record BallotFactory(long requester, DutyTimes times, List<Integer> voters) {
         final Map<DutyPart, Long> tokens = new TreeMap<>();
         some.forEach(lease -> tokens.put(lease.part(), lease.token));
         return of(kind, tokens, lock);
+    }
+
+    /** Returns a ballot that renews reserved locks and restores their reservations. Its common fields end no reservation early, and override no version. */
+    Ballot restoration(final List<LockLease> locks, final long nowNs) {
+        final Map<DutyPart, LockFields> each = new TreeMap<>();
+        long holdMs = 0;
+        long reserveMs = 0;
+        long serial = Long.MAX_VALUE;
+        for (final LockLease lock : locks) {
+            final LockFields fields = lock.reservation(LockFields.Mode.RESTORE, nowNs);
+            each.put(lock.part(), fields);
+            holdMs = Math.max(holdMs, fields.holdMs());
+            reserveMs = Math.max(reserveMs, fields.reserveMs());
+            serial = Math.min(serial, fields.serial());
+        }
+        final Ballot ballot =
+                of(Kind.RENEW, locks, new LockFields(holdMs, reserveMs, serial, 0, LockFields.Mode.RESTORE));
+        return locks.size() == 1 ? ballot : ballot.withReservations(each);
     }
 
     /** Returns a ballot for the given names and tokens. */

@@ -163,7 +163,7 @@ final class GrantTable {
         }
         grants.put(part, next);
         if (ballot.lock().changesReservation()) {
-            reservations.update(part, token, ballot.requester(), ballot.lock(), false, nowNs);
+            reservations.update(part, token, ballot.requester(), ballot.lockOf(part), false, nowNs);
         }
         return null;
     }

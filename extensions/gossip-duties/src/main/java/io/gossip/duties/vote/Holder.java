@@ -32,6 +32,7 @@ public final class Holder {
     private final VoteRounds rounds;
     private final ReleaseTracker releases;
     private final QueuePoller poller;
+    private final ReservationRestorer restorer;
     private final ShardTracker shards;
     private final LockTracker locks;
     private long renewalNs;
@@ -75,8 +76,9 @@ public final class Holder {
         this.rounds = new VoteRounds(ballots, random, effects, new Outcomes());
         this.releases = new ReleaseTracker(ballots, rounds.window, effects);
         this.poller = new QueuePoller(ballots, effects);
+        this.restorer = new ReservationRestorer(ballots, leases, effects);
         this.shards = new ShardTracker(self, ballots, leases, rounds, effects);
-        this.locks = new LockTracker(times, voters.size(), leases, rounds, releases, poller);
+        this.locks = new LockTracker(times, voters.size(), leases, rounds, releases, poller, restorer);
     }
 
     /** Returns the shards of this member. */
@@ -133,13 +135,16 @@ public final class Holder {
             final long epochMs) {
         if (asked.lock().needsRevision1()) {
             poller.onRevision(voter, reply.revision());
+            restorer.onRevision(voter, reply.revision());
         }
+        restorer.onReply(round, voter, reply, nowNs);
         releases.onReply(round, voter, reply, nowNs);
         rounds.onReply(round, voter, asked, reply, nowNs, epochMs);
     }
 
     /** Processes a request that got no reply. */
     public void onNoReply(final long round, final long nowNs) {
+        restorer.onNoReply(round, nowNs);
         releases.onNoReply(round, nowNs);
         rounds.onNoReply(round, nowNs);
     }
@@ -167,6 +172,7 @@ public final class Holder {
         } else {
             rounds.window.limit(RequestWindow.FULL_LENGTH);
         }
+        restorer.send(nowNs);
         locks.send(nowNs, epochMs);
         if (rounds.isCutOff(nowNs) != wasCutOff) {
             wasCutOff = !wasCutOff;
@@ -193,7 +199,7 @@ public final class Holder {
         final long dueNs = leases.isEmpty() && !rounds.isUnreachable() ? NEVER : renewalDueNs(nowNs);
         return Math.min(
                 Math.min(dueNs, Math.min(rounds.repeatNs(), releases.dueNs())),
-                Math.min(shards.dueNs(nowNs), locks.dueNs()));
+                Math.min(shards.dueNs(nowNs), Math.min(locks.dueNs(), restorer.dueNs())));
     }
 
     /** Returns whether {@link #record} has changed since the last call. */

@@ -27,7 +27,7 @@ public final class LockTracker {
     private static final long PUBLISH_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
     /** A single attempt outlasts the start of a voter by this much. */
     private static final long ATTEMPT_MARGIN_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Shorter than any voter's wait after its start, so that a lost reservation is restored before the name can be granted. */
+    /** Shorter than any voter's wait after its start, so that this member learns of a restart before the name can be granted. */
     private static final long RESTORE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
     private final DutyTimes times;
@@ -36,6 +36,7 @@ public final class LockTracker {
     private final VoteRounds rounds;
     private final ReleaseTracker releases;
     private final QueuePoller poller;
+    private final ReservationRestorer restorer;
     private final LockAcquirer acquirer;
     private final Map<DutyPart, Deque<LockLease>> queued = new TreeMap<>();
     /** Locks whose reservation waits for room in the window. */
@@ -53,13 +54,15 @@ public final class LockTracker {
             final LeaseTable leases,
             final VoteRounds rounds,
             final ReleaseTracker releases,
-            final QueuePoller poller) {
+            final QueuePoller poller,
+            final ReservationRestorer restorer) {
         this.times = times;
         this.voterCount = voterCount;
         this.leases = leases;
         this.rounds = rounds;
         this.releases = releases;
         this.poller = poller;
+        this.restorer = restorer;
         this.acquirer = new LockAcquirer(times, rounds, poller);
     }
 
@@ -222,7 +225,9 @@ public final class LockTracker {
     }
 
     void onMissed(final LockLease lock, final Round round, final long nowNs) {
-        if (round.isFull() && round.leases.size() > 1) {
+        if (round.isFull() && round.leases.size() > 1 && lock.hasLapsed) {
+            lock.isSentAlone = true;
+        } else if (round.isFull() && round.leases.size() > 1) {
             lock.state = State.FREE;
             lock.lastResult = Result.FULL;
             lock.isSentAlone = true;
@@ -255,13 +260,19 @@ public final class LockTracker {
     void send(final long nowNs, final long epochMs) {
         while (!unsentReservations.isEmpty() && rounds.window.hasRoom()) {
             final LockLease lock = unsentReservations.iterator().next();
-            unsentReservations.remove(lock);
-            if (lock.isReserving()) {
+            if (lock.isReserving() && lock.hasLapsed) {
+                rounds.restore(
+                        restorer.takeBatch(unsentReservations, next -> canShareBallot(lock, next), nowNs), nowNs);
+            } else if (unsentReservations.remove(lock) && lock.isReserving()) {
                 rounds.reserve(lock, nowNs);
             }
         }
         releases.send(nowNs);
         acquirer.send(nowNs, epochMs);
+    }
+
+    private static boolean canShareBallot(final LockLease first, final LockLease next) {
+        return next.isReserving() && next.hasLapsed && !first.isSentAlone && !next.isSentAlone;
     }
 
     private void onTimer(final LockLease lock, final long nowNs) {

@@ -32,6 +32,7 @@ final class RequestWindow {
 
     void add(final long round, final Ballot ballot) {
         final int length = BallotFactory.HEADER_LENGTH
+                + ballot.reservations().size() * BallotFactory.RESERVATION_LENGTH
                 + ballot.tokens().keySet().stream()
                         .mapToInt(BallotFactory::length)
                         .sum();

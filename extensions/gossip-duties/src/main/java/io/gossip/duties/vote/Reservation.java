@@ -36,6 +36,16 @@ record Reservation(
         return token == other.token ? Long.compare(serial, other.serial) : Long.compare(token, other.token);
     }
 
+    /** Returns the other reservation if it ends earlier, and otherwise this one. */
+    Reservation orEarlier(final Reservation other) {
+        return other.blockedUntilMs < blockedUntilMs ? other : this;
+    }
+
+    /** Returns the other reservation if there is one and it ends later, and otherwise this one. */
+    Reservation orLater(final @Nullable Reservation other) {
+        return other != null && other.blockedUntilMs > blockedUntilMs ? other : this;
+    }
+
     /** Converts the deadlines to another clock, given simultaneous readings of both, and caps them. */
     Reservation onClock(final long fromMs, final long toMs, final long longestMs) {
         return new Reservation(

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Deadlines refer to the table's own clock, which advances with the voter's monotonic clock and continues across restarts. A saved page
  * thus stays valid while time passes.
+ *
+ * <p>Voters can disagree about the deadline of one version. A copy ends too late if the peer's clock reading is old. A deadline ends too early if
+ * the wall clock of a voter that was down has jumped ahead. Ending early is unsafe, so a copy never shortens a deadline from a {@link Source}
+ * that is not affected by old readings.
  */
 public final class ReservationTable {
     /** A voter that has this many active reservations refuses new names. The limit is lower if the store's values cannot hold a full page. */
@@ -60,9 +64,24 @@ public final class ReservationTable {
     private final BitSet unsavedPages = new BitSet();
     private int pageSize = PAGE_SIZE;
 
+    /** Where a deadline comes from, which decides whether it replaces another of the same version. */
+    private enum Source {
+        /** A request of the lock's owner, which involves no wall clock. Only the owner changes such a deadline. */
+        OWNER,
+        /** This voter's disk, or a peer whose clock reading is current. The latest of these deadlines is a lower bound. */
+        CURRENT,
+        /** A peer whose clock reading may be old, during this voter's start. The earliest of these deadlines is the best estimate. */
+        RECOVERY,
+        /** Such a peer after the start. It only adds versions. */
+        PEER
+    }
+
     private static final class Slot {
         private final int page;
         private Reservation reservation;
+        private boolean isFromOwner;
+        /** This version with the latest deadline from a {@link Source#CURRENT} source, or null. */
+        private @Nullable Reservation lowerBound;
         /** Null if the entry was read from a page, which has only the hash. */
         private @Nullable DutyPart name;
 
@@ -134,6 +153,22 @@ public final class ReservationTable {
             final LockFields request,
             final boolean isRelease,
             final long nowNs) {
+        update(name, token, owner, request, isRelease, Source.OWNER, nowNs);
+    }
+
+    /** Copies a minimum hold time from the record of a voter, during this voter's start. */
+    void copyHold(final DutyPart name, final DutyRecord.Rest hold, final long nowNs) {
+        update(name, hold.term(), hold.asker(), new LockFields(hold.leftMs(), 0, 0, 0), false, Source.RECOVERY, nowNs);
+    }
+
+    private void update(
+            final DutyPart name,
+            final long token,
+            final long owner,
+            final LockFields request,
+            final boolean isRelease,
+            final Source source,
+            final long nowNs) {
         final long nowMs = clockMs(nowNs);
         final long holdUntilMs = deadlineMs(request.holdMs(), nowMs);
         final long endMs = Math.max(holdUntilMs, deadlineMs(request.reserveMs(), nowMs));
@@ -146,7 +181,7 @@ public final class ReservationTable {
                         holdUntilMs,
                         isRelease ? holdUntilMs : endMs,
                         endMs + RETENTION_MS),
-                true,
+                source,
                 nowMs);
         final Slot slot = slots.get(hash(name));
         if (slot != null) {
@@ -166,9 +201,9 @@ public final class ReservationTable {
             if (slots.containsKey(saved.nameHash())) {
                 // The process ended while the entry was being moved between pages.
                 hasDuplicate = true;
-                merge(saved, false, originMs);
+                merge(saved, Source.CURRENT, originMs);
             } else if (!fullPages.get(page)) {
-                insert(page, saved);
+                adopt(insert(page, saved), saved, Source.CURRENT);
             }
         }
         unsavedPages.set(page, hasDuplicate && page < pages.size());
@@ -179,7 +214,7 @@ public final class ReservationTable {
      *
      * @param peerClockMs a reading of that voter's table clock, which may be old but is not in the future
      * @param isRecovering whether this voter has just started. The readings that it has seen so far may have been old, so it then prefers the
-     *     earlier of two deadlines for the same version
+     *     earlier of two copied deadlines for the same version
      */
     public void copyFrom(final String text, final long peerClockMs, final boolean isRecovering, final long nowNs) {
         final long nowMs = clockMs(nowNs);
@@ -188,7 +223,22 @@ public final class ReservationTable {
             if (copy.isActive(nowMs)
                     || slots.containsKey(copy.nameHash())
                     || (slots.size() < limit() && copy.retainUntilMs() - nowMs > MIN_COPIED_RETENTION_MS)) {
-                merge(copy, isRecovering, nowMs);
+                merge(copy, isRecovering ? Source.RECOVERY : Source.PEER, nowMs);
+            }
+        }
+    }
+
+    /**
+     * Extends the reservations that last longer in a page of another voter. This corrects a wall clock that has jumped ahead, here or at a voter
+     * from which this one has copied.
+     *
+     * @param peerClockMs a current reading of that voter's table clock
+     */
+    public void extendFrom(final String text, final long peerClockMs, final long nowNs) {
+        final long nowMs = clockMs(nowNs);
+        for (final Reservation theirs : parse(text)) {
+            if (theirs.isActive(peerClockMs)) {
+                merge(theirs.onClock(peerClockMs, nowMs, LONGEST_MS + RETENTION_MS), Source.CURRENT, nowMs);
             }
         }
     }
@@ -202,18 +252,38 @@ public final class ReservationTable {
                 .toList();
     }
 
-    private void merge(final Reservation next, final boolean mayShorten, final long nowMs) {
+    private void merge(final Reservation next, final Source source, final long nowMs) {
         final Slot slot = slots.get(next.nameHash());
         if (slot == null) {
             evictExpired(nowMs);
             if (fullPages.nextClearBit(0) < MAX_PAGES) {
-                insert(fullPages.nextClearBit(0), next);
+                adopt(insert(fullPages.nextClearBit(0), next), next, source);
             }
             return;
         }
         final Reservation known = slot.reservation;
         final int order = next.compareVersion(known);
-        if (order > 0 || (order == 0 && mayShorten && next.blockedUntilMs() < known.blockedUntilMs())) {
+        if (order > 0 || (order == 0 && source == Source.OWNER && !slot.isFromOwner)) {
+            adopt(slot, next, source);
+        } else if (order == 0 && source == Source.OWNER) {
+            replace(slot, known.orEarlier(next));
+        } else if (order == 0 && source == Source.CURRENT && !slot.isFromOwner) {
+            slot.lowerBound = next.orLater(slot.lowerBound);
+            replace(slot, known.orLater(next));
+        } else if (order == 0 && source == Source.RECOVERY && !slot.isFromOwner) {
+            replace(slot, known.orEarlier(next).orLater(slot.lowerBound));
+        }
+    }
+
+    private void adopt(final Slot slot, final Reservation next, final Source source) {
+        slot.isFromOwner = source == Source.OWNER;
+        slot.lowerBound = source == Source.CURRENT ? next : null;
+        replace(slot, next);
+    }
+
+    private void replace(final Slot slot, final Reservation next) {
+        final Reservation known = slot.reservation;
+        if (next.compareVersion(known) != 0 || next.blockedUntilMs() != known.blockedUntilMs()) {
             byDeadline.remove(known);
             slot.reservation = next.retainedUntil(known.retainUntilMs());
             byDeadline.add(slot.reservation);
@@ -221,7 +291,7 @@ public final class ReservationTable {
         }
     }
 
-    private void insert(final int page, final Reservation reservation) {
+    private Slot insert(final int page, final Reservation reservation) {
         while (pages.size() <= page) {
             pages.add(new LinkedHashSet<>());
         }
@@ -231,6 +301,7 @@ public final class ReservationTable {
         pages.get(page).add(slot);
         fullPages.set(page, pages.get(page).size() >= pageSize);
         unsavedPages.set(page);
+        return slot;
     }
 
     private void remove(final Reservation reservation) {
@@ -273,8 +344,10 @@ public final class ReservationTable {
 
     private void move(final Slot slot, final int page) {
         remove(slot.reservation);
-        insert(page, slot.reservation);
-        slots.get(slot.reservation.nameHash()).name = slot.name;
+        final Slot moved = insert(page, slot.reservation);
+        moved.name = slot.name;
+        moved.isFromOwner = slot.isFromOwner;
+        moved.lowerBound = slot.lowerBound;
     }
 
     /** Removes the entries that need not be retained any longer. */

@@ -21,6 +21,11 @@ final class TokenClock {
         return Math.max(0, Math.min(epochMs - ORIGIN_EPOCH_MS, Voter.MAX_TOKEN / 2 / FLOOR_PER_MS)) * FLOOR_PER_MS;
     }
 
+    /** Returns the wall-clock time at which {@link #initialFloor} reaches the token. */
+    static long epochMsOfFloor(final long token) {
+        return ORIGIN_EPOCH_MS + token / FLOOR_PER_MS + 1;
+    }
+
     /** Makes later tokens higher than the given one, unless it is out of range. */
     void observe(final long token, final long nowNs) {
         if (token > 0 && token < Voter.MAX_TOKEN) {

@@ -91,9 +91,14 @@ final class VoteRounds {
 
     /** Renews a lock and sends the current version of its reservation. */
     void reserve(final LockLease lock, final long nowNs) {
-        final LockFields.Mode mode = lock.hasLapsed ? LockFields.Mode.RESTORE : LockFields.Mode.PLAIN;
-        final Ballot ballot = ballots.of(Kind.RENEW, List.of(lock), lock.reservation(mode, nowNs));
+        final Ballot ballot = ballots.of(Kind.RENEW, List.of(lock), lock.reservation(LockFields.Mode.PLAIN, nowNs));
         window.add(start(ballot, List.of(lock), nowNs), ballot);
+    }
+
+    /** Does the same for reserved locks whose leases have lapsed. */
+    void restore(final List<LockLease> locks, final long nowNs) {
+        final Ballot ballot = ballots.restoration(locks, nowNs);
+        window.add(start(ballot, List.copyOf(locks), nowNs), ballot);
     }
 
     /** Leaves the queues of names for which this member has no lease, after the voters have missed a release. */

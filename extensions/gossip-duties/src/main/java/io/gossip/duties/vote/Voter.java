@@ -158,8 +158,7 @@ public final class Voter {
         }
         record.rests().forEach((name, hold) -> {
             if (hold.term() < MAX_TOKEN) {
-                reservations.update(
-                        name, hold.term(), hold.asker(), new LockFields(hold.leftMs(), 0, 0, 0), false, nowNs);
+                reservations.copyHold(name, hold, nowNs);
             }
         });
     }
@@ -167,6 +166,11 @@ public final class Voter {
     /** Derives a token floor from the wall clock, for a start without a stored bound. The voters that know the bound may be unreachable. */
     public void recoverFromClock(final long epochMs) {
         grants.raiseDefaultFloor(TokenClock.initialFloor(epochMs));
+    }
+
+    /** Returns the wall-clock time before which a start without stored state could make the tokens fall. */
+    public long safeRestartEpochMs() {
+        return TokenClock.epochMsOfFloor(Math.max(grants.defaultFloor(), nextBound));
     }
 
     // Requests
@@ -246,7 +250,7 @@ public final class Voter {
     private void restoreReservations(final Ballot ballot, final long nowNs) {
         ballot.tokens().forEach((name, token) -> {
             if (token < MAX_TOKEN && reservations.tryMakeRoomFor(name, nowNs)) {
-                reservations.update(name, token, ballot.requester(), ballot.lock(), false, nowNs);
+                reservations.update(name, token, ballot.requester(), ballot.lockOf(name), false, nowNs);
             }
         });
     }

@@ -32,6 +32,44 @@ class ReservationTableTest {
         assertTrue(table.tryMakeRoomFor(new DutyPart("next", 0), 2 * HOUR_MS * 1_000_000), "expired entries make room");
     }
 
+    private static String pageWith(final long reserveMs) {
+        final ReservationTable peer = new ReservationTable(0);
+        peer.update(NAME, TOKEN, OWNER, new LockFields(0, reserveMs, 1, 0), false, 0);
+        return peer.pageText(0);
+    }
+
+    private long remainingHours() {
+        return table.status(NAME, 0).remainingMs() / HOUR_MS;
+    }
+
+    @Test
+    void shouldLetNoCopyShortenADeadlineFromItsOwnDisk() {
+        table.restore(0, pageWith(5 * HOUR_MS));
+        table.copyFrom(pageWith(HOUR_MS), 0, true, 0);
+        table.extendFrom(pageWith(HOUR_MS), 0, 0);
+        table.copyFrom(pageWith(9 * HOUR_MS), 0, true, 0);
+        assertEquals(5, remainingHours());
+    }
+
+    @Test
+    void shouldPreferTheEarliestOldCopyButNotBelowACurrentOne() {
+        table.copyFrom(pageWith(9 * HOUR_MS), 0, true, 0);
+        table.extendFrom(pageWith(5 * HOUR_MS), 0, 0);
+        table.copyFrom(pageWith(7 * HOUR_MS), 0, true, 0);
+        assertEquals(7, remainingHours());
+        table.copyFrom(pageWith(HOUR_MS), 0, true, 0);
+        assertEquals(5, remainingHours());
+    }
+
+    @Test
+    void shouldTakeTheDeadlineOfTheOwnerOverAllOthers() {
+        table.restore(0, pageWith(HOUR_MS));
+        table.update(NAME, TOKEN, OWNER, new LockFields(0, 5 * HOUR_MS, 1, 0), false, 0);
+        table.extendFrom(pageWith(9 * HOUR_MS), 0, 0);
+        table.copyFrom(pageWith(HOUR_MS), 0, true, 0);
+        assertEquals(5, remainingHours());
+    }
+
     @Test
     void shouldNotReviveAReleasedNameFromAnOldCopy() {
         table.update(NAME, TOKEN, OWNER, new LockFields(0, HOUR_MS, 1, 0), false, 0);
