@@ -22,7 +22,8 @@ import java.util.stream.IntStream;
 /**
  * Members with unequal clocks compete for locks and a leadership. No name may have two holders. While a majority of the voters is repaired, a free
  * lock for which a repaired member waits must be granted in bounded time, and there must be a leader in the end. The fencing tokens of a
- * name must rise until a voter restarts, since the voters have no disks and their clocks may have been set back.
+ * name must rise until a voter restarts without its disk, since its clock may have been set back. {@link VoterFaults} adds restarts and clock
+ * steps of the voters.
  */
 final class LeaseWorkload implements Workload {
     private static final int NAMES = 3;
@@ -43,7 +44,8 @@ final class LeaseWorkload implements Workload {
     private final Duration[] lastProgress = new Duration[NAMES];
 
     private final Map<String, Long> lastTokens = new TreeMap<>();
-    private boolean hasVoterRestarted;
+    private final VoterFaults faults;
+    private final MinimumHoldCheck minimumHold;
 
     private record Member(VirtualNode node, Duties duties, LeaderElection election, List<Contender> contenders) {}
 
@@ -54,15 +56,16 @@ final class LeaseWorkload implements Workload {
         final int count = size < 3 ? 1 : size >= 5 && random.nextInt(3) == 0 ? 5 : 3;
         this.voters = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
         run.note("voters " + voters);
+        this.faults = new VoterFaults(run, voters, this::onNodeStarted);
+        this.minimumHold = new MinimumHoldCheck(run, faults);
     }
 
     @Override
     public void onNodeStarted(final VirtualNode node) {
         if (!members.containsKey(node.id())) {
             run.cluster().stepClock(node.id().value(), Duration.ofMillis(random.nextInt(2_000)));
-        } else if (voters.contains(node.id().value())) {
-            hasVoterRestarted = true;
         }
+        faults.onNodeStarted(node);
         final Duties duties = Duties.of(node.gossiper(), voters.toArray(String[]::new));
         final List<Contender> contenders = new ArrayList<>();
         for (int name = 0; name < NAMES; name++) {
@@ -88,6 +91,8 @@ final class LeaseWorkload implements Workload {
 
     @Override
     public void onStep() {
+        faults.onStep();
+        minimumHold.onStep();
         final List<Member> running = running();
         if (running.stream().filter(member -> member.election.isLeader()).count() > 1) {
             run.fail("two members are the leader");
@@ -101,12 +106,15 @@ final class LeaseWorkload implements Workload {
             if (run.phase().isActive() && random.nextInt(500) == 0) {
                 member.election.resign();
             }
+            if (run.phase().isActive() && random.nextInt(100) == 0) {
+                minimumHold.attempt(member.duties);
+            }
         });
     }
 
     private void checkToken(final String name, final long token) {
         final Long previous = lastTokens.put(name, token);
-        if (previous != null && token < previous && !hasVoterRestarted) {
+        if (previous != null && token < previous && !faults.hasLostDisk()) {
             run.fail("the token of " + name + " fell from " + previous + " to " + token);
         }
     }
