@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeHealth;
 import io.gossip.duties.DistributedLock;
+import io.gossip.duties.Duties;
 import io.gossip.duties.FencedLock;
 import io.gossip.duties.LockAttempt;
 import io.gossip.sim.VirtualCluster;
@@ -13,8 +14,11 @@ import io.gossip.sim.VirtualNode;
 import io.gossip.sim.time.SeededRandom;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -40,7 +44,7 @@ class ReleasedDutiesTest {
     private static final int SHARDS = 8;
 
     private final Map<String, LeaseApplication> members = new TreeMap<>();
-    private ReleasedCore released;
+    private final Queue<ReleasedCore> released = new ArrayDeque<>();
     private VirtualCluster cluster;
 
     static Stream<Arguments> seeds() {
@@ -54,17 +58,20 @@ class ReleasedDutiesTest {
         load(Release.THIRD);
     }
 
-    private void load(final Release release) throws IOException {
+    /** With several releases, the members that run one take them in turn. */
+    private void load(final Release... releases) throws IOException {
         unload();
-        released = ReleasedCore.of(
-                ReleasedBuild.findOrSkip(release),
-                List.of("io.gossip.duties.", "io.gossip.spi.duty.", PortableLeaseApplication.class.getName()));
+        for (final Release release : releases) {
+            released.add(ReleasedCore.of(
+                    ReleasedBuild.findOrSkip(release),
+                    List.of("io.gossip.duties.", "io.gossip.spi.duty.", PortableLeaseApplication.class.getName())));
+        }
     }
 
     @AfterEach
     void unload() throws IOException {
-        if (released != null) {
-            released.close();
+        while (!released.isEmpty()) {
+            released.remove().close();
         }
     }
 
@@ -89,8 +96,10 @@ class ReleasedDutiesTest {
     }
 
     private LeaseApplication releasedApplication() {
+        final ReleasedCore next = released.remove();
+        released.add(next);
         try {
-            return released.loadClass(PortableLeaseApplication.class.getName())
+            return next.loadClass(PortableLeaseApplication.class.getName())
                     .asSubclass(LeaseApplication.class)
                     .getDeclaredConstructor()
                     .newInstance();
@@ -218,9 +227,9 @@ class ReleasedDutiesTest {
 
     /** All voters stop together, and the other build finds only what they have stored. */
     @ParameterizedTest
-    @ValueSource(strings = {"rrrpp", "ppppr"})
-    void shouldOpenTheStoredReservationsOfTheOtherBuild(final String builds) throws IOException {
-        load(Release.FOURTH);
+    @CsvSource({"FOURTH, rrrpp", "FOURTH, ppppr", "FIFTH, rrrpp", "FIFTH, ppppr"})
+    void shouldOpenTheStoredReservationsOfTheOtherBuild(final Release release, final String builds) throws IOException {
+        load(release);
         start(builds, 1);
         final FencedLock lock = reserve("n3");
         cluster.pause("n3");
@@ -233,6 +242,34 @@ class ReleasedDutiesTest {
         lock.close();
         run(3_000);
         assertTrue(tryLock("n4", Duration.ZERO));
+    }
+
+    /** Voters of the release apply one deadline to a whole request, which must not prolong the shorter reservation. */
+    @ParameterizedTest
+    @ValueSource(strings = {"rrrpp", "rpppp"})
+    void shouldRestoreReservationsAtVotersOfThePreviousRelease(final String builds) throws IOException {
+        load(Release.FIFTH);
+        start(builds, 1);
+        final Duties duties = ((PortableLeaseApplication) members.get("n3")).duties();
+        final List<FencedLock> locks = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            final Duration atMost = i == 0 ? Duration.ofSeconds(15) : HOUR;
+            locks.add(await(duties.lock("job" + i, atMost).reserved().acquireAsync(HOUR))
+                    .lock()
+                    .orElseThrow());
+        }
+        VOTERS.forEach(cluster::crash);
+        for (int i = 0; i < VOTERS.size(); i++) {
+            cluster.restart(VOTERS.get(i));
+            open(VOTERS.get(i), builds.charAt(i) == 'r');
+        }
+        run(6_000);
+        assertTrue(locks.stream().allMatch(FencedLock::holds));
+        cluster.pause("n3");
+        run(12_000);
+        for (int i = 0; i < locks.size(); i++) {
+            assertEquals(i == 0, await(members.get("n4").lock("job" + i, HOUR, Duration.ZERO)), "job" + i);
+        }
     }
 
     @ParameterizedTest
@@ -257,8 +294,19 @@ class ReleasedDutiesTest {
     void shouldNeverHaveTwoHoldersWhileMembersFailAndChangeTheirBuild(final Release release, final long seed)
             throws IOException {
         load(release);
+        playFaults(seed % 2 == 0 ? "rprprp" : "prprpr", seed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rrrppr, 0", "prrrpr, 1", "rrprrp, 2"})
+    void shouldNeverHaveTwoHoldersWithVotersOfAllReleases(final String builds, final long seed) throws IOException {
+        load(Release.THIRD, Release.FOURTH, Release.FIFTH);
+        playFaults(builds, seed);
+    }
+
+    private void playFaults(final String builds, final long seed) {
         final SeededRandom random = new SeededRandom(seed);
-        start(seed % 2 == 0 ? "rprprp" : "prprpr", seed);
+        start(builds, seed);
         members.values().forEach(member -> member.offer(SHARDS));
         int lockedSteps = 0;
         for (int step = 0; step < 100; step++) {
