@@ -23,6 +23,7 @@
     <!-- The smoke run gets the heap and direct memory that a benchmark's fork has. -->
     <test.flags>${one.compiler} -XX:+UseSerialGC -Xmx1g</test.flags>
     <scalecube.version>2.7.10</scalecube.version>
+    <curator.version>5.7.1</curator.version>
   </properties>
 
   <dependencies>
@@ -41,6 +42,10 @@
     <dependency>
       <groupId>io.gossip</groupId>
       <artifactId>gossip-sim</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
+      <artifactId>gossip-duties</artifactId>
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
@@ -72,7 +77,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
-    <!-- For "bench peers" and "bench sustained". This scope keeps them out of benchmarks.jar. -->
+    <!-- For "bench peers", "bench sustained" and "bench locks". This scope keeps them out of benchmarks.jar. -->
     <dependency>
       <groupId>io.scalecube</groupId>
       <artifactId>scalecube-cluster</artifactId>
@@ -96,6 +101,39 @@
       <artifactId>jgroups</artifactId>
       <version>5.5.7.Final</version>
       <scope>provided</scope>
+    </dependency>
+    <!-- ZooKeeper uses scalecube's version of Netty. -->
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-recipes</artifactId>
+      <version>${curator.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-test</artifactId>
+      <version>${curator.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.zookeeper</groupId>
+          <artifactId>zookeeper</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

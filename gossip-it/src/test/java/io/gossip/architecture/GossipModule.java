@@ -96,6 +96,7 @@ enum GossipModule {
             TRANSPORT_UDP,
             TRANSPORT_AERON,
             SIM,
+            DUTIES,
             SERVICES),
     /** Races of the store, for jcstress, which is no module. */
     STRESS(List.of("io.gossip.stress.."), Set.of(), Set.of(), API, STORE);
@@ -201,6 +202,7 @@ enum GossipModule {
             allowed.addAll(List.of("picocli..", "org.openjdk.jmh..", "com.fasterxml.jackson..", "com.sun.management"));
             allowed.addAll(List.of("io.aeron..", "org.HdrHistogram..", "javax.crypto.."));
             allowed.addAll(List.of("org.jgroups..", "com.hazelcast..", "io.scalecube..", "reactor.core.."));
+            allowed.add("org.apache.curator..");
         } else if (this == STRESS) {
             allowed.add("org.openjdk.jcstress..");
         }

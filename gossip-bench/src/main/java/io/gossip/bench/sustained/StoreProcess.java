@@ -1,16 +1,14 @@
 package io.gossip.bench.sustained;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.gossip.bench.peers.ChildProcess;
 import io.gossip.bench.peers.Network;
 import io.gossip.bench.peers.PeerJars;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** The launcher's end of a {@link StoreHost}. Each has its own network, so that its traffic can be counted while the others are idle. */
 final class StoreProcess implements AutoCloseable {
@@ -30,11 +28,9 @@ final class StoreProcess implements AutoCloseable {
     /** The time for starting the nodes and for working off a backlog, after which the process is killed. */
     private static final long REPLY_TIMEOUT_MS = 180_000;
 
-    private static final long EXIT_TIMEOUT_MS = 10_000;
-
     private final ObjectMapper json = new ObjectMapper();
     private final Network network = Network.open();
-    private final Process process;
+    private final ChildProcess process;
     private final Path logFile;
     private long compilationMs;
 
@@ -50,9 +46,7 @@ final class StoreProcess implements AutoCloseable {
             }
             command.addAll(List.of(
                     StoreHost.class.getName(), kind.name(), Integer.toString(nodes), Integer.toString(threads)));
-            process = new ProcessBuilder(network.enter(command))
-                    .redirectError(logFile.toFile())
-                    .start();
+            process = new ChildProcess(network.enter(command), logFile);
         } catch (final IOException e) {
             network.close();
             throw e;
@@ -61,24 +55,15 @@ final class StoreProcess implements AutoCloseable {
 
     /** Runs a load and adds its outcome to the totals. */
     void run(final int rate, final long millis, final Totals totals) {
-        final CompletableFuture<Void> watchdog = killAfter(millis + REPLY_TIMEOUT_MS);
         try {
             final long bytesBefore = bytesSent();
-            process.outputWriter(StandardCharsets.UTF_8)
-                    .append(rate + " " + millis + "\n")
-                    .flush();
-            final String line = process.inputReader(StandardCharsets.UTF_8).readLine();
-            if (line == null) {
-                throw new IOException("no reply");
-            }
+            final String line = process.ask(rate + " " + millis, millis + REPLY_TIMEOUT_MS);
             final LoadGenerator.Result result = json.readValue(line, LoadGenerator.Result.class);
             compilationMs += result.compilationMs();
             totals.add(result, bytesSent() - bytesBefore);
         } catch (final IOException e) {
             throw new UncheckedIOException(
                     "its process ended or hung, rate=" + rate + " cause='" + e.getMessage() + "'; see " + logFile, e);
-        } finally {
-            watchdog.cancel(false);
         }
     }
 
@@ -91,22 +76,10 @@ final class StoreProcess implements AutoCloseable {
         return network.isIsolated() ? network.bytesSent() : 0;
     }
 
-    private CompletableFuture<Void> killAfter(final long millis) {
-        return CompletableFuture.runAsync(
-                process::destroyForcibly, CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS));
-    }
-
     /** Ends the input, so that the process closes its nodes and removes their files. */
     @Override
     public void close() {
-        final CompletableFuture<Void> watchdog = killAfter(EXIT_TIMEOUT_MS);
-        try {
-            process.getOutputStream().close();
-        } catch (final IOException e) {
-            process.destroyForcibly();
-        }
-        process.onExit().join();
-        watchdog.cancel(false);
+        process.close();
         network.close();
     }
 }

@@ -1,0 +1,2 @@
+/** Tests of the comparison of locks. */
+package io.gossip.bench.locks;
