@@ -10,7 +10,6 @@ import io.gossip.spi.address.BindAddress;
 import io.gossip.spi.address.HostName;
 import io.gossip.spi.address.IpNetwork;
 import io.gossip.spi.address.LocalAddresses;
-import io.gossip.spi.address.SeedText;
 import io.gossip.spi.file.SettingLog;
 import io.gossip.spi.file.SettingSources;
 import io.gossip.spi.file.SettingWarnings;
@@ -235,7 +234,7 @@ public final class GossiperBuilder {
     public GossiperBuilder seeds(final String... specifications) {
         final List<SeedSource> sources = new ArrayList<>();
         for (final String specification : Arguments.notNull(specifications, "seeds")) {
-            for (final String seed : SeedText.split(specification)) {
+            for (final String seed : SeedParser.split(specification)) {
                 sources.add(SeedParser.open(seed));
                 warnIf("seed", seed, AddressText.warningOrNull(seed));
             }

@@ -2,6 +2,8 @@ package io.gossip;
 
 import io.gossip.spi.Arguments;
 import io.gossip.spi.SeedSourceProvider;
+import io.gossip.spi.address.SeedText;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
@@ -14,6 +16,21 @@ final class SeedParser {
     private static final String DNS = "dns";
 
     private SeedParser() {}
+
+    /** Splits a list of seeds. The argument of a provider stays whole even if it starts like a port, as in {@code ports:1,2}. */
+    static List<String> split(final String text) {
+        final List<String> seeds = SeedText.split(text);
+        final int colon = text.indexOf(':');
+        if (seeds.size() > 1 && colon > 0) {
+            final String scheme = text.substring(0, colon).strip().toLowerCase(Locale.ROOT);
+            if (!scheme.equals(DNS)
+                    && !scheme.equals(DNS + "srv")
+                    && providers().containsKey(scheme)) {
+                return List.of(text);
+            }
+        }
+        return seeds;
+    }
 
     /**
      * Creates a source without querying it.

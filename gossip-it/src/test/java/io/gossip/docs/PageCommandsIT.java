@@ -58,7 +58,7 @@ class PageCommandsIT {
 
     private static boolean endsSoon(final Call call) {
         return switch (call.name()) {
-            case "agent", "bench", "listen" -> false;
+            case "agent", "bench", "listen", "watch" -> false;
             case "sim" -> call.simulatedNodes() <= MOST_NODES;
             default -> true;
         };

@@ -26,6 +26,7 @@ class SeedFormsTest {
                 "shop-[0-2].gossip:7946",
                 "a:7946, b, dnssrv+_gossip._udp.name., file:/etc/a,b",
                 "file:7946",
+                "file:7946,7947",
                 "dns+gossip:7946",
                 "DNS+file:7946",
                 "dns:gossip:7946",
