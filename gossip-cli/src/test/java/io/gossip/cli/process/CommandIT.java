@@ -260,7 +260,7 @@ class CommandIT {
     void shouldTellWrongUsageFromTrouble() throws IOException, InterruptedException {
         try (Cli cli = new Cli(folder)) {
             assertEquals(2, cli.runApart("agent", "--id", "").exitCode());
-            assertEquals(2, cli.run("agent", "--id", "a", "--bind", "nowhere").exitCode());
+            assertEquals(2, cli.run("agent", "--id", "a", "--bind", "no:where").exitCode());
             assertFails(cli.runApart("agent", "--id", "a", "--bind", "203.0.113.1:1"), "");
             assertEquals(
                     1,
