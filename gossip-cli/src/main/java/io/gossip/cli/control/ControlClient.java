@@ -40,7 +40,7 @@ public final class ControlClient implements AutoCloseable {
     public static ControlClient connect(final Path socket, final Duration time) throws ConnectException {
         FrameChannel opened = null;
         try {
-            opened = new FrameChannel(open(socket));
+            opened = new FrameChannel(open(socket, time));
             opened.within(time);
             opened.receivePreamble();
             final FrameChannel.Received hello = opened.receive();
@@ -59,11 +59,11 @@ public final class ControlClient implements AutoCloseable {
         }
     }
 
-    private static SocketChannel open(final Path socket) throws IOException {
+    private static SocketChannel open(final Path socket, final Duration time) throws IOException {
         final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             channel.configureBlocking(false);
-            UnixSockets.connect(channel, socket);
+            UnixSockets.connect(channel, socket, time);
             return channel;
         } catch (final IOException | ControlException e) {
             channel.close();

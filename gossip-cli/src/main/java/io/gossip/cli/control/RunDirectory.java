@@ -10,6 +10,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -174,12 +175,12 @@ public final class RunDirectory {
     private static boolean isListenedOn(final Path socket) {
         try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             channel.configureBlocking(false);
-            UnixSockets.connect(channel, socket);
+            UnixSockets.connect(channel, socket, Duration.ofSeconds(3));
             return true;
         } catch (final ConnectException e) {
             return false;
         } catch (final IOException e) {
-            // Its queue of connections is full: somebody is there.
+            // The connect timed out, or the queue of connections is full: a process is there.
             return Files.exists(socket, LinkOption.NOFOLLOW_LINKS);
         }
     }

@@ -1,12 +1,16 @@
 package io.gossip.cli.control;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Binds and connects Unix domain sockets at paths of any length.
@@ -20,6 +24,7 @@ final class UnixSockets {
     static final int MAX_PATH_LENGTH = 103;
 
     private static final Path SHORT_FOLDER = Path.of("/tmp");
+    private static final long CONNECT_POLL_NS = 1_000_000;
 
     private UnixSockets() {}
 
@@ -32,8 +37,31 @@ final class UnixSockets {
         call(socket, channel::bind);
     }
 
-    static void connect(final SocketChannel channel, final Path socket) throws IOException {
-        call(socket, channel::connect);
+    /**
+     * Returns when the channel is connected. On Windows, the connect of a non-blocking channel may complete or be refused only later.
+     *
+     * @throws java.net.ConnectException when no process listens
+     * @throws SocketTimeoutException when a non-blocking channel is not connected in time
+     */
+    static void connect(final SocketChannel channel, final Path socket, final Duration timeout) throws IOException {
+        call(socket, address -> {
+            if (!channel.connect(address)) {
+                finishConnect(channel, timeout);
+            }
+        });
+    }
+
+    private static void finishConnect(final SocketChannel channel, final Duration timeout) throws IOException {
+        final long beginNs = System.nanoTime();
+        while (!channel.finishConnect()) {
+            if (Duration.ofNanos(System.nanoTime() - beginNs).compareTo(timeout) >= 0) {
+                throw new SocketTimeoutException("the connect timed out, timeout=" + timeout);
+            }
+            if (Thread.currentThread().isInterrupted()) {
+                throw new InterruptedIOException("the connect was interrupted");
+            }
+            LockSupport.parkNanos(CONNECT_POLL_NS);
+        }
     }
 
     /** {@return the length of a path in a socket address, in bytes} */

@@ -87,7 +87,7 @@ class ControlServerTest {
 
     private SocketChannel connect() throws IOException {
         final SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-        UnixSockets.connect(channel, server.socket());
+        UnixSockets.connect(channel, server.socket(), LONG);
         return channel;
     }
 
