@@ -1,6 +1,7 @@
 package io.gossip.spi;
 
 import io.gossip.NodeAddress;
+import io.gossip.NodeHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -189,6 +190,16 @@ public interface Transport extends AutoCloseable {
      */
     default Map<String, Long> countersByLabel() {
         return Map.of();
+    }
+
+    /**
+     * Returns the faults that the transport has detected and that an operator should correct, such as a blocked port. A node calls this
+     * about twice a second, and shows the result in its health and its log. The problems do not affect its readiness.
+     *
+     * @return the problems that exist now; the default implementation returns none
+     */
+    default List<NodeHealth.Problem> currentProblems() {
+        return List.of();
     }
 
     /** Releases everything; packets that have not left yet are lost. Idempotent; callable from any thread, also in a callback. */

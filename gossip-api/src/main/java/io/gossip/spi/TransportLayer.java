@@ -1,6 +1,7 @@
 package io.gossip.spi;
 
 import io.gossip.NodeAddress;
+import io.gossip.NodeHealth;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -137,6 +138,11 @@ public abstract class TransportLayer implements Transport {
     @Override
     public Map<String, Long> countersByLabel() {
         return inner().countersByLabel();
+    }
+
+    @Override
+    public List<NodeHealth.Problem> currentProblems() {
+        return inner().currentProblems();
     }
 
     @Override

@@ -16,6 +16,8 @@ import io.gossip.core.shell.events.EventDispatch;
 import io.gossip.core.shell.monitoring.AsyncNodeLog;
 import io.gossip.core.shell.monitoring.CountedFailures;
 import io.gossip.core.shell.monitoring.Monitor;
+import io.gossip.core.shell.monitoring.ReportedHealth;
+import io.gossip.core.shell.monitoring.TransportProblems;
 import io.gossip.core.shell.seeds.SeedFeed;
 import io.gossip.core.shell.storage.Foundation;
 import io.gossip.core.shell.storage.JournalAgent;
@@ -37,6 +39,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
     private final NodeMemory memory;
     private final Optional<JournalAgent> journal;
     private final Monitor monitor;
+    private final ReportedHealth health;
     private final EventDispatch events;
     private final AsyncNodeLog log;
     private final CountedFailures failures;
@@ -53,6 +56,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
             final AdvertisedAddress address,
             final SeedFeed seeds,
             final Monitor monitor,
+            final ReportedHealth health,
             final EventDispatch events,
             final AsyncNodeLog log,
             final CountedFailures failures,
@@ -65,6 +69,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
         this.address = address;
         this.seeds = seeds;
         this.monitor = monitor;
+        this.health = health;
         this.events = events;
         this.log = log;
         this.failures = failures;
@@ -137,6 +142,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
             agent.add(seeds);
         }
         agent.add(address.watch(transport, memory, log, nowNs));
+        agent.add(new TransportProblems(transport, health));
         agent.watch(new JoinWatch(
                 asked, Optional.of(seeds), nowNs + configuration.joinTime().toNanos(), result));
         final boolean isOwnThread = configuration.agentMode() == AgentMode.OWN_THREAD;
@@ -181,6 +187,7 @@ public final class RunOpener implements NodeAgent.Effects, GossipListener {
         } else {
             events.onEvent(new GossipEvent.SelfStatusChanged(memory.store().nodeId(), before, NodeStatus.DOWN));
         }
+        TransportProblems.clear(health);
         monitor.onEnd();
         log.onEnd();
     }
