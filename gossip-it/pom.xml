@@ -236,6 +236,10 @@
                   <directory>${project.basedir}/src/consumers</directory>
                   <filtering>true</filtering>
                 </resource>
+                <resource>
+                  <directory>${project.basedir}/src/consumers/write-a-transport/src/main</directory>
+                  <targetPath>own-transport/src/main</targetPath>
+                </resource>
                 <!-- As it stands. -->
                 <resource>
                   <directory>${project.basedir}/../example</directory>

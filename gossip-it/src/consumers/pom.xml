@@ -18,7 +18,7 @@
     <module>module-path</module>
     <module>shaded</module>
     <module>pick-transport</module>
-    <module>write-a-transport</module>
+    <module>own-transport</module>
     <module>add-ons</module>
     <module>laws</module>
     <module>broken-laws</module>

@@ -4,13 +4,28 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <parent>
-    <groupId>consumer</groupId>
-    <artifactId>consumers</artifactId>
-    <version>1</version>
-  </parent>
+  <groupId>com.example</groupId>
+  <artifactId>pipe-transport</artifactId>
+  <version>1</version>
 
-  <artifactId>write-a-transport</artifactId>
+  <properties>
+    <gossip.version>0.1.0</gossip.version>
+    <maven.compiler.release>17</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+  </properties>
+
+  <dependencyManagement>
+    <dependencies>
+      <!-- Also sets the version of JUnit that the test kit is built with. -->
+      <dependency>
+        <groupId>io.gossip</groupId>
+        <artifactId>gossip-bom</artifactId>
+        <version>${gossip.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
 
   <dependencies>
     <!-- All that a transport is compiled against. -->
@@ -39,8 +54,20 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <version>3.5.0</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.16.0</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <version>3.5.1</version>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
         <configuration>
           <!-- The contract's tests are in another module, which JUnit must be able to look into. -->
           <useModulePath>false</useModulePath>

@@ -4,6 +4,8 @@ module io.gossip.testkit {
     exports io.gossip.testkit.model;
     exports io.gossip.testkit.transport;
 
+    uses io.gossip.spi.TransportProvider;
+
     // The contract is made of parts that are not for others, and JUnit calls their methods.
     opens io.gossip.testkit.transport to
             org.junit.platform.commons;

@@ -49,13 +49,13 @@ enum Consumer {
         }
     },
     /** The README's example, over the only transport there is, which no module of ours knows. */
-    OWN_TRANSPORT("write-a-transport", Consumer.README, Dependencies.OF_NONE) {
+    OWN_TRANSPORT("own-transport", Consumer.README, Dependencies.OF_NONE) {
         @Override
         List<String> arguments() {
             return onClassPath("consumer.Main");
         }
     },
-    OWN_TRANSPORT_MODULE("write-a-transport", Consumer.README, Dependencies.OF_NONE) {
+    OWN_TRANSPORT_MODULE("own-transport", Consumer.README, Dependencies.OF_NONE) {
         @Override
         List<String> arguments() {
             return onModulePath("pipe/consumer.Main");

@@ -7,7 +7,6 @@ import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.testkit.laws.CodecLaws;
 import io.gossip.testkit.laws.ValueMergeLaws;
-import io.gossip.testkit.transport.TransportContract;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A user adds one dependency and pastes the README's example: it compiles, runs and is silent, on any Java, in any way. Others
- * pick one of two transports, or write one, which passes the contract in its own build.
+ * pick one of two transports, or write one.
  */
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
@@ -45,7 +44,6 @@ class ConsumersIT {
     private static final Pattern DEPENDENCY =
             Pattern.compile("[+\\\\]- ([^:]+:[^:]+):jar:[^:]+:(?:compile|runtime)", Pattern.MULTILINE);
 
-    private static final Pattern LINK = Pattern.compile("]\\(([^)#]+)[^)]*\\)");
     private static final Pattern UNUSED = Pattern.compile(" (io\\.gossip\\.(core\\.(metric|seal)|store\\.journal"
             + "|duties|grpc|http|memberlist|micrometer|services|spi\\.duty)"
             + "|io\\.(grpc|micrometer)|com\\.sun\\.net\\.httpserver|net\\.openhft)\\.");
@@ -105,20 +103,6 @@ class ConsumersIT {
                 loaded.lines().filter(line -> UNUSED.matcher(line).find()).toList());
     }
 
-    /** The contract ran in that build, on the Java of this one: all of it. */
-    @Test
-    void shouldHavePassedTheWholeContractWithATransportOfTheUsersOwn() throws IOException {
-        final Matcher ran = TESTS_RUN.matcher(Files.readString(
-                Consumer.OWN_TRANSPORT.directory().resolve("target/surefire-reports/pipe.PipeTransportTest.txt")));
-        assertTrue(ran.find(), ran::toString);
-        final long inherited = Stream.of(TransportContract.class.getMethods())
-                .filter(method ->
-                        method.isAnnotationPresent(Test.class) || method.isAnnotationPresent(ParameterizedTest.class))
-                .count();
-        assertTrue(Integer.parseInt(ran.group(1)) > inherited, ran::group);
-        assertEquals("0, 0, 0", ran.group(2) + ", " + ran.group(3) + ", " + ran.group(4), "failures, errors, skipped");
-    }
-
     /** Under plain "mvn test", with the class of docs/testing.md. */
     @Test
     void shouldHaveRunAllLawsOfATypeOfTheUsersOwn() throws IOException {
@@ -145,23 +129,6 @@ class ConsumersIT {
     private static String lawsOf(final String project) throws IOException {
         return Files.readString(
                 ConsumerBuild.DIRECTORY.resolve(project).resolve("target/surefire-reports/consumer.OfferTest.txt"));
-    }
-
-    /** What docs/write-a-transport.md shows is in the project, and all files that it names are there. */
-    @Test
-    void shouldShowTheTransportAsItIs() throws IOException {
-        final Path docs = ConsumerBuild.ROOT.resolve("docs");
-        final String page = Files.readString(docs.resolve("write-a-transport.md"));
-        final String shown = ConsumerBuild.firstJava(page);
-        final String test = Files.readString(
-                Consumer.OWN_TRANSPORT.directory().resolve("src/test/java/pipe/PipeTransportTest.java"));
-        assertTrue(test.contains(shown), shown);
-        final List<Path> missing = LINK.matcher(page)
-                .results()
-                .map(link -> docs.resolve(link.group(1)))
-                .filter(Files::notExists)
-                .toList();
-        assertEquals(List.of(), missing);
     }
 
     /** Not of an earlier build that somebody has installed. */

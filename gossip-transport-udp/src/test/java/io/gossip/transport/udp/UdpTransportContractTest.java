@@ -2,7 +2,9 @@ package io.gossip.transport.udp;
 
 import io.gossip.NodeAddress;
 import io.gossip.spi.Transport;
+import io.gossip.spi.TransportProvider;
 import io.gossip.testkit.transport.TransportContract;
+import io.gossip.testkit.transport.TransportProviderContract;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 
@@ -13,15 +15,10 @@ class UdpTransportContractTest {
     }
 
     @Nested
-    class Ipv4Test extends TransportContract {
+    class Ipv4Test extends TransportProviderContract {
         @Override
-        protected Transport open() {
-            return openAt(new NodeAddress("127.0.0.1", 0));
-        }
-
-        @Override
-        protected Transport openAgain(final NodeAddress address) {
-            return openAt(address);
+        protected TransportProvider provider() {
+            return new UdpTransportProvider();
         }
     }
 

@@ -41,7 +41,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * }</pre>
  *
  * What cannot hold for one of a kind (names, memory, files, threads) has a method here to override; a test that is left
- * out for it shows as skipped. Needs the engine of JUnit Jupiter on the class path.
+ * out for it shows as skipped. Needs the engine of JUnit Jupiter on the class path. {@link TransportProviderContract} also tests the
+ * provider.
  */
 @Isolated("inspects all threads of the JVM")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

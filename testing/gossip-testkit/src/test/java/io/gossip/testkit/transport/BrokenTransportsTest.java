@@ -22,7 +22,15 @@ class BrokenTransportsTest {
                 Arguments.of(BrokenTransports.Wasteful.class, "shouldAllocateNothingInSteadyState"),
                 Arguments.of(BrokenTransports.Forgetful.class, "shouldKeepOrderAndBytesOfReliableMessages"),
                 Arguments.of(BrokenTransports.Littering.class, "shouldLeaveNoThreadAndNoFileBehind"),
-                Arguments.of(BrokenTransports.Reticent.class, "shouldCountWhatItDid"));
+                Arguments.of(BrokenTransports.Reticent.class, "shouldCountWhatItDid"),
+                Arguments.of(BrokenProviders.Careless.class, "shouldHaveANameInLowerCase"),
+                Arguments.of(BrokenProviders.Careless.class, "shouldBeRegisteredAsAService"),
+                Arguments.of(BrokenProviders.Careless.class, "shouldRefuseAnUnknownOptionAndNameIt"),
+                Arguments.of(BrokenProviders.Careless.class, "shouldAdvertiseTheGivenAddressOrRefuseIt"),
+                Arguments.of(BrokenProviders.Careless.class, "shouldAdvertiseTheBoundPortInPlaceOfPortZeroOrRefuseIt"),
+                Arguments.of(BrokenProviders.Careless.class, "shouldRefuseAnAddressInUse"),
+                Arguments.of(BrokenProviders.Careless.class, "shouldOpenWhatItHasPrepared"),
+                Arguments.of(BrokenProviders.Silent.class, "shouldAdvertiseTheGivenAddressOrRefuseIt"));
     }
 
     @ParameterizedTest
