@@ -71,41 +71,6 @@
 
   <build>
     <plugins>
-      <!-- The oldest supported Aeron and its Agrona, for AeronVersionsTest. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>oldest-aeron</id>
-            <phase>generate-test-resources</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.build.directory}/oldest-aeron</outputDirectory>
-              <stripVersion>true</stripVersion>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.aeron</groupId>
-                  <artifactId>aeron-client</artifactId>
-                  <version>1.44.1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>io.aeron</groupId>
-                  <artifactId>aeron-driver</artifactId>
-                  <version>1.44.1</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.agrona</groupId>
-                  <artifactId>agrona</artifactId>
-                  <version>1.21.2</version>
-                </artifactItem>
-              </artifactItems>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -115,4 +80,60 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Each older supported minor version of Aeron with its Agrona, for the long tests. OlderAeron lists the same versions. -->
+    <profile>
+      <id>older-aeron</id>
+      <activation>
+        <property>
+          <name>long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>older-aeron</id>
+                <phase>generate-test-resources</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/older-aeron</outputDirectory>
+                  <artifactItems>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.44.1</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.44.1</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>1.21.2</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.45.1</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.45.1</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>1.22.0</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.46.7</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.46.7</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>1.23.1</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.47.4</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.47.4</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.0.1</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.48.11</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.48.11</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.2.4</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.49.3</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.49.3</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.3.2</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.50.0</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.50.0</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.4.0</version></artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -2,6 +2,8 @@ package io.gossip.transport.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.Subscription;
+import io.aeron.exceptions.AeronException;
+import io.aeron.status.ChannelEndpointStatus;
 import io.gossip.spi.Lane;
 import io.gossip.spi.address.IpLiteral;
 import io.gossip.transport.aeron.driver.DriverConnection;
@@ -24,6 +26,7 @@ final class AeronEndpoint {
     /** Streams in the driver's memory are everybody's: above what people choose. */
     private static final int MEMORY_STREAMS = 0x4000_0000;
 
+    private final DriverConnection connection;
     private final Aeron aeron;
     private final NodeResources node;
     private final InetSocketAddress bind;
@@ -32,34 +35,37 @@ final class AeronEndpoint {
     private final EndpointStream nearPackets;
     private final EndpointStream nearMessages;
     private final List<EndpointStream> all;
+    /** The UDP channel of the current attempt, without the parameters of a lane. Null between attempts. */
+    private String channel;
+
     private RuntimeException failure;
     private long nextNs;
     private int port;
 
     /** @param bind port 0 for any free one */
     AeronEndpoint(final DriverConnection connection, final InetSocketAddress bind, final NodeResources node) {
+        this.connection = connection;
         this.aeron = connection.aeron();
         this.node = node;
         this.bind = bind;
         this.port = bind.getPort();
-        final String channel =
-                "aeron:udp?endpoint=" + text(bind, bind.getPort()) + "|tags=" + connection.newChannelTag(node.waiter());
-        this.packets = overNetwork(node.packets(), channel);
-        this.messages = overNetwork(node.messages(), channel);
+        this.packets = overNetwork(node.packets());
+        this.messages = overNetwork(node.messages());
         this.nearPackets = overMemory(node.packets());
         this.nearMessages = overMemory(node.messages());
         this.all = List.of(this.packets, this.messages, nearPackets, nearMessages);
     }
 
-    private static EndpointStream overNetwork(final IncomingLane lane, final String channel) {
+    private EndpointStream overNetwork(final IncomingLane lane) {
         final LaneTraits traits = lane.traits();
-        return new EndpointStream(lane, channel + traits.channelOption() + traits.channelSuffix(), traits.streamId());
+        return new EndpointStream(
+                lane, () -> channel + traits.channelOption() + traits.channelSuffix(), traits.streamId());
     }
 
     /** Numbers that the driver gives out once. */
     private EndpointStream overMemory(final IncomingLane lane) {
         final int number = (int) aeron.nextCorrelationId() & (MEMORY_STREAMS - 1);
-        return new EndpointStream(lane, MEMORY, MEMORY_STREAMS | number);
+        return new EndpointStream(lane, () -> MEMORY, MEMORY_STREAMS | number);
     }
 
     /** @return an address with a port, as Aeron spells it */
@@ -108,13 +114,18 @@ final class AeronEndpoint {
             return;
         }
         try {
+            if (channel == null) {
+                // Before 1.49, a driver keeps an endpoint that it could not bind, and would find it again by its tag.
+                channel = "aeron:udp?endpoint=" + text(bind, bind.getPort()) + "|tags="
+                        + connection.newChannelTag(node.waiter());
+            }
+            if (!packets.subscribe(aeron) || !isBound()) {
+                return;
+            }
             // One after the other: the second one is to find the socket of the first.
             int taken = 0;
             while (taken < all.size() && all.get(taken).subscribe(aeron)) {
                 taken++;
-            }
-            if (taken == all.size()) {
-                port = packets.subscription().localSocketAddresses().isEmpty() ? port : resolvedPort();
             }
         } catch (final RuntimeException e) {
             onRefused(e);
@@ -122,6 +133,22 @@ final class AeronEndpoint {
             nextNs = nowNs + RETRY_NS;
             close();
         }
+    }
+
+    /**
+     * Returns whether the driver has bound the socket, and records its port. Before 1.49, a driver confirms a subscription before it
+     * binds, and reports a failure only in the status of the channel.
+     */
+    private boolean isBound() {
+        if (packets.subscription().channelStatus() == ChannelEndpointStatus.ERRORED) {
+            throw new AeronException("the media driver could not open the socket, channel=" + channel);
+        }
+        final List<String> addresses = packets.subscription().localSocketAddresses();
+        if (addresses.isEmpty()) {
+            return false;
+        }
+        port = Integer.parseInt(addresses.get(0).substring(addresses.get(0).lastIndexOf(':') + 1));
+        return true;
     }
 
     /** While the transport is being opened, the caller gets the cause as an exception instead. */
@@ -141,6 +168,7 @@ final class AeronEndpoint {
 
     /** Removes the subscriptions. */
     void close() {
+        channel = null;
         for (final EndpointStream stream : all) {
             try {
                 stream.reset(aeron);
@@ -148,10 +176,5 @@ final class AeronEndpoint {
                 node.errors().onDriverError(e);
             }
         }
-    }
-
-    private int resolvedPort() {
-        final String resolved = packets.subscription().localSocketAddresses().get(0);
-        return Integer.parseInt(resolved.substring(resolved.lastIndexOf(':') + 1));
     }
 }

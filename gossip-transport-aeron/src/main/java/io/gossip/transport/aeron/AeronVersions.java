@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.status.CountersReader;
 
 /** Checks the versions of Aeron and Agrona that the application has put on the class path. */
 final class AeronVersions {
@@ -20,6 +21,13 @@ final class AeronVersions {
     private static final int OLDEST_MINOR = 44;
     private static final int NEWEST_MINOR = 51;
     private static final int FIRST_MINOR_WITH_AGRONA_2 = 47;
+    private static final int FIRST_MINOR_WITH_SESSION_LIMIT = 45;
+    private static final int FIRST_MINOR_WITH_REVOKE = 48;
+    /** The system counter whose label states the version of a driver, in Java and in C. */
+    private static final int VERSION_COUNTER_ID = 34;
+
+    private static final String VERSION_LABEL = "Aeron software";
+    private static final String HOW_TO_SILENCE = "the transport option checkVersion=0 turns this warning off";
     private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4})\\.\\d+");
 
     private AeronVersions() {}
@@ -66,7 +74,34 @@ final class AeronVersions {
         }
         if (major > 1 || minor > NEWEST_MINOR) {
             warnings.accept("this version of Aeron has not been tested, found=" + client + " supported=" + SUPPORTED
-                    + "; the transport option checkVersion=0 turns this warning off");
+                    + "; " + HOW_TO_SILENCE);
+        }
+    }
+
+    /**
+     * Warns of what does not work with a driver that the transport does not run. Such a driver is never refused, because Aeron's client
+     * has already accepted its protocol.
+     *
+     * @param counters the counters of the driver
+     */
+    static void checkExternalDriver(final CountersReader counters, final Consumer<String> warnings) {
+        final String label = counters.getCounterLabel(VERSION_COUNTER_ID);
+        final Matcher matcher = VERSION.matcher(label);
+        checkExternalDriver(label.startsWith(VERSION_LABEL) && matcher.find() ? matcher.group() : UNKNOWN, warnings);
+    }
+
+    static void checkExternalDriver(final String version, final Consumer<String> warnings) {
+        final Matcher matcher = VERSION.matcher(version);
+        final int minor = matcher.matches() && matcher.group(1).equals("1") ? Integer.parseInt(matcher.group(2)) : -1;
+        if (minor < OLDEST_MINOR || minor > NEWEST_MINOR) {
+            warnings.accept("this version of the media driver has not been tested, found=" + version + " supported="
+                    + SUPPORTED + "; " + HOW_TO_SILENCE);
+        } else if (minor < FIRST_MINOR_WITH_REVOKE) {
+            warnings.accept("the media driver cannot revoke a stalled publication, so it retransmits for as long as the"
+                    + " receiver asks"
+                    + (minor < FIRST_MINOR_WITH_SESSION_LIMIT ? ", and it cannot limit the sessions of a stream" : "")
+                    + ", found=" + version + "; use a driver of version 1." + FIRST_MINOR_WITH_REVOKE + " or later; "
+                    + HOW_TO_SILENCE);
         }
     }
 

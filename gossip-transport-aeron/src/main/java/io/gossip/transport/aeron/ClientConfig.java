@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.agrona.SystemUtil;
 
 /**
  * The options that fit the transport into an application's own use of Aeron.
@@ -30,6 +31,9 @@ record ClientConfig(
     static final String BIND_PORT = "bind";
 
     private static final int MAX_PORT = 65_535;
+    private static final int AERON_WINDOW_LENGTH = 128 * 1024;
+    private static final String WINDOW = "rcv-wnd";
+    private static final String RECEIVE_BUFFER = "so-rcvbuf";
     private static final List<String> THREADING_MODES =
             List.of(DriverSettings.INVOKER, "SHARED", "SHARED_NETWORK", "DEDICATED");
 
@@ -69,6 +73,31 @@ record ClientConfig(
                 .collect(Collectors.joining());
     }
 
+    /**
+     * Returns the parameters that let a subscription's window cover half a term, each with its leading separator. Aeron refuses a window
+     * that exceeds the socket's buffer, so the buffer grows with it. A window or a buffer that the user has chosen is kept.
+     */
+    String windowParameters(final int termLength) {
+        final Map<String, String> given = parse(channelParameters);
+        if (termLength / 2 <= AERON_WINDOW_LENGTH
+                || given.containsKey(WINDOW)
+                || System.getProperty("aeron.rcv.initial.window.length") != null) {
+            return "";
+        }
+        if (!given.containsKey(RECEIVE_BUFFER)) {
+            final int bufferLength = Math.max(termLength, SystemUtil.getSizeAsInt("aeron.socket.so_rcvbuf", 0));
+            return "|" + WINDOW + "=" + termLength / 2 + "|" + RECEIVE_BUFFER + "=" + bufferLength;
+        }
+        try {
+            final long window =
+                    Math.min(termLength / 2, SystemUtil.parseSize(RECEIVE_BUFFER, given.get(RECEIVE_BUFFER)));
+            return window > AERON_WINDOW_LENGTH ? "|" + WINDOW + "=" + window : "";
+        } catch (final NumberFormatException e) {
+            // The driver refuses the value, with the same message as for any term length.
+            return "";
+        }
+    }
+
     private static Map<String, String> parse(final String text) {
         final Map<String, String> parameters = new LinkedHashMap<>();
         if (text.isEmpty()) {
@@ -84,6 +113,11 @@ record ClientConfig(
                 throw new InvalidValueException("the transport controls the channel parameter '" + name
                         + "', channelParameters='" + text
                         + "'; remove it (termLength and maxPacketLength set term-length and mtu)");
+            }
+            if (name.endsWith("-ts-offset")) {
+                throw new InvalidValueException("the channel parameter '" + name
+                        + "' would overwrite the transport's data with a timestamp, channelParameters='" + text
+                        + "'; remove it");
             }
             parameters.put(name, parameter.substring(name.length() + 1));
         }

@@ -2,18 +2,20 @@ package io.gossip.transport.aeron;
 
 import io.aeron.Aeron;
 import io.aeron.Subscription;
+import io.aeron.exceptions.RegistrationException;
+import java.util.function.Supplier;
 
 /** One of the streams that a node listens to, for one lane. Driving thread only. */
 final class EndpointStream {
     private static final long NONE = Aeron.NULL_VALUE;
 
     private final IncomingLane lane;
-    private final String channel;
+    private final Supplier<String> channel;
     private final int streamId;
     private long registrationId = NONE;
     private Subscription subscription;
 
-    EndpointStream(final IncomingLane lane, final String channel, final int streamId) {
+    EndpointStream(final IncomingLane lane, final Supplier<String> channel, final int streamId) {
         this.lane = lane;
         this.channel = channel;
         this.streamId = streamId;
@@ -38,10 +40,17 @@ final class EndpointStream {
      */
     boolean subscribe(final Aeron aeron) {
         if (subscription == null && registrationId == NONE) {
-            registrationId = aeron.asyncAddSubscription(channel, streamId, lane::onAvailable, lane::onUnavailable);
+            registrationId =
+                    aeron.asyncAddSubscription(channel.get(), streamId, lane::onAvailable, lane::onUnavailable);
         }
         if (subscription == null) {
-            subscription = aeron.getSubscription(registrationId);
+            try {
+                subscription = aeron.getSubscription(registrationId);
+            } catch (final RegistrationException e) {
+                // The driver would report the removal of a subscription that it has refused as another error.
+                registrationId = NONE;
+                throw e;
+            }
         }
         return subscription != null;
     }

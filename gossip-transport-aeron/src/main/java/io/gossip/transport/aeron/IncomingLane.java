@@ -1,5 +1,6 @@
 package io.gossip.transport.aeron;
 
+import io.aeron.CommonContext;
 import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.ControlledFragmentHandler;
@@ -10,8 +11,10 @@ import io.gossip.core.net.queue.MemoryBudget;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.PacketHandler;
 import io.gossip.transport.aeron.message.MessageReader;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -26,6 +29,9 @@ final class IncomingLane implements ControlledFragmentHandler {
     /** A message in one piece may be this much longer than a packet: the piece has the longest header's room. */
     private static final int SLACK = 64;
 
+    /** A sender leaves a shared publication without notice, so idle streams are dropped. The next frame creates a new one. */
+    private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(1);
+
     private final LaneTraits traits;
     private final AeronCounters counters;
     private final UseGate gate;
@@ -34,20 +40,27 @@ final class IncomingLane implements ControlledFragmentHandler {
     private final SenderListener senders;
     private final long timeoutNs;
     private final NioBuffer piece;
+    /** The key is the id of the image, or for a shared publication the complement of the sender id, which is negative. */
     private final Long2ObjectHashMap<IncomingStream> streams = new Long2ObjectHashMap<>();
-    private final Queue<Long> endedImages = new ConcurrentLinkedQueue<>();
+
+    private final Queue<Image> endedImages = new ConcurrentLinkedQueue<>();
     private final ControlledFragmentHandler peeking = this::onPeek;
     private boolean isSomethingThere;
     private int incomplete;
     private PacketHandler handler;
     private long nowNs;
+    private long sweepNs = IDLE_NS;
     private long reservedValue;
     private int left;
     private Throwable thrown;
 
-    /** Is told of the first message of each image, and then of about one a second. */
+    /** Learns which peers send to this node. */
     interface SenderListener {
+        /** Is told of the first message of each image, and then of about one a second. */
         void onSender(NodeAddress sender, long reservedValue, long nowNs);
+
+        /** Called when an image has ended without any data. */
+        void onEmptyImage(String sourceHost, long nowNs);
     }
 
     /**
@@ -111,8 +124,12 @@ final class IncomingLane implements ControlledFragmentHandler {
             return Action.ABORT;
         }
         final Image image = (Image) header.context();
-        final IncomingStream stream = streamOf(image);
-        reservedValue = header.reservedValue();
+        final long reserved = header.reservedValue();
+        // A host on the network must not be able to create streams by inventing sender ids.
+        final boolean isShared = SharedFrameDescriptor.isShared(reserved) && isIpc(image);
+        final IncomingStream stream =
+                streamOf(image, isShared ? ~SharedFrameDescriptor.senderId(reserved) : image.correlationId());
+        reservedValue = isShared ? SharedFrameDescriptor.announcement(reserved) : reserved;
         final MessageReader reader = stream.reader();
         final int end = offset + length;
         switch (reader.read(buffer, offset, length)) {
@@ -129,11 +146,15 @@ final class IncomingLane implements ControlledFragmentHandler {
         return left == 0 || thrown != null || gate.isClosed();
     }
 
-    private IncomingStream streamOf(final Image image) {
-        IncomingStream stream = streams.get(image.correlationId());
+    private static boolean isIpc(final Image image) {
+        return image.sourceIdentity().equals(CommonContext.IPC_CHANNEL);
+    }
+
+    private IncomingStream streamOf(final Image image, final long key) {
+        IncomingStream stream = streams.get(key);
         if (stream == null) {
-            stream = new IncomingStream(memory, image.sourceIdentity());
-            streams.put(image.correlationId(), stream);
+            stream = new IncomingStream(memory, image);
+            streams.put(key, stream);
         }
         return stream;
     }
@@ -238,17 +259,17 @@ final class IncomingLane implements ControlledFragmentHandler {
     /** Called on the thread of the client's conductor, which is not the driving thread if the client is the application's. */
     void onUnavailable(final Image image) {
         counters.increment(AeronCounter.IMAGES_UNAVAILABLE);
-        endedImages.add(image.correlationId());
+        endedImages.add(image);
     }
 
     /** Drops messages whose rest does not come. */
     void work(final long now) {
-        for (Long imageId = endedImages.poll(); imageId != null; imageId = endedImages.poll()) {
-            final IncomingStream stream = streams.remove(imageId.longValue());
-            if (stream != null) {
-                tearOff(stream);
-                stream.release();
-            }
+        for (Image image = endedImages.poll(); image != null; image = endedImages.poll()) {
+            onEnded(image, now);
+        }
+        if (now >= sweepNs) {
+            sweepNs = now + IDLE_NS;
+            dropIdleStreams(now - IDLE_NS);
         }
         if (incomplete == 0) {
             return;
@@ -260,11 +281,42 @@ final class IncomingLane implements ControlledFragmentHandler {
         }
     }
 
+    private void onEnded(final Image image, final long now) {
+        final IncomingStream stream = streams.remove(image.correlationId());
+        if (stream != null) {
+            end(stream);
+        } else if (isIpc(image)) {
+            for (final Iterator<IncomingStream> all = streams.values().iterator(); all.hasNext(); ) {
+                final IncomingStream ofSender = all.next();
+                if (ofSender.imageId() == image.correlationId()) {
+                    end(ofSender);
+                    all.remove();
+                }
+            }
+        } else if (image.position() == image.joinPosition()) {
+            senders.onEmptyImage(IncomingStream.sourceHost(image), now);
+        }
+    }
+
+    private void dropIdleStreams(final long sinceNs) {
+        for (final Iterator<IncomingStream> all = streams.values().iterator(); all.hasNext(); ) {
+            final IncomingStream stream = all.next();
+            if (stream.isIdleSince(sinceNs)) {
+                end(stream);
+                all.remove();
+            }
+        }
+    }
+
+    private void end(final IncomingStream stream) {
+        tearOff(stream);
+        stream.release();
+    }
+
     /** Forgets all that came over one connection to the driver. */
     void clear() {
         for (final IncomingStream stream : streams.values()) {
-            tearOff(stream);
-            stream.release();
+            end(stream);
         }
         streams.clear();
         endedImages.clear();

@@ -1,5 +1,6 @@
 package io.gossip.transport.aeron;
 
+import io.aeron.Image;
 import io.gossip.NodeAddress;
 import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.core.net.queue.ByteQueue;
@@ -20,6 +21,7 @@ final class IncomingStream {
 
     private final MessageReader reader = new MessageReader();
     private final ByteQueue queue;
+    private final long imageId;
     private final String host;
     private NodeAddress lastTold;
     private NodeAddress lastSeen;
@@ -30,11 +32,27 @@ final class IncomingStream {
 
     /**
      * @param memory for what has come in parts
-     * @param place where the sender's stream comes from, as the driver sees it: address and port of its socket
+     * @param image the image in which the stream arrives
      */
-    IncomingStream(final MemoryBudget memory, final String place) {
+    IncomingStream(final MemoryBudget memory, final Image image) {
         queue = new ByteQueue(memory);
-        host = place.substring(0, Math.max(0, place.lastIndexOf(':'))).replaceAll("[\\[\\]]", "");
+        imageId = image.correlationId();
+        host = sourceHost(image);
+    }
+
+    /** Returns the IP address from which an image of a UDP channel comes, as the driver sees it. */
+    static String sourceHost(final Image image) {
+        final String source = image.sourceIdentity();
+        return source.substring(0, Math.max(0, source.lastIndexOf(':'))).replaceAll("[\\[\\]]", "");
+    }
+
+    long imageId() {
+        return imageId;
+    }
+
+    /** Returns whether no message is in progress, and none has arrived since about the given time. */
+    boolean isIdleSince(final long sinceNs) {
+        return !isWithinMessage() && nextReportNs < sinceNs;
     }
 
     /**

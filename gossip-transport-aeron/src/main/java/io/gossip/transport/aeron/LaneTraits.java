@@ -46,7 +46,7 @@ record LaneTraits(
         return new LaneTraits(
                 Lane.BEST_EFFORT,
                 client.packetStreamId(),
-                "|reliable=false",
+                "|reliable=false" + client.windowParameters(config.streams().termLength()),
                 client.channelSuffix(),
                 config.maxPacketLength(),
                 HELD_PACKETS_LENGTH,
@@ -65,7 +65,7 @@ record LaneTraits(
         return new LaneTraits(
                 Lane.RELIABLE,
                 client.messageStreamId(),
-                "",
+                client.windowParameters(config.streams().termLength()),
                 client.channelSuffix(),
                 config.maxReliableLength(),
                 config.streams().queueLength(),

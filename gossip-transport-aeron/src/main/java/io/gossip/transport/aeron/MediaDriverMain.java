@@ -40,7 +40,7 @@ public final class MediaDriverMain {
         {"aeron.client.liveness.timeout", "5s"},
         {"aeron.term.buffer.sparse.file", "false"},
         {"aeron.low.file.store.warning.threshold", "0"},
-        {"aeron.counters.buffer.length", "2097152"},
+        {"aeron.counters.buffer.length", Integer.toString(DriverStorage.countersLength())},
     };
 
     private MediaDriverMain() {}

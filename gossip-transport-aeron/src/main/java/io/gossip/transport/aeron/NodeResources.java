@@ -9,6 +9,7 @@ import io.gossip.transport.aeron.driver.Waiter;
  * @param packets receives the best-effort lane
  * @param messages receives the reliable lane
  * @param tcp detects the exit of peers
+ * @param replies detects that peers drop the replies of this node
  * @param history ranks destinations when publications are scarce
  * @param waiter blocks and wakes the node's thread
  * @param counters the transport's counters
@@ -19,6 +20,7 @@ record NodeResources(
         IncomingLane packets,
         IncomingLane messages,
         ExitDetection tcp,
+        ReplyAddressCheck replies,
         PeerHistory history,
         Waiter waiter,
         AeronCounters counters,

@@ -91,7 +91,7 @@ final class Opening {
         final OpenSockets sockets = openSelector();
         cleanups.push(sockets::close);
         final NodeResources node = resources(sockets, resolver, host);
-        final DriverConnection.Source source = source();
+        final DriverConnection.Source source = checked(source());
         final DriverConnection connection = source.open();
         cleanups.push(connection::close);
         counters.increment(AeronCounter.DRIVERS_CONNECTED);
@@ -109,15 +109,25 @@ final class Opening {
     private NodeResources resources(final OpenSockets sockets, final AddressResolver resolver, final InetAddress host) {
         final ExitDetection tcp = new ExitDetection(sockets, resolver, host, counters);
         final PeerHistory history = new PeerHistory();
-        final IncomingLane.SenderListener senders = (sender, reservedValue, nowNs) -> {
-            history.onResponse(sender);
-            tcp.onAnnouncement(sender, reservedValue, nowNs);
+        final ReplyAddressCheck replies = new ReplyAddressCheck(host, resolver);
+        final IncomingLane.SenderListener senders = new IncomingLane.SenderListener() {
+            @Override
+            public void onSender(final NodeAddress sender, final long reservedValue, final long nowNs) {
+                history.onResponse(sender);
+                tcp.onAnnouncement(sender, reservedValue, nowNs);
+            }
+
+            @Override
+            public void onEmptyImage(final String sourceHost, final long nowNs) {
+                replies.onEmptyImage(sourceHost, nowNs);
+            }
         };
         return new NodeResources(
                 config,
                 new IncomingLane(config, LaneTraits.bestEffort(config, client), counters, gate, resolver, senders),
                 new IncomingLane(config, LaneTraits.reliable(config, client), counters, gate, resolver, senders),
                 tcp,
+                replies,
                 history,
                 new Waiter(sockets, clock, errors),
                 counters,
@@ -136,6 +146,10 @@ final class Opening {
             final int tcpPort = client.tcpPortFor(bound.getPort());
             if (tcpPort == 0 && advertised(bound.getPort()).port() != bound.getPort()) {
                 // Behind a port mapping, a port that the system chooses cannot be reached.
+                node.tcp()
+                        .onNotListening(
+                                "it has no TCP port behind its port mapping",
+                                "set the transport option tcpPort=bind, and map that port for TCP too");
                 return endpoint;
             }
             try {
@@ -144,11 +158,12 @@ final class Opening {
             } catch (final IOException e) {
                 if (port != 0 || tcpPort != bound.getPort() || attempt == FREE_PORT_ATTEMPTS) {
                     counters.increment(AeronCounter.TCP_ERRORS);
-                    errors.warn(
-                            "cannot listen on TCP, so peers will detect the exit of this process only by timeout, bind="
-                                    + SourceAddresses.toNodeAddress(bound) + " tcpPort=" + tcpPort + " cause="
-                                    + e.getMessage()
-                                    + "; free that TCP port or change the option tcpPort");
+                    final String details = "bind=" + SourceAddresses.toNodeAddress(bound) + " tcpPort=" + tcpPort
+                            + " cause=" + e.getMessage();
+                    final String remedy = "free that TCP port or change the option tcpPort";
+                    errors.warn("cannot listen on TCP, so peers will detect the exit of this process only by timeout, "
+                            + details + "; " + remedy);
+                    node.tcp().onNotListening("it cannot listen on TCP, " + details, remedy);
                     return endpoint;
                 }
                 endpoint.close();
@@ -184,6 +199,18 @@ final class Opening {
         } catch (final IOException e) {
             throw new TransportException("cannot open a selector, bind=" + config.bind() + " cause=" + e, e);
         }
+    }
+
+    /** Checks the version at every connection, because an external driver may be replaced while the node runs. */
+    private DriverConnection.Source checked(final DriverConnection.Source source) {
+        if (isEmbedded() || !client.checkVersion()) {
+            return source;
+        }
+        return () -> {
+            final DriverConnection connection = source.open();
+            AeronVersions.checkExternalDriver(connection.aeron().countersReader(), errors::warn);
+            return connection;
+        };
     }
 
     private DriverConnection.Source source() {

@@ -1,5 +1,6 @@
 package io.gossip.transport.aeron;
 
+import io.gossip.transport.aeron.neighbour.LocalReceiver;
 import io.gossip.transport.aeron.neighbour.Neighbour;
 import java.net.InetSocketAddress;
 
@@ -9,31 +10,43 @@ import java.net.InetSocketAddress;
  * @param channel a UDP channel, or an IPC channel if both nodes share a driver
  * @param streamId the stream on which the peer listens
  * @param isIpc whether it is an IPC channel, to which a subscriber that has gone never returns
- * @param wakeupOrNull wakes the peer if it is reached over IPC and runs in this process
+ * @param receiverOrNull the peer, if it is reached over IPC and runs in this process
+ * @param isShared whether the other senders of this process use the same publication
  */
-record Route(String channel, int streamId, boolean isIpc, Runnable wakeupOrNull) {
+record Route(String channel, int streamId, boolean isIpc, LocalReceiver receiverOrNull, boolean isShared) {
     /** Marks this transport's channels in Aeron's tools. */
     static final String ALIAS = "gossip";
 
     /** The longest multiple of Aeron's frame alignment that fits a path MTU of 1,280 bytes, with the headers of IPv6 and UDP. */
     static final int SAFE_DATAGRAM_LENGTH = 1_216;
 
-    static Route overNetwork(
-            final InetSocketAddress address, final SendSource from, final LaneTraits traits, final String options) {
+    /** All senders of a shared publication must ask for the same MTU. This is the largest that the smallest term allows. */
+    private static final int SHARED_MTU = 8_192;
+
+    static Route overNetwork(final InetSocketAddress address, final OutgoingParts parts, final int mtu) {
         return new Route(
-                "aeron:udp?endpoint=" + AeronEndpoint.text(address, address.getPort()) + from.channelParameter() + "|"
-                        + options + traits.channelSuffix(),
-                traits.streamId(),
+                "aeron:udp?endpoint=" + AeronEndpoint.text(address, address.getPort())
+                        + parts.source().channelParameter() + "|" + lengths(parts, mtu)
+                        + parts.traits().channelSuffix(),
+                parts.traits().streamId(),
                 false,
-                null);
+                null,
+                false);
     }
 
-    static Route overMemory(
-            final Neighbour neighbour, final Runnable wakeupOrNull, final LaneTraits traits, final String options) {
+    static Route overMemory(final Neighbour neighbour, final OutgoingParts parts, final int mtu) {
+        final LocalReceiver receiver = parts.neighbours().localOrNull(neighbour);
+        final boolean isShared =
+                receiver != null && receiver.canShare(parts.config().termLength());
         return new Route(
-                "aeron:ipc?" + options + "|sparse=false|alias=" + ALIAS,
-                traits.streamId(neighbour),
+                "aeron:ipc?" + lengths(parts, isShared ? SHARED_MTU : mtu) + "|sparse=false|alias=" + ALIAS,
+                parts.traits().streamId(neighbour),
                 true,
-                wakeupOrNull);
+                receiver,
+                isShared);
+    }
+
+    private static String lengths(final OutgoingParts parts, final int mtu) {
+        return "term-length=" + parts.config().termLength() + "|mtu=" + mtu;
     }
 }

@@ -7,6 +7,7 @@ import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;
 import io.gossip.testkit.transport.TransportContract;
+import io.gossip.testkit.transport.TransportProviderContract;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ class AeronTransportContractTest {
 
     @BeforeAll
     static void startDriver() {
-        keeper = openAt(new NodeAddress("127.0.0.1", 0), true);
+        keeper = openAt(new NodeAddress("127.0.0.1", 0));
     }
 
     @AfterAll
@@ -37,11 +38,9 @@ class AeronTransportContractTest {
         keeper.close();
     }
 
-    private static Transport openAt(final NodeAddress bind, final boolean isIpc) {
-        return AeronTransport.open(AeronTransportConfig.builder(bind)
-                .embeddedDirectory(folder)
-                .ipc(isIpc)
-                .build());
+    private static Transport openAt(final NodeAddress bind) {
+        return AeronTransport.open(
+                AeronTransportConfig.builder(bind).embeddedDirectory(folder).build());
     }
 
     @Nested
@@ -53,7 +52,7 @@ class AeronTransportContractTest {
 
         @Override
         protected Transport openAgain(final NodeAddress address) {
-            return openAt(address, true);
+            return openAt(address);
         }
 
         @Override
@@ -63,15 +62,15 @@ class AeronTransportContractTest {
     }
 
     @Nested
-    class NetworkTest extends TransportContract {
+    class NetworkTest extends TransportProviderContract {
         @Override
-        protected Transport open() {
-            return openAgain(new NodeAddress("127.0.0.1", 0));
+        protected TransportProvider provider() {
+            return new AeronTransportProvider();
         }
 
         @Override
-        protected Transport openAgain(final NodeAddress address) {
-            return openAt(address, false);
+        protected Map<String, String> options() {
+            return Map.of("embeddedDirectory", folder.toString(), "ipc", "0");
         }
 
         @Override

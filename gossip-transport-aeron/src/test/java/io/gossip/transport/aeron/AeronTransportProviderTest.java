@@ -85,6 +85,15 @@ class AeronTransportProviderTest {
                         BIND, Optional.empty(), Map.of("aeronDirectory", "/x", "embeddedDirectory", "/y"))));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"channel-snd-ts-offset=0", "channel-rcv-ts-offset=reserved", "media-rcv-ts-offset=8"})
+    void shouldRefuseChannelParametersThatWriteTimestampsIntoFrames(final String parameter) {
+        final InvalidValueException thrown =
+                assertThrows(InvalidValueException.class, () -> new AeronTransportProvider()
+                        .open(with("channelParameters", "so-sndbuf=1m|" + parameter)));
+        assertTrue(thrown.getMessage().contains(parameter), thrown::getMessage);
+    }
+
     @Test
     void shouldRefuseNulls() {
         assertThrows(InvalidValueException.class, () -> new AeronTransportProvider().open(null));

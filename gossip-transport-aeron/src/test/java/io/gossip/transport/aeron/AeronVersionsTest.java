@@ -2,7 +2,6 @@ package io.gossip.transport.aeron;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,75 +9,35 @@ import io.gossip.NodeAddress;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportException;
 import io.gossip.spi.TransportProvider;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The oldest supported Aeron, whose jars the build copies. All other tests run on the newest. */
-@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+/** The checks of version numbers. {@link OlderAeronTest} runs the versions themselves. */
 class AeronVersionsTest {
-    private static final Path OLDEST = Path.of(System.getProperty("basedir", ""), "target", "oldest-aeron");
-
-    @TempDir
-    private Path folder;
-
     private final List<String> warnings = new ArrayList<>();
 
-    /** Runs two nodes with the oldest version of some libraries in front of the class path, and returns what they print. */
-    private String runWithOldest(final String... libraries) throws IOException {
-        final String classPath = Stream.concat(
-                        Stream.of(libraries)
-                                .map(name -> OLDEST.resolve(name + ".jar").toString()),
-                        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                                .filter(entry -> Stream.of(libraries)
-                                        .noneMatch(name ->
-                                                new File(entry).getName().startsWith(name + "-"))))
-                .collect(Collectors.joining(File.pathSeparator));
-        final Path output = folder.resolve("output");
-        final Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
-                        "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                        "-Xmx128m",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        classPath,
-                        TwoNodesMain.class.getName(),
-                        folder.toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        process.onExit().join();
-        return Files.readString(output);
-    }
-
-    @Test
-    @Tag("long")
-    void shouldReplicateWithTheOldestVersion() throws IOException {
-        final String output = runWithOldest("aeron-client", "aeron-driver", "agrona");
-        assertTrue(output.contains("ipc=1 arrived=true") && output.contains("ipc=0 arrived=true"), output);
-        assertFalse(output.contains("Aeron reported an error"), output);
-    }
-
-    @Test
-    @Tag("long")
-    void shouldNameTheVersionsWhenAgronaDoesNotFitAeron() throws IOException {
-        final String output = runWithOldest("aeron-client", "aeron-driver");
-        assertTrue(output.contains("refused: ") && output.contains("aeron-client=1.44.1"), output);
-        assertTrue(output.contains("agrona=2.x needed=1.x"), output);
+    @ParameterizedTest
+    @CsvSource({
+        "unknown, not been tested",
+        "1.43.0, not been tested",
+        "1.44.1, cannot limit the sessions",
+        "1.47.4, cannot revoke",
+        "1.52.0, not been tested",
+        "2.48.0, not been tested"
+    })
+    void shouldWarnOfWhatAnExternalDriverCannotDo(final String version, final String expected) {
+        AeronVersions.checkExternalDriver("1.48.0", warnings::add);
+        AeronVersions.checkExternalDriver("1.51.1", warnings::add);
+        AeronVersions.checkExternalDriver(version, warnings::add);
+        assertEquals(1, warnings.size());
+        assertTrue(
+                warnings.get(0).contains(expected) && warnings.get(0).contains("found=" + version), warnings::toString);
     }
 
     @ParameterizedTest

@@ -35,6 +35,18 @@ final class DriverProcess implements AutoCloseable {
         until(this::isActive);
     }
 
+    /** Starts Aeron's own driver of an older version, with a receiver thread, and returns when it answers. */
+    void start(final OlderAeron aeron) {
+        final List<String> command = new ArrayList<>(aeron.java());
+        command.addAll(List.of(
+                "-Daeron.dir=" + directory,
+                "-Daeron.threading.mode=SHARED_NETWORK",
+                "-Daeron.client.liveness.timeout=5s",
+                "io.aeron.driver.MediaDriver"));
+        spawn(command);
+        until(this::isActive);
+    }
+
     /** The same, where the shell was told first what others may do with the files that it makes. */
     void startWithUmask(final String umask) {
         launch(List.of("sh", "-c", "umask " + umask + " && exec \"$@\"", "sh"));
@@ -90,6 +102,10 @@ final class DriverProcess implements AutoCloseable {
                 "-cp",
                 System.getProperty("java.class.path"),
                 MediaDriverMain.class.getName()));
+        spawn(command);
+    }
+
+    private void spawn(final List<String> command) {
         try {
             process = new ProcessBuilder(command)
                     .redirectErrorStream(true)

@@ -103,6 +103,7 @@ class ExitDetectionTest {
         try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             final TransportPeer b = open(new NodeAddress(ANY.host(), other.getLocalPort()));
             assertEquals(1, ((AeronTransport) b.transport()).counters().value(AeronCounter.TCP_ERRORS));
+            assertTrue(b.transport().currentProblems().get(0).remedy().contains("tcpPort"));
             assertEquals(Transport.SENT, a.send(Lane.RELIABLE, b, new byte[10]));
             TransportPeer.until(() -> !b.received().isEmpty(), b, a);
         }

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Batching, tunnels, unresponsive destinations and unusual source addresses. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -92,6 +94,24 @@ class NetworkPathTest {
 
     private static long count(final TransportPeer peer, final AeronCounter counter) {
         return ((AeronTransport) peer.transport()).counters().value(counter);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "65536, '', 32768",
+        "262144, '', 131072",
+        "524288, '', 262144",
+        "2097152, '', 1048576",
+        "2097152, so-rcvbuf=512k, 524288",
+        "2097152, so-rcvbuf=8m, 1048576",
+        "2097152, rcv-wnd=64k, 65536"
+    })
+    void shouldOfferHalfATermAsItsWindowUnlessTheUserLimitsIt(
+            final String termLength, final String parameters, final int window) throws IOException {
+        options.put("termLength", termLength);
+        options.put("channelParameters", parameters);
+        connectThroughTunnel(Lane.RELIABLE, TUNNEL_LENGTH);
+        assertEquals(window, tunnel.receiverWindow());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.gossip.transport.aeron;
 
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.StatusMessageFlyweight;
 import io.gossip.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,6 +22,7 @@ final class Tunnel implements AutoCloseable {
     private SocketAddress sender;
     private int dataDatagrams;
     private int dropped;
+    private int receiverWindow;
 
     Tunnel(final NodeAddress receiver, final int maxLength) throws IOException {
         this.receiver = new InetSocketAddress(receiver.host(), receiver.port());
@@ -38,6 +41,10 @@ final class Tunnel implements AutoCloseable {
                     from = channel.receive(datagram.clear())) {
                 datagram.flip();
                 if (from.equals(receiver)) {
+                    final StatusMessageFlyweight status = new StatusMessageFlyweight(datagram);
+                    if (status.headerType() == HeaderFlyweight.HDR_TYPE_SM) {
+                        receiverWindow = status.receiverWindowLength();
+                    }
                     channel.send(datagram, sender);
                 } else if (datagram.remaining() > maxLength) {
                     dropped++;
@@ -54,6 +61,11 @@ final class Tunnel implements AutoCloseable {
 
     int dataDatagrams() {
         return dataDatagrams;
+    }
+
+    /** Returns the window in the receiver's latest status message. */
+    int receiverWindow() {
+        return receiverWindow;
     }
 
     int dropped() {

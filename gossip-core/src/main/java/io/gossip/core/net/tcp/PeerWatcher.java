@@ -66,6 +66,14 @@ public final class PeerWatcher {
          * @param nowNs the current time
          */
         default void onRefused(final NodeAddress peer, final long nowNs) {}
+
+        /**
+         * Called when an attempt to connect to a watched peer has ended.
+         *
+         * @param peer the peer's address
+         * @param isAccepted false if the attempt was refused, failed or timed out
+         */
+        default void onWatchAttempt(final NodeAddress peer, final boolean isAccepted) {}
     }
 
     private enum Kind {
@@ -205,6 +213,7 @@ public final class PeerWatcher {
 
     void onAccepted(final ProbeConnection connection, final long roundTripNs) {
         events.add(new ConnectionEvent(Kind.ACCEPTED, connection.destination(), roundTripNs));
+        reportAttempt(connection);
         if (!connection.isHeld()) {
             close(connection);
         }
@@ -221,8 +230,15 @@ public final class PeerWatcher {
             ports.onRefused(connection.destination(), nowNs);
             events.add(new ConnectionEvent(Kind.REFUSED, connection.destination(), 0));
         }
+        reportAttempt(connection);
         close(connection);
         pause(connection, nowNs);
+    }
+
+    private void reportAttempt(final ProbeConnection connection) {
+        if (connection.isHeld()) {
+            ports.onWatchAttempt(connection.destination(), connection.isOpen());
+        }
     }
 
     /** Limits the rate of connections to a peer that closes each of them. */
@@ -271,6 +287,7 @@ public final class PeerWatcher {
         earliestNs = Long.MAX_VALUE;
         for (final ProbeConnection connection : List.copyOf(connections)) {
             if (!connection.isOpen() && nowNs >= endNs(connection)) {
+                reportAttempt(connection);
                 close(connection);
             } else if (!connection.isOpen()) {
                 earliestNs = Math.min(earliestNs, endNs(connection));

@@ -1,17 +1,8 @@
 package io.gossip.transport.aeron.driver;
 
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.ThreadingMode;
-import io.aeron.driver.media.SendChannelEndpoint;
-import io.aeron.driver.media.UdpChannel;
-import io.aeron.protocol.NakFlyweight;
-import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.status.AtomicCounter;
 
 /** The configuration of an embedded media driver. Whatever is not set here follows Aeron's system properties. */
 final class DriverContexts {
@@ -20,9 +11,6 @@ final class DriverContexts {
 
     private static final int TERM_LENGTH = 64 * 1024;
     private static final int BUFFER_LENGTH = 1024 * 1024;
-    /** A counter takes 128 bytes. A publication and its image have nine or ten, so a full mesh of 32 nodes needs 10,000. */
-    private static final int COUNTERS_LENGTH = 2 * BUFFER_LENGTH;
-
     private static final int RING_TRAILER_LENGTH = 768;
     private static final int BROADCAST_TRAILER_LENGTH = 128;
     private static final int ERROR_LENGTH = 4 * BUFFER_LENGTH;
@@ -45,12 +33,12 @@ final class DriverContexts {
                 .conductorThreadFactory(DriverContexts::daemon)
                 .senderThreadFactory(DriverContexts::daemon)
                 .receiverThreadFactory(DriverContexts::daemon)
-                .sendChannelEndpointSupplier(FilteringEndpoint::new)
+                .sendChannelEndpointSupplier(SendEndpoint::new)
                 .statusMessageTimeoutNs(HeartbeatFilter.INTERVAL_NS)
                 .publicationTermBufferLength(TERM_LENGTH)
                 .ipcTermBufferLength(TERM_LENGTH)
                 .termBufferSparseFile(false)
-                .counterValuesBufferLength(COUNTERS_LENGTH)
+                .counterValuesBufferLength(DriverStorage.countersLength())
                 .conductorBufferLength(BUFFER_LENGTH + RING_TRAILER_LENGTH)
                 .toClientsBufferLength(BUFFER_LENGTH + BROADCAST_TRAILER_LENGTH)
                 .errorBufferLength(ERROR_LENGTH)
@@ -95,43 +83,5 @@ final class DriverContexts {
         final Thread thread = new Thread(work);
         thread.setDaemon(true);
         return thread;
-    }
-
-    /** A send socket that drops surplus heartbeats and NAKs. */
-    private static final class FilteringEndpoint extends SendChannelEndpoint {
-        private final HeartbeatFilter filter = new HeartbeatFilter();
-        private final RetransmitBackoff backoff = new RetransmitBackoff();
-        private final NanoClock clock;
-
-        FilteringEndpoint(final UdpChannel channel, final AtomicCounter status, final MediaDriver.Context context) {
-            super(channel, status, context);
-            clock = context.senderCachedNanoClock();
-        }
-
-        @Override
-        public int send(final ByteBuffer frame) {
-            return filter.shouldSend(frame, clock.nanoTime()) ? super.send(frame) : frame.remaining();
-        }
-
-        @Override
-        public void onNakMessage(
-                final NakFlyweight nak, final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
-            if (backoff.shouldRetransmit(nak.sessionId(), nak.termId(), nak.termOffset(), clock.nanoTime())) {
-                super.onNakMessage(nak, buffer, length, source);
-            }
-        }
-
-        @Override
-        public void registerForSend(final NetworkPublication publication) {
-            super.registerForSend(publication);
-            backoff.add(publication.sessionId());
-        }
-
-        @Override
-        public void unregisterForSend(final NetworkPublication publication) {
-            super.unregisterForSend(publication);
-            backoff.remove(publication.sessionId());
-            filter.remove(publication.sessionId(), publication.streamId());
-        }
     }
 }

@@ -24,7 +24,7 @@ public final class DriverNeighbours {
     private final Aeron aeron;
 
     private final LocalReceivers localReceivers;
-    private final Runnable wakeup;
+    private final LocalReceiver self;
     /** Guarded by this. */
     private final Long2ObjectHashMap<Neighbour> known = new Long2ObjectHashMap<>();
 
@@ -36,9 +36,9 @@ public final class DriverNeighbours {
 
     private int announcedStreamId;
 
-    private DriverNeighbours(final Aeron aeron, final Runnable wakeup) {
+    private DriverNeighbours(final Aeron aeron, final LocalReceiver self) {
         this.aeron = aeron;
-        this.wakeup = wakeup;
+        this.self = self;
         this.localReceivers = aeron == null ? null : new LocalReceivers(aeron);
     }
 
@@ -51,10 +51,10 @@ public final class DriverNeighbours {
      * {@return an instance that follows the announcements in the client's driver}
      *
      * @param aeron the client
-     * @param wakeup wakes this node's thread; called by senders in this process
+     * @param self this node, as the senders in this process see it
      */
-    public static DriverNeighbours of(final Aeron aeron, final Runnable wakeup) {
-        final DriverNeighbours neighbours = new DriverNeighbours(aeron, wakeup);
+    public static DriverNeighbours of(final Aeron aeron, final LocalReceiver self) {
+        final DriverNeighbours neighbours = new DriverNeighbours(aeron, self);
         neighbours.availableHandlerId = aeron.addAvailableCounterHandler(neighbours::onAvailable);
         neighbours.unavailableHandlerId = aeron.addUnavailableCounterHandler(neighbours::onUnavailable);
         neighbours.scan(aeron.countersReader());
@@ -104,7 +104,7 @@ public final class DriverNeighbours {
             return;
         }
         announcedStreamId = packetStreamId;
-        localReceivers.add(packetStreamId, wakeup);
+        localReceivers.add(packetStreamId, self);
         final DirectBuffer key = NeighbourDescriptor.encode(address, packetStreamId, messageStreamId);
         final DirectBuffer label = NeighbourDescriptor.label(address);
         if (HAS_ASYNC_COUNTERS) {
@@ -145,12 +145,12 @@ public final class DriverNeighbours {
     }
 
     /**
-     * {@return the action that wakes a neighbour, or null if it is in another process}
+     * {@return a neighbour in this process, or null if it is in another one}
      *
      * @param neighbour a node of this driver
      */
-    public Runnable wakeupOrNull(final Neighbour neighbour) {
-        return localReceivers.wakeupOrNull(neighbour.packetStreamId());
+    public LocalReceiver localOrNull(final Neighbour neighbour) {
+        return localReceivers.findOrNull(neighbour.packetStreamId());
     }
 
     /** {@return a number that changes whenever a node has come or gone} */
@@ -161,7 +161,7 @@ public final class DriverNeighbours {
     /** Removes everything that this object added to the client. */
     public void close() {
         if (aeron != null) {
-            localReceivers.remove(announcedStreamId, wakeup);
+            localReceivers.remove(announcedStreamId, self);
             aeron.removeAvailableCounterHandler(availableHandlerId);
             aeron.removeUnavailableCounterHandler(unavailableHandlerId);
             withdraw();

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The nodes of this process that listen on IPC streams, so that a sender in the same process can wake them. Thread-safe. */
+/** The nodes of this process that listen on IPC streams, so that a sender in the same process can find them. Thread-safe. */
 final class LocalReceivers {
-    private static final Map<String, Runnable> WAKEUPS = new ConcurrentHashMap<>();
+    private static final Map<String, LocalReceiver> RECEIVERS = new ConcurrentHashMap<>();
 
     private final Path driver;
 
@@ -15,18 +15,18 @@ final class LocalReceivers {
         driver = Path.of(aeron.context().aeronDirectoryName()).toAbsolutePath().normalize();
     }
 
-    void add(final int packetStreamId, final Runnable wakeup) {
-        WAKEUPS.put(key(packetStreamId), wakeup);
+    void add(final int packetStreamId, final LocalReceiver receiver) {
+        RECEIVERS.put(key(packetStreamId), receiver);
     }
 
     /** A restarted driver gives out the same stream ids again, so only the caller's own entry is removed. */
-    void remove(final int packetStreamId, final Runnable wakeup) {
-        WAKEUPS.remove(key(packetStreamId), wakeup);
+    void remove(final int packetStreamId, final LocalReceiver receiver) {
+        RECEIVERS.remove(key(packetStreamId), receiver);
     }
 
     /** Returns null for a node of another process. */
-    Runnable wakeupOrNull(final int packetStreamId) {
-        return WAKEUPS.get(key(packetStreamId));
+    LocalReceiver findOrNull(final int packetStreamId) {
+        return RECEIVERS.get(key(packetStreamId));
     }
 
     private String key(final int packetStreamId) {
