@@ -32,7 +32,10 @@ add_descriptor() {
 }
 
 add_descriptor agrona org.agrona "requires jdk.unsupported;"
-add_descriptor HdrHistogram HdrHistogram ""
+# The library does not require this one, but the application may.
+if compgen -G "$work/jars/HdrHistogram-*.jar" > /dev/null; then
+    add_descriptor HdrHistogram HdrHistogram ""
+fi
 add_descriptor chronicle-core chronicle.core "requires java.logging; requires java.management; requires java.naming;
     requires jdk.unsupported; requires org.slf4j;
     uses net.openhft.chronicle.core.ChronicleInitRunnable; uses net.openhft.chronicle.core.cleaner.spi.ByteBufferCleanerService;"

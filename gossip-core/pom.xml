@@ -28,6 +28,7 @@
       <groupId>io.gossip</groupId>
       <artifactId>gossip-store</artifactId>
     </dependency>
+    <!-- Only tests use it. It is not in their scope, because builds of applications may rely on getting it from here. -->
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>

@@ -4,7 +4,6 @@ module io.gossip.cli {
     requires io.gossip.core;
     requires io.gossip.duties;
     requires io.gossip.sim;
-    requires HdrHistogram;
     requires info.picocli;
     requires java.logging;
 

@@ -25,7 +25,7 @@ enum GossipModule {
                     "io.gossip.core.finding",
                     "io.gossip.core.node",
                     "io.gossip.core.probation"),
-            Set.of("HdrHistogram", "java.logging", "java.management", "java.naming", "jdk.net"),
+            Set.of("java.logging", "java.management", "java.naming", "jdk.net"),
             API,
             STORE),
     TRANSPORT_UDP(List.of("io.gossip.transport.udp.."), Set.of("io.gossip.transport.udp"), Set.of(), API, CORE),
@@ -77,14 +77,7 @@ enum GossipModule {
             CORE,
             SIM),
     /** A program, so nothing of it is for users' code. It finds the transports at run time as users' programs do. */
-    CLI(
-            List.of("io.gossip.cli.."),
-            Set.of(),
-            Set.of("info.picocli", "HdrHistogram", "java.logging"),
-            API,
-            CORE,
-            DUTIES,
-            SIM),
+    CLI(List.of("io.gossip.cli.."), Set.of(), Set.of("info.picocli", "java.logging"), API, CORE, DUTIES, SIM),
     /** A tool that looks into packages which are not exported, so it lives on the class path only. */
     BENCH(
             List.of("io.gossip.bench.."),
@@ -177,8 +170,7 @@ enum GossipModule {
             allowed.add("net.openhft.chronicle..");
         }
         if (this == CORE) {
-            allowed.addAll(
-                    List.of("org.HdrHistogram..", "javax.crypto..", "javax.management..", "javax.naming..", "jdk.net"));
+            allowed.addAll(List.of("javax.crypto..", "javax.management..", "javax.naming..", "jdk.net"));
         }
         if (this == TESTKIT) {
             allowed.addAll(List.of("net.jqwik..", "org.junit..", "com.sun.management"));
@@ -197,7 +189,7 @@ enum GossipModule {
         } else if (this == HTTP) {
             allowed.add("com.sun.net.httpserver");
         } else if (this == CLI) {
-            allowed.addAll(List.of("picocli..", "org.HdrHistogram.."));
+            allowed.add("picocli..");
         } else if (this == BENCH) {
             allowed.addAll(List.of("picocli..", "org.openjdk.jmh..", "com.fasterxml.jackson..", "com.sun.management"));
             allowed.addAll(List.of("io.aeron..", "org.HdrHistogram..", "javax.crypto.."));

@@ -2,7 +2,6 @@ package io.gossip.core.counters;
 
 import io.gossip.NodeCounter;
 import java.util.concurrent.TimeUnit;
-import org.HdrHistogram.Histogram;
 
 /**
  * How long something takes, as three gauges: median, 99 % and longest, over all that was recorded. Shares are within 6 % and never
@@ -10,16 +9,13 @@ import org.HdrHistogram.Histogram;
  * Protocol thread only.
  */
 final class DurationGauges {
-    private static final long SHORTEST_NS = TimeUnit.MICROSECONDS.toNanos(10);
-    private static final long LONGEST_NS = TimeUnit.DAYS.toNanos(1);
-    private static final int DIGITS = 1;
     private static final long SPACING_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final NodeCounters counters;
     private final NodeCounter median;
     private final NodeCounter p99;
     private final NodeCounter longest;
-    private Histogram histogram;
+    private DurationHistogram histogram;
     private boolean isStale;
     private long refreshedNs;
 
@@ -34,10 +30,10 @@ final class DurationGauges {
     /** @param durationNs from 0; more than a day counts as a day in the shares */
     void record(final long durationNs) {
         if (histogram == null) {
-            histogram = new Histogram(SHORTEST_NS, LONGEST_NS, DIGITS);
+            histogram = new DurationHistogram();
             refreshedNs = Long.MIN_VALUE;
         }
-        histogram.recordValue(Math.min(LONGEST_NS, durationNs));
+        histogram.record(durationNs);
         counters.setRelease(longest, Math.max(durationNs, counters.value(longest)));
         isStale = true;
     }
@@ -53,6 +49,6 @@ final class DurationGauges {
 
     /** The longest is known exactly. */
     private long share(final int percent) {
-        return Math.min(counters.value(longest), histogram.getValueAtPercentile(percent));
+        return Math.min(counters.value(longest), histogram.percentileNs(percent));
     }
 }

@@ -30,7 +30,6 @@ final class ChildProcess {
                 .filter(path -> path.endsWith("classes")
                         || path.contains("gossip-")
                         || path.contains("agrona")
-                        || path.contains("HdrHistogram")
                         || path.contains("chronicle")
                         || path.contains("slf4j"))
                 .toList();

@@ -67,7 +67,6 @@ final class ConsoleTest {
         assertFalse(classes.contains("io.gossip.core.seal"), "what seals packets was loaded, without a key");
         assertFalse(classes.contains("javax.crypto"), "ciphers were loaded, without a key");
         assertFalse(classes.contains("javax.management"), "JMX was loaded");
-        assertFalse(classes.contains("org.HdrHistogram"), "HdrHistogram was loaded before there was a duration");
         assertFalse(
                 classes.contains(PeerViewReport.class.getPackageName()), "nobody has asked how this node sees others");
     }
