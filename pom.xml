@@ -12,7 +12,7 @@
 
   <name>gossip</name>
   <description>Membership, failure detection, quorum and a gossip-replicated key/value store for the JVM</description>
-  <!-- No address is registered for the project yet: this one leads nowhere. gossip-bom has the same. -->
+  <!-- No address is registered for the project yet: this one leads nowhere. gossip-modules-bom has the same. -->
   <url>https://gossip.example</url>
   <licenses>
     <license>
@@ -35,6 +35,7 @@
   </scm>
 
   <modules>
+    <module>gossip-modules-bom</module>
     <module>gossip-bom</module>
     <module>testing/gossip-jqwik</module>
     <module>gossip-api</module>
@@ -159,7 +160,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <!-- The same as in gossip-bom, which is not imported: that would break builds of a single directory. -->
+      <!-- The same as in the BOMs, which are not imported: that would break builds of a single directory. -->
       <dependency>
         <groupId>io.gossip</groupId>
         <artifactId>gossip-api</artifactId>
@@ -414,6 +415,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
           <version>3.2.0</version>
+          <configuration>
+            <!-- Nothing is deployed unless every module has been built. -->
+            <deployAtEnd>true</deployAtEnd>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -863,6 +868,8 @@
     <profile>
       <id>release</id>
       <properties>
+        <!-- The default target is a folder, from which the bundle for Maven Central is made. -->
+        <altDeploymentRepository>staging::file:${maven.multiModuleProjectDirectory}/target/staging</altDeploymentRepository>
         <maven.source.skip>${maven.deploy.skip}</maven.source.skip>
         <maven.javadoc.skip>${maven.deploy.skip}</maven.javadoc.skip>
         <cyclonedx.skip>${maven.deploy.skip}</cyclonedx.skip>
@@ -905,6 +912,35 @@
                   <!-- What the application has of its own, as Micrometer. -->
                   <includeProvidedScope>false</includeProvidedScope>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Signs what is published with the GnuPG key that -Dgpg.keyname names. -->
+    <profile>
+      <id>sign</id>
+      <activation>
+        <property>
+          <name>gpg.keyname</name>
+        </property>
+      </activation>
+      <properties>
+        <gpg.skip>${maven.deploy.skip}</gpg.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
               </execution>
             </executions>
           </plugin>

@@ -18,7 +18,7 @@
     <dependencies>
       <dependency>
         <groupId>io.gossip</groupId>
-        <artifactId>gossip-bom</artifactId>
+        <artifactId>gossip-modules-bom</artifactId>
         <version>${gossip.version}</version>
         <type>pom</type>
         <scope>import</scope>

@@ -155,6 +155,14 @@
           </archive>
         </configuration>
       </plugin>
+      <!-- Javadoc would take the automatic module name for a module, and then not see the internal packages of the API. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <legacyMode>true</legacyMode>
+        </configuration>
+      </plugin>
       <!-- The tests have Spring Boot 3; no application has both. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -1,7 +1,6 @@
 package io.gossip.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.util.Map;
@@ -16,22 +15,27 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 
-/** The BOM stands alone, so its versions are written twice: once for users, once for this build. */
+/** The BOMs stand alone, so their versions are written twice: once for users, once for this build. */
 class BomTest {
     @Test
     void shouldAgreeWithTheBuild() throws Exception {
         final Map<String, String> build = managed(GossipModule.root().resolve("pom.xml"));
         final Map<String, String> bom = managed(GossipModule.root().resolve("gossip-bom/pom.xml"));
+        bom.putAll(managed(GossipModule.root().resolve("gossip-modules-bom/pom.xml")));
         final Map<String, String> same = new TreeMap<>(build);
         same.keySet().retainAll(bom.keySet());
         assertEquals(bom, same);
     }
 
     @Test
-    void shouldNameEveryLibrary() throws Exception {
-        final Map<String, String> bom = managed(GossipModule.root().resolve("gossip-bom/pom.xml"));
-        assertTrue(Stream.of(GossipModule.values())
-                .allMatch(module -> module.isLibrary() == bom.containsKey(module.artifactId())));
+    void shouldNameEveryLibraryAndNothingElse() throws Exception {
+        final Map<String, String> bom = managed(GossipModule.root().resolve("gossip-modules-bom/pom.xml"));
+        assertEquals(
+                Stream.of(GossipModule.values())
+                        .filter(GossipModule::isLibrary)
+                        .map(GossipModule::artifactId)
+                        .collect(Collectors.toSet()),
+                bom.keySet());
     }
 
     @Test
@@ -49,6 +53,7 @@ class BomTest {
                 .map(GossipModule::artifactId)
                 .collect(Collectors.toCollection(TreeSet::new));
         table.add("gossip-bom");
+        table.add("gossip-modules-bom");
         assertEquals(table, published);
     }
 

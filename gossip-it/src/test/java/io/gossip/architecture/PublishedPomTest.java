@@ -22,9 +22,9 @@ class PublishedPomTest {
     private static final Pattern README_VERSION =
             Pattern.compile("<version>([^<]+)</version>|io\\.gossip:[^:]+:([^\"]+)");
 
-    /** The modules get the rest from the first of these, the BOM has no parent. */
+    /** The modules get the rest from the first of these, and gossip-bom from the second. */
     @ParameterizedTest
-    @ValueSource(strings = {".", "gossip-bom"})
+    @ValueSource(strings = {".", "gossip-modules-bom"})
     void shouldSayWhoseItIsAndWhereItIsFrom(final String directory) throws Exception {
         final Set<String> elements = childrenOf(directory);
         final Set<String> missing = new TreeSet<>(List.of(
