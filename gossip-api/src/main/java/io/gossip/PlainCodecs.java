@@ -54,6 +54,8 @@ final class PlainCodecs {
     }
 
     private static final class Utf8 implements ValueCodec<String> {
+        private static final char REPLACEMENT_CHARACTER = 0xFFFD;
+
         @Override
         public int encodedLength(final String value) {
             return Checks.utf8Length(Arguments.notNull(value, "value"), "value");
@@ -61,13 +63,22 @@ final class PlainCodecs {
 
         @Override
         public void encode(final String value, final MutableDirectBuffer buffer, final int offset) {
-            encodedLength(value);
-            putBytes(value.getBytes(StandardCharsets.UTF_8), buffer, offset);
+            final int length = encodedLength(value);
+            if (length > ShortText.MAX_LENGTH) {
+                putBytes(value.getBytes(StandardCharsets.UTF_8), buffer, offset);
+                return;
+            }
+            checkRoom(length, buffer, offset);
+            ShortText.encode(value, length, buffer, offset);
         }
 
         @Override
         public String decode(final DirectBuffer buffer, final int offset, final int length) {
             final byte[] bytes = copy(buffer, offset, length);
+            final String lenient = new String(bytes, StandardCharsets.UTF_8);
+            if (lenient.indexOf(REPLACEMENT_CHARACTER) < 0) {
+                return lenient; // nothing was malformed
+            }
             try {
                 // A new decoder reports what is malformed; String's own would replace it in silence.
                 return StandardCharsets.UTF_8

@@ -1,6 +1,9 @@
 package io.gossip;
 
 import io.gossip.spi.Arguments;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -15,6 +18,8 @@ import org.agrona.MutableDirectBuffer;
 public final class StoreKey<T> {
     /** Longest key in bytes of UTF-8. */
     public static final int MAX_LENGTH = 255;
+
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
     private final String name;
     private final byte[] utf8;
@@ -154,6 +159,20 @@ public final class StoreKey<T> {
             Arguments.inRange(index, 0, utf8.length - 1, "index");
         }
         return utf8[index];
+    }
+
+    /**
+     * Returns eight bytes of the name at once, for hashing and comparing without allocating.
+     *
+     * @param index the first of these bytes in the UTF-8 form of the name, 0 to {@code length() - 8}
+     * @return the bytes in the byte order of the platform
+     * @throws InvalidValueException if the name does not have all of these bytes
+     */
+    public long longAt(final int index) {
+        if (index < 0 || index > utf8.length - Long.BYTES) {
+            throw new InvalidValueException("the name has no 8 bytes there, index=" + index + " length=" + utf8.length);
+        }
+        return (long) LONGS.get(utf8, index);
     }
 
     /**

@@ -2,123 +2,81 @@ package io.gossip.store;
 
 import io.gossip.StoreKey;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * Assigns the cells of an {@link OverwriteTable} to keys, and recycles them without allocating. One thread at a time changes
- * the index, and any thread reads it without locking. A lookup may miss its key while another one is being removed.
+ * Maps keys to the cells of an {@link OverwriteTable}. Lookups and insertions are lock-free. Nothing is ever removed, so
+ * threads that insert the same key follow the same probe sequence and agree on one cell.
  */
 final class CellIndex {
-    static final int ABSENT = -1;
+    /** No key has this cell. */
+    static final int ABSENT = 0;
 
     private static final int MAX_PROBES = 64;
     private static final int GOLDEN_RATIO = 0x9E3779B9;
 
+    private final int cellMask;
+    private final int tagShift;
     private final AtomicReferenceArray<StoreKey<?>> keys;
-    // Linear probing without wrapping: the hash code of a key in the upper half and its cell plus 1 in the lower, or 0.
-    private final AtomicLongArray slots;
-    // Keys that found no slot. This map stays fast if many names have the same hash code.
-    private final Map<String, Integer> overflow = new ConcurrentHashMap<>();
-    // The elements from the size on are the free cells.
-    private final int[] freeCells;
-    private int size;
+    // Linear probing without wrapping. A slot holds a cell in its low bits and part of the hash above them, or 0.
+    private final AtomicIntegerArray slots;
+    // Keys that found no slot. This map stays fast if many names have the same hash code, and it takes no lock.
+    private final Map<String, Integer> overflow = new ConcurrentSkipListMap<>();
 
     CellIndex(final int capacity) {
+        tagShift = Integer.SIZE - Integer.numberOfLeadingZeros(capacity);
+        cellMask = (1 << tagShift) - 1;
         keys = new AtomicReferenceArray<>(capacity);
-        slots = new AtomicLongArray(2 * capacity + MAX_PROBES);
-        freeCells = new int[capacity];
-        for (int cell = 0; cell < capacity; cell++) {
-            freeCells[cell] = cell;
-        }
+        slots = new AtomicIntegerArray(2 * capacity + MAX_PROBES);
     }
 
     /** Returns the cell of a key, or {@link #ABSENT}. */
     int find(final StoreKey<?> key) {
-        final int hash = key.hashCode();
+        final int hash = key.hashCode() * GOLDEN_RATIO;
         final int first = firstSlot(hash);
         for (int i = first; i < first + MAX_PROBES; i++) {
-            final long slot = slots.get(i);
-            if (slot == 0) {
-                break;
-            }
-            if (hash(slot) == hash && holds(cell(slot), key)) {
-                return cell(slot);
+            final int slot = slots.get(i);
+            if (slot == 0 || holds(slot, hash, key)) {
+                return slot & cellMask;
             }
         }
         return overflow.getOrDefault(key.name(), ABSENT);
     }
 
+    /** Gives a key an unused cell of the caller, unless it has one already. Returns the cell that the key has now. */
+    int add(final StoreKey<?> key, final int cell) {
+        keys.set(cell, key);
+        final int hash = key.hashCode() * GOLDEN_RATIO;
+        final int first = firstSlot(hash);
+        for (int i = first; i < first + MAX_PROBES; i++) {
+            if (slots.get(i) == 0 && slots.compareAndSet(i, 0, hash << tagShift | cell)) {
+                return cell;
+            }
+            final int slot = slots.get(i);
+            if (holds(slot, hash, key)) {
+                return slot & cellMask;
+            }
+        }
+        return overflow.computeIfAbsent(key.name(), name -> cell);
+    }
+
     @SuppressWarnings("ReferenceEquality")
-    boolean holds(final int cell, final StoreKey<?> key) {
-        final StoreKey<?> held = keys.get(cell);
+    private boolean holds(final int slot, final int hash, final StoreKey<?> key) {
+        if ((slot & ~cellMask) != hash << tagShift) {
+            return false;
+        }
+        final StoreKey<?> held = keys.get(slot & cellMask);
         return held == key || key.equals(held);
     }
 
-    /** Gives a cell to a key that has none. A cell must be free. */
-    int add(final StoreKey<?> key) {
-        final int cell = freeCells[size++];
-        keys.setRelease(cell, key);
-        final int first = firstSlot(key.hashCode());
-        for (int i = first; i < first + MAX_PROBES; i++) {
-            if (slots.get(i) == 0) {
-                slots.setRelease(i, (long) key.hashCode() << Integer.SIZE | (cell + 1));
-                return cell;
-            }
-        }
-        overflow.put(key.name(), cell);
-        return cell;
-    }
-
-    /** Frees the cell of a key, and returns whether it had one. */
-    boolean remove(final StoreKey<?> key) {
-        final int cell = find(key);
-        if (cell == ABSENT) {
-            return false;
-        }
-        if (overflow.remove(key.name()) == null) {
-            int at = firstSlot(key.hashCode());
-            while (cell(slots.get(at)) != cell) {
-                at++;
-            }
-            clearSlot(at);
-        }
-        keys.setRelease(cell, null);
-        freeCells[--size] = cell;
-        return true;
-    }
-
-    /** Moves later keys back, so that no probe sequence has a gap. */
-    private void clearSlot(final int at) {
-        int gap = at;
-        for (int i = at + 1; i < gap + MAX_PROBES && slots.get(i) != 0; i++) {
-            if (firstSlot(hash(slots.get(i))) <= gap) {
-                slots.setRelease(gap, slots.get(i));
-                gap = i;
-            }
-        }
-        slots.setRelease(gap, 0);
-    }
-
     private int firstSlot(final int hash) {
-        return ViewDescriptor.firstIndexSlot(hash * GOLDEN_RATIO, 2 * freeCells.length);
+        return ViewDescriptor.firstIndexSlot(hash, slots.length() - MAX_PROBES);
     }
 
-    private static int hash(final long slot) {
-        return (int) (slot >>> Integer.SIZE);
-    }
-
-    private static int cell(final long slot) {
-        return (int) slot - 1;
-    }
-
-    /** Returns the key of a cell, or null if it is free. */
+    /** Returns the key of a cell that has been written. */
     StoreKey<?> key(final int cell) {
         return keys.get(cell);
-    }
-
-    int size() {
-        return size;
     }
 }

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
  * reused meanwhile, and only then lets other code see the bytes. Grows as needed. Not thread-safe.
  */
 final class CopyBuffer {
-    private static final int FIRST_LENGTH = 64;
+    private static final int FIRST_LENGTH = OverwriteTable.MAX_VALUE_LENGTH;
 
     private Segment memory = Segment.onHeap(FIRST_LENGTH);
     private int length;
@@ -37,10 +37,10 @@ final class CopyBuffer {
         return index - begin;
     }
 
-    /** Stores a value of up to 8 bytes, given little endian, and returns where it starts in {@link #buffer}. */
-    int copyValue(final long bits) {
+    /** Copies the first value of a list, and returns where it starts in {@link #buffer}. */
+    int copyValue(final OverwriteList overwrites) {
         length = 0;
-        buffer().putLong(0, bits, EntryDescriptor.ORDER);
+        overwrites.putValue(0, buffer(), 0);
         return 0;
     }
 

@@ -131,7 +131,8 @@ public final class EntryDescriptor {
                 : OVERHEAD + keyLength + (int) (inOrder(tail) >>> Integer.SIZE);
     }
 
-    private static long inOrder(final long bits) {
+    /** Converts a word between the order of the platform and that of entries. */
+    static long inOrder(final long bits) {
         return IS_NATIVE ? bits : Long.reverseBytes(bits);
     }
 

@@ -4,22 +4,22 @@ import io.gossip.StoreKey;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The deadlines of this node's keys that have a time to live, in a binary heap: a write, a cancellation or an expiry
  * costs the logarithm of their number. A time to live starts when {@link #due} first sees it, so a write needs no clock.
  * The next write of the key cancels it.
  *
- * <p>Guarded by the writers' lock, except for {@link #changes}.
+ * <p>Guarded by the writers' lock, except for {@link #changes} and {@link #contains}.
  */
 final class Expiries {
     private static final int NOT_QUEUED = -1;
 
     // By name: strings are comparable, which keeps the map fast if their hash codes collide.
-    private final Map<String, Expiry> byKey = new LinkedHashMap<>();
+    private final Map<String, Expiry> byKey = new ConcurrentHashMap<>();
     // Those that have not started come first, then the others by deadline.
     private Expiry[] heap = {};
     private int size;
@@ -91,8 +91,9 @@ final class Expiries {
         }
     }
 
+    /** Returns whether a key has a time to live, or is about to get one. Lock-free. */
     boolean contains(final StoreKey<?> key) {
-        return size > 0 && byKey.containsKey(key.name());
+        return byKey.containsKey(key.name());
     }
 
     /** Gives a time to live to a value that exists already. */
@@ -182,7 +183,9 @@ final class Expiries {
     }
 
     void forEach(final long nowNs, final TimeLeftVisitor visitor) {
-        byKey.forEach((key, expiry) -> visitor.onTimeLeft(key, expiry.leftNs(nowNs)));
+        final List<Expiry> all = new ArrayList<>(byKey.values());
+        all.sort(Comparator.comparingLong(expiry -> expiry.sequence));
+        all.forEach(expiry -> visitor.onTimeLeft(expiry.key.name(), expiry.leftNs(nowNs)));
     }
 
     /** Copies the times to live of the keys that were written after a version, and of some named keys. */

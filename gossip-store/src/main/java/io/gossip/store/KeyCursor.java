@@ -70,9 +70,9 @@ final class KeyCursor implements ValueCursor {
 
     /** Replaces the copy of the log's value. The fold of this overwrite, or of a later one, will cause a new lookup. */
     private void copyOverwrite() {
-        bits = overwrite.firstBits();
         length = overwrite.firstLength();
-        offset = copy.copyValue(bits);
+        bits = length == Long.BYTES ? overwrite.firstBits() : 0;
+        offset = copy.copyValue(overwrite);
     }
 
     private boolean refreshFromLog() {

@@ -12,34 +12,50 @@ final class OverwriteList {
     private static final int DIGIT_BITS = 6;
     private static final int DIGITS = 1 << DIGIT_BITS;
 
+    private static final int MAX_WORDS = OverwriteTable.MAX_VALUE_LENGTH / Long.BYTES;
+
     private final NioBuffer entries = NioBuffer.allocate(0);
     private final int[] digitStarts = new int[DIGITS + 1];
 
     private StoreKey<?>[] keys = new StoreKey<?>[1];
     private long[] versions = new long[1];
-    private long[] values = new long[1];
+    // The values lie next to each other, each in whole words.
+    private long[] words = new long[MAX_WORDS];
+    private int[] starts = new int[1];
     private byte[] lengths = new byte[1];
     private int[] order = new int[1];
     private int[] nextOrder = new int[1];
     private int size;
+    private int wordCount;
     private long minVersion;
     private long maxVersion;
 
     OverwriteList clear() {
         size = 0;
+        wordCount = 0;
         minVersion = Long.MAX_VALUE;
         maxVersion = 0;
         return this;
     }
 
-    void add(final StoreKey<?> key, final long version, final int length, final long bits) {
+    /** Copies the value of a node for the next {@link #add}, and returns its length. */
+    int copyValue(final CellPages pages, final int node) {
+        if (wordCount > words.length - MAX_WORDS) {
+            words = Arrays.copyOf(words, 2 * words.length);
+        }
+        return pages.copy(node, words, wordCount);
+    }
+
+    /** Adds an overwrite whose value has just been copied. */
+    void add(final StoreKey<?> key, final long version, final int length) {
         if (size == keys.length) {
             grow();
         }
         keys[size] = key;
         versions[size] = version;
         lengths[size] = (byte) length;
-        values[size] = bits;
+        starts[size] = wordCount;
+        wordCount += (length + Long.BYTES - 1) / Long.BYTES;
         order[size] = size;
         size++;
         minVersion = Math.min(minVersion, version);
@@ -49,7 +65,7 @@ final class OverwriteList {
     /** The keys are replaced last, so an {@link OutOfMemoryError} leaves no array shorter than theirs. */
     private void grow() {
         versions = Arrays.copyOf(versions, 2 * size);
-        values = Arrays.copyOf(values, 2 * size);
+        starts = Arrays.copyOf(starts, 2 * size);
         lengths = Arrays.copyOf(lengths, 2 * size);
         order = Arrays.copyOf(order, 2 * size);
         nextOrder = new int[2 * size];
@@ -64,13 +80,20 @@ final class OverwriteList {
         return maxVersion;
     }
 
-    /** Returns the value that was added first, little endian. */
+    /** Returns the first word of the value that was added first, little endian. */
     long firstBits() {
-        return values[0];
+        return words[0];
     }
 
     int firstLength() {
         return lengths[0];
+    }
+
+    /** Writes a value, and up to 7 bytes more to complete its last word. */
+    void putValue(final int i, final NioBuffer out, final int index) {
+        for (int offset = 0; offset < lengths[i]; offset += Long.BYTES) {
+            out.putLong(index + offset, words[starts[i] + offset / Long.BYTES], EntryDescriptor.ORDER);
+        }
     }
 
     /** Returns the buffer that {@link #encode} fills. */
@@ -81,9 +104,9 @@ final class OverwriteList {
     /** Encodes the overwrites as adjacent entries by rising version, and returns their total length. */
     int encode() {
         sort();
-        int capacity = 0;
+        int capacity = wordCount * Long.BYTES;
         for (int i = 0; i < size; i++) {
-            capacity += EntryDescriptor.OVERHEAD + keys[i].length() + Long.BYTES;
+            capacity += EntryDescriptor.OVERHEAD + keys[i].length();
         }
         if (capacity > entries.capacity()) {
             entries.wrap(new byte[Math.max(capacity, 2 * entries.capacity())]);
@@ -95,7 +118,7 @@ final class OverwriteList {
             EntryDescriptor.putHead(entries, entry, versions[i], EntryKind.SET, keys[i].length());
             keys[i].putUtf8(entries, EntryDescriptor.keyIndex(entry));
             entries.putInt(value - Integer.BYTES, lengths[i], EntryDescriptor.ORDER);
-            entries.putLong(value, values[i], EntryDescriptor.ORDER); // the next entry overwrites the unused bytes
+            putValue(i, entries, value); // the next entry overwrites the unused bytes
             entry = value + lengths[i];
         }
         return entry;

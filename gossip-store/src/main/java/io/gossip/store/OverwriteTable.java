@@ -1,14 +1,16 @@
 package io.gossip.store;
 
 import io.gossip.StoreKey;
+import java.util.BitSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Lock-free overwrites of values of up to 8 bytes. They have a version and are visible on this node at once, and are
+ * Lock-free overwrites of values of up to 64 bytes. They have a version and are visible on this node at once, and are
  * <em>folded</em> into the record's log later.
  *
- * <p>Each key has a <em>cell</em> of two <em>banks</em>, and each bank points to a preallocated <em>node</em> that holds a
- * value. The head and the banks are words of this layout:
+ * <p>A key gets a <em>cell</em> with its first overwrite. A cell has two <em>banks</em>, and each bank points to a
+ * <em>node</em> that holds a whole value ({@link CellPages}). The head and the banks are words of this layout:
  *
  * <pre>
  *  | 0 | sequence: the version minus that at creation | node | closed | bank |
@@ -22,140 +24,233 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * while writers continue in the other. It <em>closes</em> the head for any other change. A table has a fixed size: to grow,
  * it is left closed and replaced by a {@link #successor}.
  *
- * <p><b>Memory ordering.</b> The argument uses only the Java memory model, so it holds on weakly ordered processors. The
- * head, the banks, the dirty bits and the folded version are volatile, so all threads agree on the order of their changes.
+ * <p><b>Invariants.</b> The argument uses only the Java memory model, so it holds on weakly ordered processors.
  *
  * <ol>
+ *   <li>A node is either in a bank, or in the head on its way to one, or owned by one spare. Only the thread that has taken
+ *       that spare writes to it. No value is changed in place, so a stalled writer leaves nothing half written that another
+ *       thread needs.
  *   <li>A node is filled before the compare-and-set that puts it into the head. A thread that reads that word, from the head
  *       or from a bank, therefore sees the node's contents or later ones.
  *   <li>The head advances only after its write is installed. A thread that has called {@link #head} therefore sees every
  *       write up to that version in the banks, and its dirty bit, which is set first.
- *   <li>A node is refilled only after it has left the head and its bank, by release stores. Readers use acquire loads and
- *       then read the word again. If they saw later contents, they also see the changed word and discard what they read.
+ *   <li>A node is refilled only after it has left the head and its bank, by release stores. Readers copy it by acquire loads
+ *       and then read the bank again. If any word was of a later value, they see that the bank has changed, discard the copy
+ *       and retry, so a retry means that another write has completed. A frozen bank does not change, so a fold never retries.
  *   <li>The sequence in a bank only rises, so a late attempt to install fails. It may leave a dirty bit, which is harmless.
- *   <li>The key and the length of a cell change only while the head is closed, and the head then reopens with a higher
- *       sequence. A writer reads them after the head, so its compare-and-set fails if they were stale.
- *   <li>The folded version is raised after the log has the writes, and before their dirty bits are cleared or their cells
- *       are recycled. A reader that saw either change therefore sees the new folded version, and starts again.
+ *   <li>A bank goes from no node to narrow nodes to wide nodes, and never back. The writer that takes such a step cannot
+ *       reuse the displaced node, and gets the unused one of that width that the bank's position contributes.
+ *   <li>A bank that has a node and is not closed belongs to a key that may be overwritten. For any other bank the writer asks
+ *       the {@link Admission}. It does either after it has read the head. A key's admission changes only while the head is
+ *       closed, and the head then reopens with a higher sequence, so the compare-and-set fails if the answer was stale.
+ *   <li>A writer adds its cell to the index before it reads the head, and {@link #disable} searches the index after closing
+ *       the head. So either the cell is found and its banks are closed, or its writer asks the admission after the change.
+ *   <li>The folded version is raised after the log has the writes, and before their dirty bits are cleared. A reader that
+ *       missed a bit therefore sees the new folded version, and starts again.
  * </ol>
  */
 final class OverwriteTable {
-    static final int MAX_VALUE_LENGTH = Long.BYTES;
+    static final int MAX_VALUE_LENGTH = CellPages.MAX_WIDE_LENGTH;
 
-    private static final int MIN_CELLS = 4;
+    /** Decides which keys may be overwritten. */
+    interface Admission {
+        /** Returns whether a key has a value that fits a cell, and no time to live. Lock-free. */
+        boolean admits(StoreKey<?> key);
+    }
+
+    /** The result of {@link #tryWrite}. */
+    enum Outcome {
+        WRITTEN,
+        /** The table is closed. The same write may succeed once the lock is free. */
+        CLOSED,
+        /** The write has to go to the log. */
+        REFUSED
+    }
+
+    private static final int MIN_FREE_CELLS = 32;
     /** Smaller tables are not worth shrinking. */
-    private static final int MIN_SHRUNK_CELLS = 1 << 10;
+    private static final int MIN_SHRUNK_CELLS = 1 << 12;
 
-    // One spare node is needed for each thread in mid-write.
+    // One spare is needed for each thread in mid-write.
     private static final int MIN_SPARES = 16;
     private static final int MAX_SPARES = 1 << 12;
 
     /** Words between the head and the spares, so that each has its own cache line. */
     private static final int STRIDE = 8;
 
-    private static final int HEAD = STRIDE;
+    private static final int FOLDED_VERSION = 0;
+    private static final int HEAD = FOLDED_VERSION + 2 * STRIDE;
     private static final int FIRST_SPARE = HEAD + 2 * STRIDE;
+
+    // A spare is a word that is 1 while a thread has taken it, followed by what that thread then owns.
+    private static final int SPARE_NARROW_NODE = 1;
+    private static final int SPARE_WIDE_NODE = 2;
+    private static final int SPARE_CELL = 3;
 
     private static final long BANK = 1;
     private static final long CLOSED = 2;
     private static final int NODE_SHIFT = 2;
     private static final int NO_NODE = 0;
 
+    private final Admission admission;
     private final long baseVersion;
     private final int sequenceShift;
     private final long nodeMask;
     private final int spareCount;
+    private final int capacity;
     private final CellIndex index;
-    // By cell: the length of its value.
-    private final byte[] lengths;
-    private final AtomicLongArray headAndSpares;
-    // By position, which is twice the cell plus the bank.
-    private final AtomicLongArray banks;
-    // One bit for each position that was written since the last fold of its bank. Even words are of bank 0.
-    private final AtomicLongArray dirty;
-    // Two words for each node: its value, then its length (upper half) and position (lower half).
-    private final AtomicLongArray nodes;
+    private final CellPages pages;
+    private final AtomicLongArray words;
+    private final DirtyCells evenDirty;
+    private final DirtyCells oddDirty;
+    private final AtomicInteger nextCell;
 
-    private volatile long foldedVersion;
     private volatile boolean lacksSpares;
+    private volatile boolean lacksCells;
 
     // Guarded by the writers' lock.
+    private final BitSet disabledCells;
+    private int disabledCount;
     private long frozenHead;
 
-    /** Creates a closed table without keys for a log at that version. */
-    OverwriteTable(final long version) {
-        this(version, MIN_CELLS, MIN_SPARES);
+    /** Creates a closed table for a log at that version and with that many values. */
+    OverwriteTable(final Admission admission, final long version, final int keyCount) {
+        this(admission, version, keyCount, MIN_SPARES);
     }
 
-    private OverwriteTable(final long version, final int cellCount, final int spareCount) {
-        final int nodeCount = 1 + spareCount + 2 * cellCount;
+    private OverwriteTable(final Admission admission, final long version, final int keyCount, final int spareCount) {
+        this.admission = admission;
         this.baseVersion = version;
-        this.foldedVersion = version;
-        this.sequenceShift = NODE_SHIFT + Integer.SIZE - Integer.numberOfLeadingZeros(nodeCount);
-        this.nodeMask = (1L << sequenceShift) - (1L << NODE_SHIFT);
         this.spareCount = spareCount;
-        this.index = new CellIndex(cellCount);
-        this.lengths = new byte[cellCount];
-        this.headAndSpares = new AtomicLongArray(FIRST_SPARE + spareCount * STRIDE);
-        this.banks = new AtomicLongArray(2 * cellCount);
-        this.dirty = new AtomicLongArray(2 * (cellCount / Long.SIZE + 1));
-        this.nodes = new AtomicLongArray(2 * nodeCount);
-        headAndSpares.setPlain(HEAD, CLOSED);
+        this.capacity = reservedCells() + MIN_FREE_CELLS + keyCount + keyCount / 2;
+        this.sequenceShift = NODE_SHIFT + Integer.SIZE - Integer.numberOfLeadingZeros(4 * capacity);
+        this.nodeMask = (1L << sequenceShift) - (1L << NODE_SHIFT);
+        this.index = new CellIndex(capacity);
+        this.pages = new CellPages(capacity);
+        this.words = new AtomicLongArray(FIRST_SPARE + spareCount * STRIDE);
+        this.evenDirty = new DirtyCells(capacity);
+        this.oddDirty = new DirtyCells(capacity);
+        this.nextCell = new AtomicInteger(firstCell());
+        this.disabledCells = new BitSet(capacity);
+        words.setPlain(FOLDED_VERSION, version);
+        words.setPlain(HEAD, CLOSED);
         for (int i = 0; i < spareCount; i++) {
-            headAndSpares.setPlain(FIRST_SPARE + i * STRIDE, 1L + i);
-        }
-        for (int i = 0; i < banks.length(); i++) {
-            banks.setPlain(i, (1L + spareCount + i) << NODE_SHIFT);
+            words.setPlain(FIRST_SPARE + i * STRIDE + SPARE_NARROW_NODE, CellPages.nodeOf(1 + i, false));
+            words.setPlain(FIRST_SPARE + i * STRIDE + SPARE_WIDE_NODE, CellPages.nodeOf(1 + i, true));
         }
     }
 
-    /** Overwrites a value of the same length, given little endian. Returns false if the write has to take the lock. */
-    boolean tryWrite(final StoreKey<?> key, final int length, final long bits) {
-        final int cell = index.find(key);
-        if (cell == CellIndex.ABSENT) {
-            return false;
+    /** The cells below this one have no key. Their positions contribute the first nodes of the spares. */
+    private int firstCell() {
+        return spareCount / 2 + 1;
+    }
+
+    /** Returns the most cells that are not available to keys. Each spare may hold one that lost a race for the index. */
+    private int reservedCells() {
+        return firstCell() + spareCount;
+    }
+
+    /**
+     * Overwrites the value of a key.
+     *
+     * @param firstWord the first 8 bytes of the value, little endian
+     * @param bytes holds a longer value at {@code offset}, followed by padding up to a whole word
+     */
+    Outcome tryWrite(
+            final StoreKey<?> key, final int length, final long firstWord, final byte[] bytes, final int offset) {
+        final int found = index.find(key);
+        if (found == CellIndex.ABSENT) {
+            if (isClosed()) {
+                return Outcome.CLOSED;
+            }
+            if (!admission.admits(key)) {
+                return Outcome.REFUSED;
+            }
         }
-        for (int i = 0; i < spareCount; i++) {
-            final int spare = FIRST_SPARE + i * STRIDE;
-            final int node =
-                    headAndSpares.get(spare) == NO_NODE ? NO_NODE : (int) headAndSpares.getAndSet(spare, NO_NODE);
-            if (node != NO_NODE) {
-                final int unused = write(key, cell, node, length, bits);
-                headAndSpares.setRelease(spare, unused);
-                return unused != node;
+        for (int spare = FIRST_SPARE; spare < words.length(); spare += STRIDE) {
+            if (words.get(spare) == 0 && words.getAndSet(spare, 1) == 0) {
+                final int cell = found == CellIndex.ABSENT ? addCell(spare, key) : found;
+                final Outcome outcome = cell == CellIndex.ABSENT
+                        ? Outcome.REFUSED
+                        : write(spare, cell, length, firstWord, bytes, offset);
+                words.setRelease(spare, 0); // after an error the spare stays taken, because its nodes may be in use
+                return outcome;
             }
         }
         lacksSpares = true;
-        return false;
+        return Outcome.REFUSED;
     }
 
-    /** Returns the displaced node, or the given one if nothing was written. */
-    private int write(final StoreKey<?> key, final int cell, final int node, final int length, final long bits) {
-        nodes.setRelease(2 * node, bits);
+    /** Returns the cell of a key after adding it to the index, or {@link CellIndex#ABSENT} if there is no room. */
+    private int addCell(final int spare, final StoreKey<?> key) {
+        int unused = (int) words.getPlain(spare + SPARE_CELL);
+        if (unused == CellIndex.ABSENT) {
+            unused = nextCell.get() < capacity ? nextCell.getAndIncrement() : capacity;
+        }
+        if (unused >= capacity) {
+            lacksCells = true;
+            return CellIndex.ABSENT;
+        }
+        int cell = CellIndex.ABSENT;
+        try {
+            if (pages.tryAllocate(CellPages.nodeOf(2 * unused, false))) {
+                cell = index.add(key, unused);
+            }
+        } catch (final OutOfMemoryError e) {
+            unused = CellIndex.ABSENT; // the index may have taken it
+        }
+        words.setPlain(spare + SPARE_CELL, cell == unused ? CellIndex.ABSENT : unused);
+        return cell;
+    }
+
+    private Outcome write(
+            final int spare,
+            final int cell,
+            final int length,
+            final long firstWord,
+            final byte[] bytes,
+            final int offset) {
         while (true) {
             final long head = head();
-            final long next = ((head & ~nodeMask) + (1L << sequenceShift)) | (long) node << NODE_SHIFT;
-            if ((head & CLOSED) != 0 || !index.holds(cell, key) || lengths[cell] != length || next < 0) {
-                return node;
+            if ((head & CLOSED) != 0) {
+                return Outcome.CLOSED;
             }
             final int position = 2 * cell + bank(head);
-            final long displaced = banks.get(position);
-            nodes.setRelease(2 * node + 1, (long) length << Integer.SIZE | position);
-            if (headAndSpares.compareAndSet(HEAD, head, next)) {
+            final long displaced = pages.bank(position);
+            final boolean isWide = length > CellPages.MAX_NARROW_LENGTH || CellPages.isWide(node(displaced));
+            final int owned = spare + (isWide ? SPARE_WIDE_NODE : SPARE_NARROW_NODE);
+            final int node = (int) words.getPlain(owned);
+            final int nextSpare = node(displaced) != NO_NODE && CellPages.isWide(node(displaced)) == isWide
+                    ? node(displaced)
+                    : CellPages.nodeOf(position, isWide);
+            final long next = ((head & ~nodeMask) + (1L << sequenceShift)) | (long) node << NODE_SHIFT;
+            if (next < 0
+                    || !(isAdmitted(displaced) || admission.admits(index.key(cell)))
+                    || !(nextSpare == node(displaced) || pages.tryAllocate(nextSpare))
+                    || !pages.tryAllocate(node)) {
+                return Outcome.REFUSED;
+            }
+            pages.fill(node, position, length, firstWord, bytes, offset);
+            if (words.compareAndSet(HEAD, head, next)) {
                 install(position, displaced, next);
-                return node(displaced);
+                words.setPlain(owned, nextSpare);
+                return Outcome.WRITTEN;
             }
             Backoff.spin(Backoff.MIN_SPINS);
         }
     }
 
+    private boolean isAdmitted(final long bankWord) {
+        return node(bankWord) != NO_NODE && (bankWord & CLOSED) == 0;
+    }
+
     /** Returns the head, after installing its write if the writer has not done so yet. */
     private long head() {
-        final long head = headAndSpares.get(HEAD);
+        final long head = words.get(HEAD);
         if (node(head) != NO_NODE) {
-            final int position = (int) nodes.getAcquire(2 * node(head) + 1);
-            final long displaced = banks.get(position);
-            if (displaced < head && headAndSpares.get(HEAD) == head) {
+            final int position = pages.target(node(head));
+            final long displaced = pages.bank(position);
+            if (displaced < head && words.get(HEAD) == head) {
                 install(position, displaced, head);
             }
         }
@@ -163,14 +258,16 @@ final class OverwriteTable {
     }
 
     private void install(final int position, final long displaced, final long word) {
-        final int cell = position >>> 1;
-        final int at = 2 * (cell / Long.SIZE) + bank(word);
-        final long bit = 1L << cell;
-        long bits = dirty.get(at);
-        while ((bits & bit) == 0 && !dirty.compareAndSet(at, bits, bits | bit)) {
-            bits = dirty.get(at);
-        }
-        banks.compareAndSet(position, displaced, word);
+        dirty(bank(word)).add(position >>> 1);
+        pages.compareAndSetBank(position, displaced, word);
+    }
+
+    private DirtyCells dirty(final int bank) {
+        return bank == 0 ? evenDirty : oddDirty;
+    }
+
+    private int cellLimit() {
+        return Math.min(nextCell.get(), capacity);
     }
 
     private int node(final long word) {
@@ -192,7 +289,7 @@ final class OverwriteTable {
 
     /** Returns a version up to which the log has all writes. */
     long foldedVersion() {
-        return foldedVersion;
+        return words.get(FOLDED_VERSION);
     }
 
     /**
@@ -206,8 +303,8 @@ final class OverwriteTable {
 
     private boolean read(final int cell, final long versionExclusive, final OverwriteList into) {
         while (true) {
-            final long word = Math.max(banks.get(2 * cell), banks.get(2 * cell + 1));
-            if (versionOf(word) <= versionExclusive) {
+            final long word = latest(cell);
+            if (versionOf(word) <= versionExclusive || node(word) == NO_NODE) {
                 return false;
             }
             if (tryAdd(cell, word, into)) {
@@ -216,46 +313,58 @@ final class OverwriteTable {
         }
     }
 
+    private long latest(final int cell) {
+        return Math.max(pages.bank(2 * cell), pages.bank(2 * cell + 1));
+    }
+
     private boolean tryAdd(final int cell, final long word, final OverwriteList into) {
-        final long bits = nodes.getAcquire(2 * node(word));
-        final int length = (int) (nodes.getAcquire(2 * node(word) + 1) >>> Integer.SIZE);
-        final boolean isValid = banks.get(2 * cell + bank(word)) == word;
+        final int length = into.copyValue(pages, node(word));
+        final boolean isValid = pages.bank(2 * cell + bank(word)) == word;
         if (isValid) {
-            into.add(index.key(cell), versionOf(word), length, bits);
+            into.add(index.key(cell), versionOf(word), length);
         }
         return isValid;
     }
 
     /** Adds the last overwrite of each key between two versions. Returns false if a later write or a fold interfered. */
     boolean tryReadAll(final long versionExclusive, final long toVersion, final OverwriteList into) {
-        for (int at = 0; at < dirty.length(); at += 2) {
-            for (long bits = dirty.get(at) | dirty.get(at + 1); bits != 0; bits &= bits - 1) {
-                if (read(firstCell(at, bits), versionExclusive, into) && into.maxVersion() > toVersion) {
+        final int limit = cellLimit();
+        for (int word = nextDirtyWord(0, limit); word != DirtyCells.NONE; word = nextDirtyWord(word + 1, limit)) {
+            for (long bits = evenDirty.bits(word) | oddDirty.bits(word); bits != 0; bits &= bits - 1) {
+                if (read(DirtyCells.firstOf(word, bits), versionExclusive, into) && into.maxVersion() > toVersion) {
                     return false;
                 }
             }
         }
-        return foldedVersion <= versionExclusive;
+        return foldedVersion() <= versionExclusive;
     }
 
-    private static int firstCell(final int dirtyIndex, final long bits) {
-        return dirtyIndex / 2 * Long.SIZE + Long.numberOfTrailingZeros(bits);
+    private int nextDirtyWord(final int from, final int limit) {
+        final int even = evenDirty.nextWord(from, limit);
+        final int odd = oddDirty.nextWord(from, limit);
+        return even == DirtyCells.NONE || odd == DirtyCells.NONE ? Math.max(even, odd) : Math.min(even, odd);
+    }
+
+    boolean isClosed() {
+        return (words.get(HEAD) & CLOSED) != 0;
     }
 
     // The remaining methods need the writers' lock.
 
     /** Freezes a bank, unless a failed fold has left one frozen, and adds its writes above the log's version to a list. */
     void beginFold(final long logVersion, final OverwriteList into) {
-        if (versionOf(frozenHead) <= foldedVersion) {
+        if (versionOf(frozenHead) <= foldedVersion()) {
             frozenHead = toggle(BANK);
         }
         final int bank = bank(frozenHead);
-        for (int at = bank; at < dirty.length(); at += 2) {
-            for (long bits = dirty.get(at); bits != 0; bits &= bits - 1) {
-                final int cell = firstCell(at, bits);
-                final long word = banks.get(2 * cell + bank);
-                if (versionOf(word) > logVersion) {
-                    tryAdd(cell, word, into); // succeeds, because the bank is frozen
+        final DirtyCells dirty = dirty(bank);
+        final int limit = cellLimit();
+        for (int word = dirty.nextWord(0, limit); word != DirtyCells.NONE; word = dirty.nextWord(word + 1, limit)) {
+            for (long bits = dirty.bits(word); bits != 0; bits &= bits - 1) {
+                final int cell = DirtyCells.firstOf(word, bits);
+                final long written = pages.bank(2 * cell + bank);
+                if (versionOf(written) > logVersion) {
+                    tryAdd(cell, written, into); // succeeds, because the bank is frozen
                 }
             }
         }
@@ -263,25 +372,21 @@ final class OverwriteTable {
 
     /** Records that the log has the writes of the frozen bank. */
     void endFold() {
-        foldedVersion = versionOf(frozenHead);
-        for (int at = bank(frozenHead); at < dirty.length(); at += 2) {
-            if (dirty.get(at) != 0) {
-                dirty.set(at, 0);
-            }
-        }
+        words.setRelease(FOLDED_VERSION, versionOf(frozenHead));
+        dirty(bank(frozenHead)).clear(cellLimit());
     }
 
     private long toggle(final long flag) {
         while (true) {
             final long head = head();
-            if (headAndSpares.compareAndSet(HEAD, head, (head & ~nodeMask) ^ flag)) {
+            if ((head & CLOSED) != 0) {
+                words.setRelease(HEAD, head ^ flag); // no other thread changes a closed head
+                return head;
+            }
+            if (words.compareAndSet(HEAD, head, (head & ~nodeMask) ^ flag)) {
                 return head;
             }
         }
-    }
-
-    boolean isClosed() {
-        return (headAndSpares.get(HEAD) & CLOSED) != 0;
     }
 
     void setClosed(final boolean isClosed) {
@@ -292,30 +397,38 @@ final class OverwriteTable {
 
     /** Continues after a version that was written directly to the log. The table must be closed and folded. */
     void advanceTo(final long version) {
-        foldedVersion = version;
-        headAndSpares.set(HEAD, (version - baseVersion) << sequenceShift | CLOSED);
+        words.setRelease(FOLDED_VERSION, version);
+        words.setRelease(HEAD, (version - baseVersion) << sequenceShift | CLOSED);
     }
 
-    /** Accepts overwrites of that length for a key. Returns false if no cell is left. The table must be closed. */
-    boolean tryEnable(final StoreKey<?> key, final int length) {
-        int cell = index.find(key);
-        if (cell == CellIndex.ABSENT) {
-            if (index.size() == lengths.length) {
-                return false;
+    /** Notes that a key may be overwritten again, so that its cell no longer counts as wasted. */
+    void enable(final StoreKey<?> key) {
+        if (disabledCount > 0) {
+            final int cell = index.find(key);
+            if (disabledCells.get(cell)) {
+                disabledCells.clear(cell);
+                disabledCount--;
             }
-            cell = index.add(key);
         }
-        lengths[cell] = (byte) length;
-        return true;
     }
 
-    /** Rejects overwrites of a key, and returns whether they were accepted. The table must be closed. */
+    /** Makes the next overwrite of a key ask the admission. Returns whether the key has a cell. The table must be closed. */
     boolean disable(final StoreKey<?> key) {
-        return index.remove(key);
-    }
-
-    boolean hasEnabledKeys() {
-        return index.size() > 0;
+        final int cell = index.find(key);
+        if (cell == CellIndex.ABSENT) {
+            return false;
+        }
+        for (int position = 2 * cell; position < 2 * cell + 2; position++) {
+            final long word = pages.bank(position);
+            if (isAdmitted(word)) {
+                pages.compareAndSetBank(position, word, word | CLOSED);
+            }
+        }
+        if (!disabledCells.get(cell)) {
+            disabledCells.set(cell);
+            disabledCount++;
+        }
+        return true;
     }
 
     /** Returns the highest version that fits into the head. */
@@ -323,24 +436,32 @@ final class OverwriteTable {
         return versionOf(Long.MAX_VALUE);
     }
 
-    /** Returns whether the table is out of sequence numbers at that version, needs more spares, or is mostly unused. */
-    boolean needsSuccessor(final long version) {
+    /** Returns whether the table is out of sequence numbers or spares, has no cell for each value, or is far too large. */
+    boolean needsSuccessor(final long version, final int keyCount) {
         return version >= maxVersion()
                 || needsMoreSpares()
-                || (lengths.length > MIN_SHRUNK_CELLS && index.size() < lengths.length / 8);
+                || lacksCells
+                || reservedCells() + disabledCount + keyCount > capacity
+                || (capacity - reservedCells() > MIN_SHRUNK_CELLS && keyCount < (capacity - reservedCells()) / 8);
     }
 
     private boolean needsMoreSpares() {
         return lacksSpares && spareCount < MAX_SPARES;
     }
 
-    /** Returns a closed table for a log at that version, with the enabled keys and room for half as many more. */
-    OverwriteTable successor(final long version) {
-        final OverwriteTable next = new OverwriteTable(
-                version, MIN_CELLS + index.size() + index.size() / 2, needsMoreSpares() ? 2 * spareCount : spareCount);
-        for (int cell = 0; cell < lengths.length; cell++) {
-            if (index.key(cell) != null) {
-                next.tryEnable(index.key(cell), lengths[cell]);
+    /**
+     * Returns a closed table for a log at that version, with room for that many values and half as many more. The keys that
+     * were overwritten in this table get their cells at once, so that their next overwrite does not allocate.
+     */
+    OverwriteTable successor(final long version, final int keyCount) {
+        final OverwriteTable next =
+                new OverwriteTable(admission, version, keyCount, needsMoreSpares() ? 2 * spareCount : spareCount);
+        for (int cell = firstCell(); cell < cellLimit(); cell++) {
+            if (pages.hasBank(2 * cell) && isAdmitted(latest(cell))) {
+                final int carried = next.addCell(FIRST_SPARE, index.key(cell));
+                if (CellPages.isWide(node(latest(cell)))) {
+                    next.pages.tryAllocate(CellPages.nodeOf(2 * carried, true));
+                }
             }
         }
         return next;

@@ -1,34 +1,40 @@
 package io.gossip.store;
 
 import io.gossip.StoreKey;
+import io.gossip.store.memory.Segment;
 import java.util.List;
 
 /**
  * Keeps the {@link OverwriteTable} of this node's record consistent with its log. A write under the lock closes the table,
  * folds it, publishes to the log, updates the table's keys and reopens it. Guarded by the writers' lock, except for {@link
- * #table}.
+ * #table} and {@link #admits}.
  *
  * <p><b>Invariants</b>
  *
  * <ol>
  *   <li>All versions between the log's and the table's are overwrites in that table.
- *   <li>The table is open only while the log has memory reserved for a fold, because an overwrite cannot be refused later.
+ *   <li>The table stays closed if the log is refused memory for a fold, because an overwrite cannot be refused later.
  *   <li>A table is replaced or dropped only while it is closed and folded, and never spans two generations.
  * </ol>
  */
-final class Overwrites {
+final class Overwrites implements OverwriteTable.Admission {
+    /** So many overwrites are folded quickly enough to keep the table closed meanwhile. */
+    private static final int MAX_WRITES_FOLDED_WHILE_CLOSED = 16;
+
     private final SelfRecord record;
     private final SelfLog log;
     private final Writes writes;
+    private final Expiries expiries;
     private final OverwriteList folded = new OverwriteList();
 
     // Null until a small value is written, and after an error has interrupted an update.
     private volatile OverwriteTable table;
 
-    Overwrites(final SelfRecord record, final SelfLog log, final Writes writes) {
+    Overwrites(final SelfRecord record, final SelfLog log, final Writes writes, final Expiries expiries) {
         this.record = record;
         this.log = log;
         this.writes = writes;
+        this.expiries = expiries;
     }
 
     /** Returns the current table, or null. Any thread. */
@@ -36,7 +42,23 @@ final class Overwrites {
         return table;
     }
 
-    /** Publishes all overwrites so far in the log. Writers continue meanwhile. */
+    /** The log need not be up to date, because an overwrite replaces a small value only by another. */
+    @Override
+    public boolean admits(final StoreKey<?> key) {
+        final int hash = writes.slotHash().of(key);
+        while (true) {
+            final long publish = record.lastPublish();
+            final Segment segment = record.memory().segment(OwnerRecord.address(publish));
+            final int value = KeyLocator.findValue(record, publish, segment, key, hash);
+            final boolean isSmall = value != View.ABSENT
+                    && KeyLocator.valueLength(segment, value, key) <= OverwriteTable.MAX_VALUE_LENGTH;
+            if (record.isStill(publish)) {
+                return isSmall && !expiries.contains(key);
+            }
+        }
+    }
+
+    /** Publishes all overwrites so far in the log. Writers continue meanwhile, unless the table is closed. */
     void fold() {
         final OverwriteTable current = table;
         if (current == null) {
@@ -48,14 +70,35 @@ final class Overwrites {
                 writes.begin(record.memory(), record.address());
                 current.beginFold(writes.base().version(), folded.clear());
                 if (folded.size() > 0) {
-                    folded.addTo(writes);
-                    log.publishOverwrites();
+                    log.publishOverwrites(folded);
                 }
                 current.endFold();
             } finally {
                 writes.letGo();
             }
         }
+    }
+
+    /**
+     * Makes overwrites take the lock until {@link #reopen}, and folds all earlier ones. A backlog is folded before the table
+     * closes, in rounds that go on while each has less than half as many keys as the one before.
+     */
+    void closeAndFold() {
+        dropIfOutdated();
+        final OverwriteTable current = table;
+        if (current == null) {
+            return;
+        }
+        int previousKeys = Integer.MAX_VALUE;
+        while (current.version() - current.foldedVersion() > MAX_WRITES_FOLDED_WHILE_CLOSED) {
+            fold();
+            if (folded.size() >= previousKeys / 2) {
+                break;
+            }
+            previousKeys = folded.size();
+        }
+        current.setClosed(true);
+        fold();
     }
 
     /** Makes overwrites take the lock until {@link #reopen}. */
@@ -75,41 +118,36 @@ final class Overwrites {
 
     /** Updates the table after writes that went directly to the log. */
     void onPublished(final List<SelfWrite> batch) {
-        OverwriteTable next = table;
+        final OverwriteTable current = table;
         try {
-            for (int i = 0; i < batch.size(); i++) {
-                final SelfWrite write = batch.get(i);
-                if (write.fitsCell()) {
-                    next = withKey(next, write);
-                } else if (next != null && write.key() != null) {
-                    next.disable(write.key());
+            if (current != null) {
+                update(current, batch);
+                return;
+            }
+            for (int i = 0; i < batch.size() && table == null; i++) {
+                if (batch.get(i).fitsCell()) {
+                    table = new OverwriteTable(this, record.foldedVersion(), log.liveCount());
                 }
             }
-            if (next != null) {
-                advance(next);
-            }
         } catch (final OutOfMemoryError e) {
-            table = null; // the write has succeeded, and each key gets a cell again with its next one
+            table = null; // the write has succeeded, and the next small one creates a table again
         }
     }
 
-    private OverwriteTable withKey(final OverwriteTable current, final SelfWrite write) {
-        OverwriteTable next = current == null ? new OverwriteTable(record.foldedVersion()) : current;
-        while (!next.tryEnable(write.key(), write.valueLength())) {
-            next = next.successor(record.foldedVersion());
+    private void update(final OverwriteTable current, final List<SelfWrite> batch) {
+        for (int i = 0; i < batch.size(); i++) {
+            final SelfWrite write = batch.get(i);
+            if (write.fitsCell()) {
+                current.enable(write.key());
+            } else if (write.key() != null) {
+                current.disable(write.key());
+            }
         }
-        return next;
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private void advance(final OverwriteTable next) {
         final long version = record.foldedVersion();
-        if (next.needsSuccessor(version)) {
-            table = next.successor(version);
-        } else if (next != table) {
-            table = next;
+        if (current.needsSuccessor(version, log.liveCount())) {
+            table = current.successor(version, log.liveCount());
         } else {
-            next.advanceTo(version);
+            current.advanceTo(version);
         }
     }
 
@@ -118,12 +156,15 @@ final class Overwrites {
         final OverwriteTable current = table;
         table = null;
         // The same table would reopen with the same head, and a writer that had checked the key would not notice.
-        table = current != null && current.disable(key) ? current.successor(record.foldedVersion()) : current;
+        table = current != null && current.disable(key)
+                ? current.successor(record.foldedVersion(), log.liveCount())
+                : current;
     }
 
     /** Publishes the writes as the whole state of a new generation. The table must be closed and folded. */
     void publishGeneration(final long counter, final long nonce, final long version) {
-        final OverwriteTable next = table == null ? null : table.successor(version);
+        final OverwriteTable current = table;
+        final OverwriteTable next = current == null ? null : current.successor(version, log.liveCount());
         table = null;
         log.publishGeneration(counter, nonce, version);
         table = next;
@@ -137,9 +178,7 @@ final class Overwrites {
         dropIfOutdated();
         final OverwriteTable current = table;
         try {
-            if (current == null || !current.hasEnabledKeys()) {
-                log.releaseReserve();
-            } else if (log.tryReserve()) {
+            if (log.settle(current != null) && current != null) {
                 current.setClosed(false);
             }
         } catch (final OutOfMemoryError e) {

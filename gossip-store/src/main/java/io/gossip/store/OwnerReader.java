@@ -86,6 +86,18 @@ public interface OwnerReader {
     }
 
     /**
+     * Reads a peer's value of 8 bytes in one attempt, which is faster than {@link #read} because it copies nothing.
+     *
+     * @param owner the owner
+     * @param key the key
+     * @param isWanted asked if there is such a value
+     * @return the value as a little-endian number, or null if the caller has to use {@code read}
+     */
+    default Long tryReadLong(final NodeId owner, final StoreKey<?> key, final LifePredicate isWanted) {
+        return null;
+    }
+
+    /**
      * Reads the values of several keys of one owner at one version. The cost follows the keys, not the record.
      *
      * @param owner the owner

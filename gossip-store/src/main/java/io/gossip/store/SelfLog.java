@@ -14,9 +14,13 @@ import java.lang.invoke.VarHandle;
  * visible and then reads the pin; it keeps a pinned block and frees it later. Both have a full fence between their two
  * steps, so at least one of them sees the other. There is one pin, so at most one block is kept.
  *
- * <p><b>The reserve</b> is a second block, held while lock-free overwrites are accepted. Overwrites do not change the size of
- * the record, so a fold that finds the log full compacts it into the reserve, and the old block becomes the next reserve. A
- * fold by the merging thread, which gives up its pin first, therefore needs no new memory.
+ * <p><b>The reserve</b> is a second block, held while lock-free overwrites are accepted. A fold that finds the log full
+ * compacts it into the reserve, and the old block becomes the next reserve. A fold by the merging thread, which gives up its
+ * pin first, therefore needs no new memory unless overwrites have lengthened the record. In that case it takes the heap
+ * rather than wait for the JVM.
+ *
+ * <p><b>A full record.</b> Only a write that enlarges the record is refused for lack of direct memory. Any other is compacted
+ * into a block on the heap, which {@link #settle} moves back once the old block is free.
  */
 final class SelfLog {
     /** A small record that is written often gets this much free space, so that it is rarely compacted. */
@@ -35,6 +39,7 @@ final class SelfLog {
     private final ViewChange change;
     private final ViewAppender appender;
     private final ViewBuilder builder;
+    private final LogAllocator allocator;
     private final SelfWrite purge = new SelfWrite();
 
     // Volatile for hasKeptBlock.
@@ -44,6 +49,11 @@ final class SelfLog {
     private long reserve = Memory.NONE;
     // Both the reserve and the visible block can hold this many bytes.
     private int reserveLength;
+    private boolean isReserveRefused;
+    // The publish for which settling has failed. It is tried again when a block is replaced or freed.
+    private long unsettledPublish;
+    private boolean isOnHeap;
+    private int liveCount;
 
     // Written by the merging thread.
     private volatile long pinned = Memory.NONE;
@@ -57,6 +67,7 @@ final class SelfLog {
         this.change = new ViewChange(writes);
         this.appender = new ViewAppender(change);
         this.builder = new ViewBuilder(change);
+        this.allocator = new LogAllocator(memory, limits.maxMemory(), change);
     }
 
     /** Adds the purge of all tombstones up to a version to the writes. */
@@ -76,46 +87,75 @@ final class SelfLog {
             change.plan(true);
         }
         final long version = lastVersion();
-        if (appender.canAppend(version, minSpareLength(version))) {
-            if (!CompactionPolicy.suitsFolds(reserveLength, change)) {
+        final boolean grows = change.growth() > 0 && writes.purge() != writes.first();
+        if (appender.canAppend(version, minSpareLength(version))
+                && !(grows && isOnHeap && !allocator.fitsBesideCompacted(record.address()))) {
+            if (memory.mayWait() && !CompactionPolicy.suitsFolds(reserveLength, change)) {
                 releaseReserve();
             }
             append();
-        } else {
-            replace(writes.base().counter(), writes.base().nonce(), version);
+        } else if (memory.mayWait() || !trySwap(version, minSpareLength(version))) {
+            replace(writes.base().counter(), writes.base().nonce(), version, grows ? Need.GROWTH : needForRoom());
         }
+    }
+
+    /** Why a block is replaced, which decides where the next one may come from. */
+    private enum Need {
+        /** The record grows, which may be refused. */
+        GROWTH,
+        /** The record does not grow, or its overwrites have been accepted already. */
+        ROOM,
+        /** The same, on a thread that must not wait for the JVM. */
+        ROOM_AT_ONCE
+    }
+
+    /** The merging thread asks the JVM for no more than the log had before overwrites lengthened the record. */
+    private Need needForRoom() {
+        final boolean isOutgrown = isOnHeap
+                || (record.overwriteTable() != null
+                        && (reserve == Memory.NONE || !CompactionPolicy.suitsFolds(reserveLength, change)));
+        return isOutgrown && !memory.mayWait() ? Need.ROOM_AT_ONCE : Need.ROOM;
     }
 
     private void append() {
         appender.append();
         rules.beforePublish();
         appender.commit();
+        liveCount = change.liveCount();
+    }
+
+    /** Returns the number of values in the log. */
+    int liveCount() {
+        return liveCount;
     }
 
     /**
-     * Publishes writes that each replace a value of the same length.
+     * Publishes overwrites. The writes must be empty and based on the visible version.
      *
-     * @throws LimitExceededException if the reserve is pinned and there is no memory for another; nothing has changed
+     * @throws LimitExceededException if the reserve cannot take them and there is no other memory; nothing has changed
      */
-    void publishOverwrites() {
+    void publishOverwrites(final OverwriteList overwrites) {
+        overwrites.addTo(writes);
         change.plan(true);
-        if (appender.canAppend(lastVersion(), reserveLength)) {
+        final long version = lastVersion();
+        final int anySpareLength = writes.base().length();
+        if (appender.canAppend(version, anySpareLength)) {
             append();
-            return;
+        } else if (!trySwap(version, anySpareLength)) {
+            replace(writes.base().counter(), writes.base().nonce(), version, needForRoom());
+            tryReserveAfterFold();
         }
+    }
+
+    /** The table stays open during a fold, so no {@link #settle} follows. */
+    private void tryReserveAfterFold() {
+        final int length = allocator.length();
         beginReplacement();
         try {
-            if (reserve == Memory.NONE || reserve == pinned) {
-                final long other = memory.allocate(reserveLength);
-                if (other == Memory.NONE) {
-                    isReplacing = false;
-                    throw outOfMemory();
-                }
-                freeReserve();
-                reserve = other;
-            }
-            compactInto(reserve, reserveLength, lastVersion());
-            reserve = replaced;
+            reserveLength = length;
+            reserve = isOnHeap
+                    ? allocator.allocateOnHeapIfAmple(length)
+                    : allocator.allocateOptional(length, memory.mayWait());
             memory.trim();
             isReplacing = false;
         } finally {
@@ -123,42 +163,79 @@ final class SelfLog {
         }
     }
 
-    /** Reserves the memory for folds unless that is done, and returns whether there was enough. */
-    boolean tryReserve() {
-        if (reserve != Memory.NONE && !isReplacing) {
-            return true;
+    /** Compacts the planned change into the reserve, unless that is missing, pinned or of the wrong size. */
+    private boolean trySwap(final long version, final int minSpareLength) {
+        repair();
+        if (reserve == Memory.NONE
+                || reserve == pinned
+                || !CompactionPolicy.suitsFolds(reserveLength, change)
+                || CompactionPolicy.isOversized(reserveLength, change, minSpareLength)) {
+            return false;
+        }
+        rules.beforePublish();
+        beginReplacement();
+        try {
+            compactInto(reserve, reserveLength, version);
+            reserve = replaced;
+            memory.trim();
+            isReplacing = false;
+        } finally {
+            repair();
+        }
+        return true;
+    }
+
+    /**
+     * Moves the record off the heap, and takes or frees the reserve. For the end of a write under the lock.
+     *
+     * @param takesFolds whether a reserve is wanted
+     * @return false if there is no memory for the reserve
+     */
+    boolean settle(final boolean takesFolds) {
+        if (!takesFolds) {
+            releaseReserve();
+        }
+        final boolean isSettled = !isOnHeap && !isReplacing && (!takesFolds || reserve != Memory.NONE);
+        if (isSettled || unsettledPublish == record.lastPublish()) {
+            return isSettled || !isReserveRefused;
         }
         writes.begin(memory, record.address());
         change.plan(true);
+        int length = writes.base().length();
+        final boolean mustMove = isOnHeap || (takesFolds && !CompactionPolicy.suitsFolds(length, change));
+        if (!memory.mayWait() && (mustMove || length > reserveLength)) {
+            return !isReserveRefused; // the JVM may not have more memory than before, so a writer has to ask for it
+        }
         beginReplacement();
         try {
-            int length = writes.base().length();
-            if (!CompactionPolicy.suitsFolds(length, change)) {
-                length = tryEnlarge();
+            freeReserve();
+            if (mustMove) {
+                length = tryMove();
             }
-            if (length > 0) {
+            if (takesFolds && length > 0) {
                 reserveLength = length;
-                reserve = memory.allocateOptional(length);
+                reserve = allocator.allocateOptional(length, true);
                 memory.trim();
             }
             isReplacing = false;
         } finally {
             repair();
         }
-        return reserve != Memory.NONE;
+        isReserveRefused = takesFolds && reserve == Memory.NONE;
+        unsettledPublish = isReserveRefused || isOnHeap ? record.lastPublish() : 0;
+        return !isReserveRefused;
     }
 
-    /** Moves the record to a block with enough free space for folds. Returns its length, or 0 if there is no memory. */
-    private int tryEnlarge() {
+    /** Moves the record to direct memory with enough free space for folds. Returns its length, or 0 if there is none. */
+    private int tryMove() {
         final long spareLength = CompactionPolicy.spareLength(change, CompactionPolicy.foldSpareLength(change));
-        final long length = CompactionPolicy.blockLength(change, spareLength);
-        final long next = length > Memory.MAX_LENGTH ? Memory.NONE : memory.allocateOptional((int) length);
+        final long next = allocator.allocateOptional(CompactionPolicy.blockLength(change, spareLength), true);
         if (next == Memory.NONE) {
             return 0;
         }
-        compactInto(next, (int) length, writes.base().version());
+        compactInto(next, allocator.length(), writes.base().version());
         freeUnlessPinned(replaced);
-        return (int) length;
+        return allocator.length();
     }
 
     private void compactInto(final long block, final int length, final long version) {
@@ -171,10 +248,12 @@ final class SelfLog {
     private void makeVisible(final long block) {
         record.makeVisible(block);
         VarHandle.fullFence(); // the pin is read after the publish
+        isOnHeap = memory.segment(block).isOnHeap();
+        liveCount = change.liveCount();
     }
 
     /** Frees the reserve. All overwrites must have been folded. */
-    void releaseReserve() {
+    private void releaseReserve() {
         if (reserve != Memory.NONE) {
             beginReplacement();
             freeReserve();
@@ -204,7 +283,7 @@ final class SelfLog {
     /** Publishes the writes, which have no base, as the whole state of a generation. */
     void publishGeneration(final long counter, final long nonce, final long version) {
         change.plan(true);
-        replace(counter, nonce, version);
+        replace(counter, nonce, version, record.address() == Memory.NONE ? Need.GROWTH : needForRoom());
     }
 
     private long lastVersion() {
@@ -278,16 +357,17 @@ final class SelfLog {
         freeKeptUnless(pinned);
     }
 
-    private void replace(final long counter, final long nonce, final long version) {
-        final int minSpareLength = minSpareLength(version);
+    private void replace(final long counter, final long nonce, final long version, final Need need) {
+        final long spareLength = CompactionPolicy.spareLength(change, minSpareLength(version));
         beginReplacement();
         try {
             freeReserve();
-            final long next = builder.build(memory, counter, nonce, version, minSpareLength);
+            final long next = allocate(spareLength, need);
             if (next == Memory.NONE) {
                 isReplacing = false;
                 throw outOfMemory();
             }
+            builder.buildAt(memory, next, counter, nonce, version, allocator.spareLength());
             rules.beforePublish();
             makeVisible(next);
             if (replaced != Memory.NONE) {
@@ -297,6 +377,16 @@ final class SelfLog {
         } finally {
             repair();
         }
+    }
+
+    private long allocate(final long spareLength, final Need need) {
+        if (need == Need.GROWTH) {
+            final long block = allocator.allocateToGrow(spareLength);
+            if (block != Memory.NONE || !allocator.fitsBesideCompacted(replaced)) {
+                return block;
+            }
+        }
+        return allocator.allocateAnywhere(spareLength, need != Need.ROOM);
     }
 
     /**
@@ -319,6 +409,7 @@ final class SelfLog {
         if (kept != Memory.NONE && kept != pin) {
             memory.free(kept);
             kept = Memory.NONE;
+            unsettledPublish = 0;
         }
     }
 

@@ -9,6 +9,7 @@ import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.Topic;
 import io.gossip.spi.Arguments;
+import io.gossip.store.OverwriteTable.Outcome;
 import io.gossip.store.memory.Memory;
 import io.gossip.store.memory.Segment;
 import java.time.Duration;
@@ -33,6 +34,8 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     // The longest backoff, in spin-wait hints. All backoffs together take some tens of microseconds.
     private static final int MAX_SPINS = 1 << 10;
+
+    private static final byte[] NO_BYTES = {};
 
     private final StoreLimits limits;
     private final SelfRules rules;
@@ -68,7 +71,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         this.writes = new Writes(slotHash);
         this.present = writes.base();
         this.log = new SelfLog(this, limits, rules, writes);
-        this.overwrites = new Overwrites(this, log, writes);
+        this.overwrites = new Overwrites(this, log, writes, expiries);
         this.events = new EventLog(id, image.nonce(), rules);
         if (!ChunkEntries.read(image, limits, writes)) {
             throw new InvalidValueException("invalid image of this node's record, image=" + image);
@@ -98,16 +101,21 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public void putLong(final StoreKey<?> key, final long bits) {
-        if (!tryOverwrite(Arguments.notNull(key, "key"), Long.BYTES, bits)) {
-            putLongLocking(key, bits);
+        Arguments.notNull(key, "key");
+        final OverwriteTable table = overwrites.table();
+        final Outcome outcome = table != null && refusal == null && limits.maxValueLength() >= Long.BYTES
+                ? table.tryWrite(key, Long.BYTES, bits, NO_BYTES, 0)
+                : Outcome.CLOSED;
+        if (outcome != Outcome.WRITTEN) {
+            putLongLocking(key, bits, outcome);
         }
     }
 
     /** No code of the application encodes a primitive, so that happens under the lock and needs no buffer of the thread. */
-    private void putLongLocking(final StoreKey<?> key, final long bits) {
+    private void putLongLocking(final StoreKey<?> key, final long bits, final Outcome outcome) {
         lockForWrite();
         try {
-            writeValueLocked(primitive.putLong(key, bits, limits));
+            writeValueLocked(primitive.putLong(key, bits, limits), outcome);
         } finally {
             unlock();
         }
@@ -136,13 +144,12 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     @Override
     public void batch(final Consumer<Batch> consumer) {
         Arguments.notNull(consumer, "writes");
-        final SelfBatch batch = new SelfBatch(limits);
+        final ThreadScratch scratch = ThreadScratch.take();
         try {
-            consumer.accept(batch);
+            write(scratch.batch().collect(consumer, limits));
         } finally {
-            batch.end();
+            scratch.release();
         }
-        write(batch.writes());
     }
 
     @Override
@@ -175,38 +182,38 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
                 overwrites.reopen();
             }
         } finally {
+            memory().mayWait(true); // only now, because reopening may allocate too
             lock.unlock();
         }
     }
 
-    private boolean tryOverwrite(final StoreKey<?> key, final int length, final long bits) {
+    private Outcome tryOverwrite(final SelfWrite value) {
+        if (!value.fitsCell() || refusal != null) {
+            return Outcome.REFUSED;
+        }
         final OverwriteTable table = overwrites.table();
-        return table != null && refusal == null && table.tryWrite(key, length, bits);
-    }
-
-    private boolean tryOverwrite(final SelfWrite value) {
-        return value.fitsCell() && tryOverwrite(value.key(), value.valueLength(), value.bits());
+        return table == null ? Outcome.CLOSED : value.tryWriteTo(table);
     }
 
     private void writeValue(final SelfWrite value) {
-        if (tryOverwrite(value)) {
+        final Outcome outcome = tryOverwrite(value);
+        if (outcome == Outcome.WRITTEN) {
             return;
         }
         lockForWrite();
         try {
-            writeValueLocked(value);
+            writeValueLocked(value, outcome);
         } finally {
             unlock();
         }
     }
 
-    private void writeValueLocked(final SelfWrite value) {
+    private void writeValueLocked(final SelfWrite value, final Outcome outcome) {
         // The table may have reopened. Closing it again would send the other overwriters to the lock in turn.
-        if (tryOverwrite(value)) {
+        if (outcome == Outcome.CLOSED && tryOverwrite(value) == Outcome.WRITTEN) {
             return;
         }
-        overwrites.close();
-        overwrites.fold();
+        overwrites.closeAndFold();
         final boolean isPlain = value.ttlNs() == 0 && refusal == null && !expiries.contains(value.key());
         if (isPlain && log.tryOverwrite(value)) {
             overwrites.onPublished(value.asBatch());
@@ -270,8 +277,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     /** Stops overwrites until the lock is released, and bases the following writes on all earlier ones. */
     private void begin() {
-        overwrites.close();
-        overwrites.fold();
+        overwrites.closeAndFold();
         writes.begin(memory(), address());
     }
 
@@ -424,7 +430,6 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     private void endTry() {
         writes.letGo();
-        memory().mayWait(true);
         unlock();
     }
 

@@ -40,6 +40,8 @@ final class SelfWrite {
     private int keyLength;
     private int valueLength;
     private long ttlNs;
+    // A lock-free overwrite needs only the value, so the rest of a keyed entry is encoded on demand.
+    private boolean hasHead;
 
     /** Validates a time to live and returns it in nanoseconds. */
     static long ttlNs(final Duration ttl) {
@@ -106,7 +108,6 @@ final class SelfWrite {
 
     /** Becomes the purge of all tombstones up to a version. */
     SelfWrite purge(final long upToVersion) {
-        key = null;
         begin(EntryKind.PURGE, 0, Entry.PURGE_LENGTH);
         entry.putLong(valueIndex(), upToVersion, Entry.BYTE_ORDER);
         return this;
@@ -137,7 +138,6 @@ final class SelfWrite {
 
     /** Becomes an event without topic and content, whose value has room for its number or is empty. */
     SelfWrite emptyEvent(final int length) {
-        key = null;
         begin(EntryKind.EVENT, EventDescriptor.KEY_LENGTH, length);
         return this;
     }
@@ -171,27 +171,36 @@ final class SelfWrite {
     @SuppressWarnings("ReferenceEquality")
     private void beginKeyed(final StoreKey<?> to, final int ofKind, final int length) {
         if (key != to || kind != ofKind || valueLength != length) {
-            key = null;
-            if (keyLength != to.length() || kind != ofKind || valueLength != length) {
-                begin(ofKind, to.length(), length);
-            }
-            to.putUtf8(entry, EntryDescriptor.KEY_OFFSET);
+            begin(ofKind, to.length(), length);
             key = to;
         }
         ttlNs = 0;
     }
 
     private void begin(final int ofKind, final int ofKeyLength, final int ofValueLength) {
-        final int length = EntryDescriptor.OVERHEAD + ofKeyLength + ofValueLength;
-        if (length > entry.capacity()) {
+        key = null;
+        hasHead = false;
+        // The padding lets a value be read in whole words.
+        final int length = EntryDescriptor.OVERHEAD + ofKeyLength + ofValueLength + Long.BYTES;
+        if (length > array.length) {
             reserve(length);
         }
-        keyLength = 0; // no key has that length, so a head that an error leaves half written is not reused
-        EntryDescriptor.putHead(entry, 0, 0, ofKind, ofKeyLength);
-        entry.putInt(EntryDescriptor.KEY_OFFSET + ofKeyLength, ofValueLength, EntryDescriptor.ORDER);
         kind = ofKind;
         keyLength = ofKeyLength;
         valueLength = ofValueLength;
+    }
+
+    /** Encodes everything before the value. The slot of an event is in place already. */
+    private void encodeHead(final long version) {
+        if (!hasHead) {
+            EntryDescriptor.putHead(entry, 0, 0, kind, keyLength);
+            entry.putInt(EntryDescriptor.KEY_OFFSET + keyLength, valueLength, EntryDescriptor.ORDER);
+            if (key != null) {
+                key.putUtf8(entry, EntryDescriptor.KEY_OFFSET);
+            }
+            hasHead = true;
+        }
+        LONGS.set(array, 0, version);
     }
 
     private void reserve(final int length) {
@@ -236,10 +245,9 @@ final class SelfWrite {
         return kind == EntryKind.SET && ttlNs == 0 && valueLength <= OverwriteTable.MAX_VALUE_LENGTH;
     }
 
-    /** Returns a value that {@linkplain #fitsCell fits a cell}, little endian. */
-    long bits() {
-        final long lastWord = (long) LONGS.get(array, valueIndex() + valueLength - Long.BYTES);
-        return valueLength == 0 ? 0 : lastWord >>> (Long.SIZE - Byte.SIZE * valueLength);
+    /** Writes a value that {@linkplain #fitsCell fits a cell} without locking. */
+    OverwriteTable.Outcome tryWriteTo(final OverwriteTable table) {
+        return table.tryWrite(key, valueLength, CellPages.wordAt(array, valueIndex()), array, valueIndex());
     }
 
     boolean isEvent() {
@@ -255,6 +263,7 @@ final class SelfWrite {
      * caller commits.
      */
     boolean tryOverwrite(final View view, final ViewAppender appender, final SlotHash slotHash) {
+        encodeHead(view.version() + 1);
         final int hash = slotHash.of(entry, EntryDescriptor.KEY_OFFSET, keyLength);
         final int row = view.find(ViewDescriptor.slot(hash, kind, keyLength), entry, EntryDescriptor.KEY_OFFSET, 0);
         if (row == View.ABSENT) {
@@ -265,13 +274,12 @@ final class SelfWrite {
                 || EntryDescriptor.valueLength(view.bytes(), replaced, keyLength) != valueLength) {
             return false;
         }
-        LONGS.set(array, 0, view.version() + 1);
         return appender.tryOverwrite(row, hash, array, valueIndex() + valueLength);
     }
 
     /** Gives this its version and adds it to the writes of a publish. */
     void addTo(final Writes writes, final long version) {
-        LONGS.set(array, 0, version);
+        encodeHead(version);
         writes.addEncoded(version, kind, entry, 0, keyLength);
     }
 }

@@ -1,6 +1,7 @@
 package io.gossip.store;
 
 import io.gossip.NodeId;
+import io.gossip.StoreKey;
 import io.gossip.spi.NioBuffer;
 
 /**
@@ -39,6 +40,20 @@ public final class SlotHash {
         // The last eight bytes, some of them once more.
         hash = mix(hash ^ (last >= 0 ? key.getLong(offset + last) : shortWord(key, offset, length)));
         return (int) (hash >>> Integer.SIZE);
+    }
+
+    /** Returns the same hash as for the bytes of the key's name, without copying them. */
+    int of(final StoreKey<?> key) {
+        long hash = seed ^ key.length();
+        final int last = key.length() - Long.BYTES;
+        for (int i = 0; i < last; i += Long.BYTES) {
+            hash = mix(hash ^ key.longAt(i));
+        }
+        long word = last >= 0 ? key.longAt(last) : 0;
+        for (int i = 0; last < 0 && i < key.length(); i++) {
+            word = word << Byte.SIZE | key.byteAt(i) & 0xFF;
+        }
+        return (int) (mix(hash ^ word) >>> Integer.SIZE);
     }
 
     /** {@return hash of an id, for a table of this store} */

@@ -25,6 +25,7 @@ final class ThreadScratch implements ValueVisitor {
     private final SelfWrite write = new SelfWrite();
     private final OverwriteList overwrites = new OverwriteList();
     private final VersionReader versionReader = new VersionReader(view, copy, overwrites);
+    private SelfBatch batch;
     private NodeId visitedOwner;
     private NodeValueVisitor ownerVisitor;
     private ThreadScratch inner;
@@ -92,6 +93,13 @@ final class ThreadScratch implements ValueVisitor {
 
     SelfWrite write() {
         return write;
+    }
+
+    SelfBatch batch() {
+        if (batch == null) {
+            batch = new SelfBatch();
+        }
+        return batch;
     }
 
     /** Returns a key prepared for lookups in a store. It is valid until the next call. */

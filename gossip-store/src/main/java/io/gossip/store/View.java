@@ -11,7 +11,6 @@ import static io.gossip.store.ViewDescriptor.LENGTH_OFFSET;
 import static io.gossip.store.ViewDescriptor.NONCE_OFFSET;
 import static io.gossip.store.ViewDescriptor.PURGE_LINK_OFFSET;
 import static io.gossip.store.ViewDescriptor.ROW_LENGTH;
-import static io.gossip.store.ViewDescriptor.ROW_PREVIOUS_OFFSET;
 import static io.gossip.store.ViewDescriptor.ROW_RETIRED_OFFSET;
 import static io.gossip.store.ViewDescriptor.rowOffset;
 
@@ -308,15 +307,7 @@ final class View {
 
     /** Follows the links from a row that may be newer than this version back to one that is not. */
     private int committed(final int newest) {
-        int row = newest;
-        while (row >= rows) {
-            VarHandle.acquireFence(); // a row is written before the link to it
-            final int previous = row < (length - HEADER_LENGTH) / ROW_LENGTH
-                    ? bytes.getInt(base + rowOffset(row) + ROW_PREVIOUS_OFFSET) - 1
-                    : ABSENT;
-            row = previous < row ? previous : ABSENT;
-        }
-        return Math.max(row, ABSENT);
+        return newest < rows ? Math.max(newest, ABSENT) : KeyLocator.committed(bytes, base, length, rows, newest);
     }
 
     private boolean isOfSlot(final int row, final long slot, final NioBuffer key, final int offset) {

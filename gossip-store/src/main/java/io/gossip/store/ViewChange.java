@@ -38,6 +38,7 @@ final class ViewChange {
     private int liveCount;
     private int newKeyCount;
     private boolean hasPurge;
+    private long baseContentLength;
 
     ViewChange(final Writes writes) {
         this.writes = writes;
@@ -55,6 +56,7 @@ final class ViewChange {
         stampedCount = 0;
         keptCount = 0;
         keptBytes = 0;
+        baseContentLength = 0;
         liveCount = 0;
         final int purge = writes.purge();
         hasPurge = purge >= 0;
@@ -78,6 +80,7 @@ final class ViewChange {
             retirePurged();
         }
         countBase();
+        baseContentLength = keptBytes + (long) keptCount * ViewDescriptor.ROW_LENGTH;
         if (retiredCount == keptCount) {
             keptCount = 0;
             keptBytes = 0;
@@ -213,6 +216,11 @@ final class ViewChange {
     /** Returns the bytes of all entries after the change. */
     long entryBytes() {
         return keptBytes + addedBytes;
+    }
+
+    /** Returns the bytes that the change adds to the entries and rows of the record, which may be negative. */
+    long growth() {
+        return entryBytes() + (long) entryCount() * ViewDescriptor.ROW_LENGTH - baseContentLength;
     }
 
     /** Returns the number of values after the change. */

@@ -116,6 +116,31 @@ final class ViewReader implements OwnerReader {
         }
     }
 
+    @Override
+    public Long tryReadLong(final NodeId owner, final StoreKey<?> key, final LifePredicate isWanted) {
+        Arguments.notNull(key, "key");
+        Arguments.notNull(isWanted, "isWanted");
+        if (!(owners.byId(Arguments.notNull(owner, "owner")) instanceof PeerRecord record)) {
+            return null;
+        }
+        final long publish = record.lastPublish();
+        final long address = OwnerRecord.address(publish);
+        if (address == Memory.NONE) {
+            return null;
+        }
+        final Segment segment = record.memory().segment(address);
+        final int value = KeyLocator.findValue(record, publish, segment, key, slotHash.of(key));
+        if (value == View.ABSENT
+                || value > segment.capacity() - Long.BYTES
+                || KeyLocator.valueLength(segment, value, key) != Long.BYTES) {
+            return null;
+        }
+        final long bits = EntryDescriptor.inOrder(segment.bytes().getLong(value));
+        final long counter = segment.bytes().getLong(segment.offset(address) + ViewDescriptor.COUNTER_OFFSET);
+        final long nonce = segment.bytes().getLong(segment.offset(address) + ViewDescriptor.NONCE_OFFSET);
+        return record.isStill(publish) && isWanted.test(record.id(), counter, nonce) ? Long.valueOf(bits) : null;
+    }
+
     /** Without a {@link View}, unless the key is not where it was last: this is what readers do most. */
     private boolean read(
             final OwnerRecord owner,
@@ -151,7 +176,7 @@ final class ViewReader implements OwnerReader {
                     final OverwriteList overwrite = scratch.overwrites().clear();
                     if (table.read(key.key(), version, overwrite)) {
                         length = overwrite.firstLength();
-                        offset = scratch.copy().copyValue(overwrite.firstBits());
+                        offset = scratch.copy().copyValue(overwrite);
                     }
                     if (table.foldedVersion() > version) {
                         continue;

@@ -14,6 +14,7 @@ import io.gossip.StoreLimits;
 import io.gossip.ValueCodec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -70,7 +71,7 @@ final class OverwriteTest {
             for (int i = 2; i <= 10_000; i++) {
                 self.putLong(KEY, i);
             }
-            self.put(state, "busy");
+            self.put(state, "busy".repeat(16));
             assertEquals(10_000, value(KEY));
             assertEquals(
                     10_003, store.reader().snapshot(SELF).entries().get("state").version());
@@ -111,7 +112,7 @@ final class OverwriteTest {
         for (int step = 0; step < 10_000; step++) {
             final int index = random.nextInt(keys.size());
             final StoreKey<byte[]> key = keys.get(index);
-            final byte[] value = new byte[random.nextInt(40) == 0 ? random.nextInt(12) : index % 9];
+            final byte[] value = new byte[random.nextInt(10) == 0 ? random.nextInt(index % 2 == 0 ? 12 : 80) : index % 9];
             random.nextBytes(value);
             final boolean isRemoved = random.nextInt(30) == 0 && self.remove(key);
             if (!isRemoved) {
@@ -215,18 +216,76 @@ final class OverwriteTest {
     }
 
     @Test
-    void shouldContinueInANewTableWhenTheSequenceRunsOut() {
-        final OverwriteTable table = new OverwriteTable(0);
-        table.tryEnable(KEY, Long.BYTES);
-        table.advanceTo(table.maxVersion() - 1);
-        table.setClosed(false);
-        assertTrue(table.tryWrite(KEY, Long.BYTES, 1));
-        assertFalse(table.tryWrite(KEY, Long.BYTES, 2));
-        assertTrue(table.needsSuccessor(table.version() + 1));
-        final OverwriteTable next = table.successor(table.version() + 1);
-        next.setClosed(false);
-        assertTrue(next.tryWrite(KEY, Long.BYTES, 3));
-        assertEquals(table.maxVersion() + 2, next.version());
+    void shouldRefuseALongWhenValuesMustBeShorter() {
+        final SelfWriter limited = OwnerStore.create(
+                        SELF, new Generation(1, 1), store.hash(), StoreLimits.defaults().withMaxValueLength(4), 1)
+                .self();
+        limited.put(StoreKey.utf8(KEY.name()), "1");
+        assertThrows(LimitExceededException.class, () -> limited.putLong(KEY, 1));
+    }
+
+    @Test
+    void shouldFoldABacklogBeforeALockingWriteStopsOverwrites() {
+        final List<StoreKey<Long>> keys =
+                IntStream.range(0, 1_000).mapToObj(i -> StoreKey.int64("k" + i)).toList();
+        keys.forEach(key -> self.putLong(key, 1));
+        keys.forEach(key -> self.putLong(key, 2));
+        beforePublish = () -> {
+            beforePublish = () -> {};
+            assertFalse(store.record(SELF).overwriteTable().isClosed());
+            onOtherThread(() -> self.putLong(keys.get(0), 3));
+        };
+        self.put(StoreKey.bytes("large"), new byte[100]);
+        assertEquals(List.of(2_002L, 3L), List.of(self.foldedVersion(), value(keys.get(0))));
+    }
+
+    @Test
+    void shouldStayLockFreeWhenOverwrittenKeysComeAndGo() {
+        for (int i = 0; i < 5_000; i++) {
+            self.putLong(StoreKey.int64("job" + i), 0);
+            assertLockFree(StoreKey.int64("job" + i));
+            self.remove(StoreKey.int64("job" + (i - 50)));
+        }
+    }
+
+    @Test
+    void shouldShowNoTornValueToReadersFoldsOrTheJournal() {
+        final List<StoreKey<byte[]>> keys = List.of(StoreKey.bytes("a"), StoreKey.bytes("b"));
+        keys.forEach(key -> self.put(key, new byte[0]));
+        final CompletableFuture<Void> writers = CompletableFuture.allOf(IntStream.range(0, 3)
+                .mapToObj(seed -> CompletableFuture.runAsync(
+                        () -> {
+                            final Random random = new Random(seed);
+                            for (int i = 0; i < 300_000; i++) {
+                                final byte[] value = new byte[random.nextInt(i % 100 == 0 ? 80 : 65)];
+                                Arrays.fill(value, (byte) value.length);
+                                self.put(keys.get(i % 2), value);
+                            }
+                        },
+                        work -> new Thread(work).start()))
+                .toArray(CompletableFuture<?>[]::new));
+        final EntryVisitor check =
+                (version, kind, buffer, key, keyLength, value, length) -> assertWhole(buffer, value, length);
+        final ValueCursor cursor = store.reader().cursor(SELF, keys.get(0));
+        while (!writers.isDone()) {
+            assertTrue(cursor.refresh());
+            assertWhole(cursor.buffer(), cursor.offset(), cursor.length());
+            store.reader()
+                    .read(
+                            SELF,
+                            keys.get(1),
+                            (counter, nonce, version, buffer, offset, length) -> assertWhole(buffer, offset, length));
+            store.reader().forEachEntry(SELF, check);
+            self.copyAfter(0, List.of(), 0).forEachEntry(check);
+        }
+        writers.join();
+        assertEquals(2 + 3 * 300_000, self.version());
+    }
+
+    private static void assertWhole(final DirectBuffer buffer, final int offset, final int length) {
+        for (int i = 0; i < length; i++) {
+            assertEquals(length, buffer.getByte(offset + i));
+        }
     }
 
     @Test

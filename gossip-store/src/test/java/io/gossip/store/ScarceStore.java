@@ -120,8 +120,9 @@ final class ScarceStore implements ReplicaListener {
             replica().rootHash(); // looks at that view, so the next life puts it aside
         }
         self().relive(new Generation(12, 9));
-        if (store.record(SELF).memory().used() != 2L * blockOfSelf()) {
-            faults.add("own memory is in use beside the visible view and the one aside");
+        final int reserves = store.record(SELF).overwriteTable() == null ? 0 : 1;
+        if (store.record(SELF).memory().used() != (2L + reserves) * blockOfSelf()) {
+            faults.add("own memory is in use beside the visible view, the one aside and the reserve");
         }
     }
 

@@ -408,42 +408,6 @@ final class SelfWriterTest {
         return left;
     }
 
-    /** The protocol thread must go on, though it can neither delete nor purge nor begin another life. */
-    @Test
-    void shouldPutOffWhatThereIsNoMemoryFor() {
-        final OwnerStore small = OwnerStore.create(
-                SELF, new Generation(5, 3), HASH, StoreLimits.defaults().withMaxMemory(1 << 20), 7);
-        final SelfWriter writer = small.self();
-        writer.put(A, "1", Duration.ofMillis(1));
-        writer.put(B, "2");
-        writer.remove(B);
-        int puts = 0;
-        boolean isFull = false;
-        while (!isFull && puts < 1_000) {
-            try {
-                writer.put(StoreKey.bytes("k" + puts++), new byte[20_000]);
-            } catch (final LimitExceededException e) {
-                isFull = true;
-            }
-        }
-        assertTrue(isFull);
-        // Small writes fit as long as the block has free space.
-        assertThrows(LimitExceededException.class, () -> {
-            for (int i = 0; i < 100_000; i++) {
-                writer.put(C, "");
-            }
-        });
-        final long version = writer.version();
-        assertEquals(Duration.ofMillis(1).toNanos(), writer.expire(0));
-        assertEquals(
-                Duration.ofSeconds(10).toNanos(),
-                writer.expire(Duration.ofMillis(2).toNanos()));
-        assertFalse(writer.tryPurge(version));
-        assertFalse(writer.tryRelive(new Generation(6, 1)));
-        assertEquals(version, writer.version());
-        assertEquals(new Generation(5, 3), writer.generation());
-    }
-
     @Test
     void shouldLetNobodyWriteInTurn() throws InterruptedException {
         final Thread writer = new Thread(() -> self.put(StoreKey.utf8("waits"), "v"));

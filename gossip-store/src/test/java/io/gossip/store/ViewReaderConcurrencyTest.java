@@ -188,8 +188,8 @@ final class ViewReaderConcurrencyTest {
             }
         }));
         own.self().put(NAMES.get(0), new byte[] {1});
-        // Another length, so that the write takes the lock.
-        final Thread writer = new Thread(() -> own.self().put(NAMES.get(0), new byte[] {2, 2}), Stop.PARKED);
+        // More than 64 bytes, so that the write takes the lock.
+        final Thread writer = new Thread(() -> own.self().put(NAMES.get(0), new byte[65]), Stop.PARKED);
         writer.start();
         stop.await();
 

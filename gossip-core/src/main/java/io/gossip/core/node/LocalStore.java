@@ -220,6 +220,13 @@ final class LocalStore implements GossipStore, LifePredicate {
     public <T> Optional<T> value(final NodeId node, final StoreKey<T> key) {
         Arguments.notNull(node, "nodeId");
         Arguments.notNull(key, "key");
+        if (ValueCodec.int64().equals(key.codec())) {
+            @SuppressWarnings("unchecked") // the codec is that of Long
+            final T number = (T) reader.tryReadLong(node, key, isShownLife);
+            if (number != null) {
+                return Optional.of(number);
+            }
+        }
         final KeyLookup<T> found = new KeyLookup<>(key, node, memory.counters);
         reader.read(node, key, isShownLife, found);
         return found.valueOrThrow();

@@ -7,6 +7,7 @@ import static io.gossip.store.memory.BlockDescriptor.PREVIOUS_SIZE_OFFSET;
 import static io.gossip.store.memory.BlockDescriptor.SIZE_MASK;
 import static io.gossip.store.memory.BlockDescriptor.SIZE_OFFSET;
 
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 
 /**
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
  * that memory which was used in other sizes serves again (at once, but for a {@linkplain RecentBlocks few freed last}); it
  * grows only when no free block is large enough, and is returned to the system when this object is unreachable. A large
  * block has a {@linkplain DedicatedSegments segment of its own} instead, which is given back when the block is freed.
+ * So has a block {@linkplain #allocateOnHeap on the heap}, which counts neither as used nor as reserved.
  *
  * <p>One thread at a time allocates and frees; any thread may {@linkplain #segment look at} a block whose address it was
  * handed in an ordered way. Whoever looks at one that may be free by now sees any bytes, and must find that out itself.
@@ -44,6 +46,8 @@ public final class Memory {
     private long sharedReserved;
     private long peakReserved;
     private boolean isAtLimit;
+    private boolean mayGrow = true;
+    private WeakReference<Segment> releasedHeapSegment = new WeakReference<>(null);
 
     /**
      * @param maxReserved most bytes to take from the system; the JVM's limit on direct memory holds besides
@@ -62,6 +66,57 @@ public final class Memory {
      */
     public void mayWait(final boolean next) {
         system.mayWait(next);
+    }
+
+    /** Returns what {@link #mayWait(boolean)} has set. */
+    public boolean mayWait() {
+        return system.mayWait();
+    }
+
+    /** Allocates a block only if the JVM need not be asked for memory. */
+    public long allocateHeld(final int length) {
+        final boolean wasAtLimit = isAtLimit;
+        mayGrow = false;
+        try {
+            return allocate(length);
+        } finally {
+            mayGrow = true;
+            isAtLimit = wasAtLimit;
+        }
+    }
+
+    /**
+     * Allocates a block on the heap, or returns {@link #NONE} if there is no room.
+     *
+     * @param mayCreate false to use only the last freed block, if the garbage collector has not taken it yet
+     */
+    public long allocateOnHeap(final int length, final boolean mayCreate) {
+        final int size = BlockDescriptor.sizeFor(length);
+        try {
+            Segment segment = releasedHeapSegment.get();
+            if (segment == null || segment.capacity() < size || segment.capacity() / 2 > size) {
+                segment = null; // lets the collector take it to make room
+                segment = mayCreate ? Segment.dedicatedOnHeap(size) : null;
+            }
+            if (segment == null || !segments.tryPreparePage()) {
+                return NONE;
+            }
+            releasedHeapSegment.clear();
+            return Segments.address(segments.map(segment));
+        } catch (final OutOfMemoryError e) {
+            return NONE;
+        }
+    }
+
+    /** Returns what a block adds to {@link #used}: nothing if it is on the heap or the address is {@link #NONE}. */
+    public long directLength(final long address) {
+        final Segment segment = segments.find(address);
+        if (segment == null || segment.isOnHeap()) {
+            return 0;
+        }
+        return segment.isDedicated()
+                ? segment.capacity()
+                : segment.bytes().getInt(Segments.offsetInPage(address) + SIZE_OFFSET) & SIZE_MASK;
     }
 
     /** @return the length of the smallest size class of large blocks that holds that many bytes, {@link #MAX_LENGTH} at most */
@@ -138,7 +193,7 @@ public final class Memory {
     /** @return null when a limit is reached */
     private Segment newSegment(final int length, final boolean isDedicated) {
         isAtLimit = length > room() || !segments.tryPreparePage();
-        return isAtLimit ? null : system.tryGet(length, () -> Segment.direct(length, isDedicated));
+        return isAtLimit || !mayGrow ? null : system.tryGet(length, () -> Segment.direct(length, isDedicated));
     }
 
     private long map(final Segment segment) {
@@ -219,6 +274,15 @@ public final class Memory {
     public void free(final long address) {
         final long block = Segments.block(address);
         final Segment segment = segments.find(address);
+        if (segment.isOnHeap()) {
+            segments.unmap(block);
+            try {
+                releasedHeapSegment = new WeakReference<>(segment);
+            } catch (final OutOfMemoryError e) {
+                // Freeing a block must not fail. The segment is simply not used again.
+            }
+            return;
+        }
         if (segment.isDedicated()) {
             segments.unmap(block);
             used.add(-segment.capacity());
@@ -262,11 +326,11 @@ public final class Memory {
         dedicated.clear();
         for (long block = segments.next(NONE, true); block != NONE; block = segments.next(block, true)) {
             final long address = Segments.address(block);
-            if (address == first || address == second) {
+            if (address != first && address != second) {
+                segments.unmap(block);
+            } else if (!segments.find(address).isOnHeap()) {
                 dedicated.onUsed(segments.find(address));
                 used.add(segments.of(block).capacity());
-            } else {
-                segments.unmap(block);
             }
         }
     }

@@ -40,6 +40,16 @@ public final class Segment {
                 isDedicated);
     }
 
+    /** Returns that many bytes on the heap, for a single block. */
+    static Segment dedicatedOnHeap(final int capacity) {
+        return new Segment(ByteBuffer.allocate(capacity), true);
+    }
+
+    /** Returns whether the memory is on the heap. */
+    public boolean isOnHeap() {
+        return !bytes.isDirect();
+    }
+
     /** @return whether it holds a single large block */
     boolean isDedicated() {
         return isDedicated;

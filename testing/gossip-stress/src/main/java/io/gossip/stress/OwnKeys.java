@@ -2,14 +2,43 @@ package io.gossip.stress;
 
 import io.gossip.StoreKey;
 import io.gossip.store.OwnerStore;
+import org.agrona.DirectBuffer;
 
 /** Keys that this node writes itself, and how they are looked at. */
 final class OwnKeys {
     static final StoreKey<Long> LEFT = StoreKey.int64("left");
     static final StoreKey<Long> RIGHT = StoreKey.int64("right");
     static final StoreKey<Long> GONE = StoreKey.int64("gone");
+    static final StoreKey<String> TEXT = StoreKey.utf8("text");
 
     private OwnKeys() {}
+
+    /** Returns a text of that length in which each byte tells the length. */
+    static String text(final int length) {
+        return Character.toString(' ' + length).repeat(length);
+    }
+
+    /** Returns the length of a {@link #text}, or {@link Rounds#TORN} if the bytes are not one. */
+    static int textLength(final DirectBuffer buffer, final int offset, final int length) {
+        for (int i = 0; i < length; i++) {
+            if (buffer.getByte(offset + i) != ' ' + length) {
+                return Rounds.TORN;
+            }
+        }
+        return length;
+    }
+
+    /** Does the same for the value that this node shows under {@link #TEXT}. */
+    static int textLength(final OwnerStore store) {
+        final int[] seen = {Rounds.TORN};
+        store.reader()
+                .read(
+                        Rounds.SELF,
+                        TEXT,
+                        (counter, nonce, version, buffer, offset, length) ->
+                                seen[0] = textLength(buffer, offset, length));
+        return seen[0];
+    }
 
     /** Writes both keys in one publish. */
     static void putBoth(final OwnerStore store, final long value) {

@@ -39,8 +39,17 @@ public class OverwriteLincheckTest {
                 // Only one thread at a time uses these, so switching threads inside them finds nothing.
                 .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(
                                 (String name) -> name.matches(
-                                        "io\\.gossip\\.(spi\\..*|store\\.(Backoff|ThreadScratch|KnownKey|CopyBuffer|OverwriteList|SelfWrite|SelfBatch|Writes|View|ViewChange|ViewBuilder|CompactionPolicy))"))
+                                        "io\\.gossip\\.(spi\\..*|store\\.(Backoff|ThreadScratch|KnownKey|CopyBuffer|SelfBatch|Writes|View|ViewChange|ViewBuilder|CompactionPolicy))"))
                         .allMethods()
+                        .ignore())
+                // The same, except for the methods that fill or copy a node.
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(
+                                "io.gossip.store.OverwriteList", "io.gossip.store.SelfWrite")
+                        .methods((String name) -> !name.equals("copyValue") && !name.equals("tryWriteTo"))
+                        .ignore())
+                // Lincheck does not support views of byte arrays.
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses("io.gossip.StoreKey", "io.gossip.store.CellPages")
+                        .methods("longAt", "wordAt")
                         .ignore())
                 .sequentialSpecification(Model.class);
     }
@@ -54,6 +63,7 @@ public class OverwriteLincheckTest {
 
         public LockFreeOperations() {
             OwnKeys.putBoth(store, 1);
+            store.self().put(OwnKeys.TEXT, OwnKeys.text(0));
         }
 
         @Operation
@@ -66,6 +76,16 @@ public class OverwriteLincheckTest {
                 @Param(gen = BooleanGen.class) final boolean isRight,
                 @Param(gen = IntGen.class, conf = "100:199") final int value) {
             store.self().putLong(key(isRight), value);
+        }
+
+        @Operation
+        public void putText(@Param(gen = IntGen.class, conf = "7:20") final int length) {
+            store.self().put(OwnKeys.TEXT, OwnKeys.text(length));
+        }
+
+        @Operation
+        public int getText() {
+            return OwnKeys.textLength(store);
         }
 
         @Operation
@@ -113,7 +133,8 @@ public class OverwriteLincheckTest {
     /** The sequential specification. A value of 0 stands for none. */
     public static class Model {
         private final long[] values = {1, 1};
-        private long version = 2;
+        private long version = 3;
+        private int textLength;
 
         public void putLeft(final int value) {
             put(false, value);
@@ -126,6 +147,15 @@ public class OverwriteLincheckTest {
 
         public long get(final boolean isRight) {
             return values[isRight ? 1 : 0];
+        }
+
+        public void putText(final int length) {
+            textLength = length;
+            version++;
+        }
+
+        public int getText() {
+            return textLength;
         }
 
         public long getByCursor() {

@@ -15,8 +15,12 @@ import java.util.zip.CRC32;
  */
 final class RecordHistory {
     static final StoreKey<Long> SEQUENCE = StoreKey.int64("sequence");
+    static final StoreKey<String> LABEL = StoreKey.utf8("label");
     static final String PREFIX = "record/";
     static final long NONE = -1;
+
+    /** The lengths lie on both sides of the limits of one word and of a lock-free overwrite. */
+    private static final int[] LABEL_LENGTHS = {0, 8, 9, 64, 7, 65, 33};
 
     private final List<Long> checksums = new ArrayList<>();
     private final Map<String, Long> current = new HashMap<>();
@@ -46,12 +50,26 @@ final class RecordHistory {
         return latest();
     }
 
+    /** Returns the value that precedes the next sequence number. */
+    String label() {
+        return labelOf(latest() + 1);
+    }
+
+    private static String labelOf(final long sequence) {
+        return Long.toString(sequence % 10).repeat(LABEL_LENGTHS[(int) (sequence % LABEL_LENGTHS.length)]);
+    }
+
     long latest() {
         return checksums.size() - 1L;
     }
 
     /** Returns whether the replica is empty or equals a published state. */
     boolean contains(final NodeInfo replica) {
+        final long latest = replica.value(SEQUENCE).orElse(NONE);
+        final String label = replica.value(LABEL).orElse(labelOf(latest + 1));
+        if (!label.equals(labelOf(latest + 1)) && !label.equals(labelOf(Math.max(0, latest)))) {
+            return false;
+        }
         long sum = 0;
         for (final Map.Entry<String, NodeInfo.Entry> entry : replica.entries().entrySet()) {
             if (entry.getKey().startsWith(PREFIX)) {

@@ -76,7 +76,10 @@ final class RecordWriter {
             return;
         }
         switch (pattern) {
-            case COUNTER -> node.store().updateSelf(RecordHistory.SEQUENCE, history.commit());
+            case COUNTER -> {
+                node.store().updateSelf(RecordHistory.LABEL, history.label());
+                node.store().updateSelf(RecordHistory.SEQUENCE, history.commit());
+            }
             case OVERWRITE -> write(1, batch -> history.put(batch, "k" + nextKey++ % keys, value(valueLength)));
             case BATCH -> write(BATCH_SIZE, this::putOrRemove);
             case CHURN ->
