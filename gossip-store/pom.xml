@@ -13,7 +13,7 @@
   <artifactId>gossip-store</artifactId>
 
   <name>gossip store</name>
-  <description>Lock-free in-memory store of per-node state, with digests, deltas and merge</description>
+  <description>In-memory store of per-node state, with digests, deltas and merge. Reads and overwrites of values of up to 64 bytes are lock-free; other writes take a lock</description>
 
   <properties>
     <coverage.packages>io.gossip.store.*</coverage.packages>

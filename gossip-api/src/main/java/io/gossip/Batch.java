@@ -20,6 +20,32 @@ public interface Batch {
     <T> Batch put(StoreKey<T> key, T value);
 
     /**
+     * Writes a {@code long}. With the codec {@link ValueCodec#int64} it is not boxed.
+     *
+     * @param key the key
+     * @param value the value
+     * @return this
+     * @throws InvalidValueException if the key is null or the batch is over
+     * @throws LimitExceededException if the encoded value is longer than the limit
+     */
+    default Batch putLong(final StoreKey<Long> key, final long value) {
+        return put(key, value);
+    }
+
+    /**
+     * Writes a {@code double}. With the codec {@link ValueCodec#float64} it is not boxed.
+     *
+     * @param key the key
+     * @param value the value
+     * @return this
+     * @throws InvalidValueException if the key is null or the batch is over
+     * @throws LimitExceededException if the encoded value is longer than the limit
+     */
+    default Batch putDouble(final StoreKey<Double> key, final double value) {
+        return put(key, value);
+    }
+
+    /**
      * Writes a value that ends by itself.
      *
      * @param key the key

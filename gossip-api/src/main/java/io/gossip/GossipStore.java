@@ -15,6 +15,11 @@ import org.agrona.DirectBuffer;
 /**
  * Reads the values of all nodes from local memory, and writes this node's own. Reading never blocks and never waits for a writer; every
  * method may be called from any thread. Reading a node's record gives one version of it, never a mix of two.
+ *
+ * <p>Replacing a value of up to 64 encoded bytes by another such value is lock-free, if neither has a time to live. All other writes share a
+ * lock: new keys, longer values, times to live, deletions and batches. Overwrites wait while one of those runs. An overwrite also takes the
+ * lock if there is no memory for the record's second log, if it is the first small write to a restored record, and in the rare case that the
+ * table of overwrites has to be replaced, for example when more than 16 threads first write at once.
  */
 public interface GossipStore {
     /**

@@ -69,7 +69,7 @@ final class PlainCodecs {
                 return;
             }
             checkRoom(length, buffer, offset);
-            ShortText.encode(value, length, buffer, offset);
+            ShortText.encode(value, buffer, offset);
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.gossip;
 
-import java.nio.ByteOrder;
 import org.agrona.MutableDirectBuffer;
 
 /** Encodes short text as UTF-8 without allocating. For longer text the JDK's vectorised encoder is worth its garbage. */
@@ -10,28 +9,15 @@ final class ShortText {
 
     private ShortText() {}
 
-    /** Encodes text that has no unpaired surrogate and takes {@code length} bytes. */
-    static void encode(final String text, final int length, final MutableDirectBuffer buffer, final int offset) {
+    /** Encodes text that has no unpaired surrogate. */
+    static void encode(final String text, final MutableDirectBuffer buffer, final int offset) {
         int index = 0;
-        if (length == text.length()) {
-            for (; index <= length - Long.BYTES; index += Long.BYTES) {
-                buffer.putLong(offset + index, asciiWord(text, index), ByteOrder.LITTLE_ENDIAN);
-            }
-        }
-        int at = offset + index;
+        int at = offset;
         while (index < text.length()) {
             final int codePoint = text.codePointAt(index);
             index += Character.charCount(codePoint);
             at = putCodePoint(codePoint, buffer, at);
         }
-    }
-
-    private static long asciiWord(final String text, final int index) {
-        long word = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            word |= (long) text.charAt(index + i) << (Byte.SIZE * i);
-        }
-        return word;
     }
 
     /** Returns the index after the code point. */

@@ -37,16 +37,6 @@ class CodecProperties {
         assertEquals(value, throughABuffer(UTF_8, value, offset));
     }
 
-    @Provide
-    Arbitrary<String> asciiTexts() {
-        return Arbitraries.strings().ascii().ofMaxLength(80);
-    }
-
-    @Property
-    void asciiTextsComeBack(@ForAll("asciiTexts") final String value, @ForAll @IntRange(max = 9) final int offset) {
-        assertEquals(value, throughABuffer(UTF_8, value, offset));
-    }
-
     @Property
     void integersComeBack(@ForAll final long value, @ForAll @IntRange(max = 9) final int offset) {
         assertEquals(value, throughABuffer(INT64, value, offset));

@@ -1,10 +1,10 @@
 package io.gossip.store;
 
 import io.gossip.StoreKey;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * Maps keys to the cells of an {@link OverwriteTable}. Lookups and insertions are lock-free. Nothing is ever removed, so
@@ -14,30 +14,39 @@ final class CellIndex {
     /** No key has this cell. */
     static final int ABSENT = 0;
 
+    private static final VarHandle SLOTS = MethodHandles.arrayElementVarHandle(int[].class);
+
     private static final int MAX_PROBES = 64;
     private static final int GOLDEN_RATIO = 0x9E3779B9;
 
     private final int cellMask;
     private final int tagShift;
-    private final AtomicReferenceArray<StoreKey<?>> keys;
+    // A key is stored before the slot or the overflow entry that publishes its cell.
+    private final StoreKey<?>[] keys;
     // Linear probing without wrapping. A slot holds a cell in its low bits and part of the hash above them, or 0.
-    private final AtomicIntegerArray slots;
+    private final int[] slots;
     // Keys that found no slot. This map stays fast if many names have the same hash code, and it takes no lock.
     private final Map<String, Integer> overflow = new ConcurrentSkipListMap<>();
 
     CellIndex(final int capacity) {
         tagShift = Integer.SIZE - Integer.numberOfLeadingZeros(capacity);
         cellMask = (1 << tagShift) - 1;
-        keys = new AtomicReferenceArray<>(capacity);
-        slots = new AtomicIntegerArray(2 * capacity + MAX_PROBES);
+        keys = new StoreKey<?>[capacity];
+        slots = new int[2 * capacity + MAX_PROBES];
     }
 
     /** Returns the cell of a key, or {@link #ABSENT}. */
     int find(final StoreKey<?> key) {
         final int hash = key.hashCode() * GOLDEN_RATIO;
         final int first = firstSlot(hash);
-        for (int i = first; i < first + MAX_PROBES; i++) {
-            final int slot = slots.get(i);
+        final int slot = (int) SLOTS.getVolatile(slots, first);
+        return slot == 0 || holds(slot, hash, key) ? slot & cellMask : findAfter(first, hash, key);
+    }
+
+    /** Most keys are in their first slot, and entering a loop costs more than checking it. */
+    private int findAfter(final int first, final int hash, final StoreKey<?> key) {
+        for (int i = first + 1; i < first + MAX_PROBES; i++) {
+            final int slot = (int) SLOTS.getVolatile(slots, i);
             if (slot == 0 || holds(slot, hash, key)) {
                 return slot & cellMask;
             }
@@ -47,14 +56,14 @@ final class CellIndex {
 
     /** Gives a key an unused cell of the caller, unless it has one already. Returns the cell that the key has now. */
     int add(final StoreKey<?> key, final int cell) {
-        keys.set(cell, key);
+        keys[cell] = key;
         final int hash = key.hashCode() * GOLDEN_RATIO;
         final int first = firstSlot(hash);
         for (int i = first; i < first + MAX_PROBES; i++) {
-            if (slots.get(i) == 0 && slots.compareAndSet(i, 0, hash << tagShift | cell)) {
+            if ((int) SLOTS.getVolatile(slots, i) == 0 && SLOTS.compareAndSet(slots, i, 0, hash << tagShift | cell)) {
                 return cell;
             }
-            final int slot = slots.get(i);
+            final int slot = (int) SLOTS.getVolatile(slots, i);
             if (holds(slot, hash, key)) {
                 return slot & cellMask;
             }
@@ -67,16 +76,16 @@ final class CellIndex {
         if ((slot & ~cellMask) != hash << tagShift) {
             return false;
         }
-        final StoreKey<?> held = keys.get(slot & cellMask);
+        final StoreKey<?> held = keys[slot & cellMask];
         return held == key || key.equals(held);
     }
 
     private int firstSlot(final int hash) {
-        return ViewDescriptor.firstIndexSlot(hash, slots.length() - MAX_PROBES);
+        return ViewDescriptor.firstIndexSlot(hash, slots.length - MAX_PROBES);
     }
 
     /** Returns the key of a cell that has been written. */
     StoreKey<?> key(final int cell) {
-        return keys.get(cell);
+        return keys[cell];
     }
 }

@@ -2,7 +2,6 @@ package io.gossip.store;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * The memory of the banks and nodes of an {@link OverwriteTable}. It is allocated on first use, for 64 cells at a time, and
@@ -22,6 +21,7 @@ final class CellPages {
     static final int MAX_NARROW_LENGTH = Long.BYTES;
     static final int MAX_WIDE_LENGTH = 8 * Long.BYTES;
 
+    private static final VarHandle PAGES = MethodHandles.arrayElementVarHandle(long[][].class);
     private static final VarHandle WORDS = MethodHandles.arrayElementVarHandle(long[].class);
     private static final VarHandle BYTES = MethodHandles.byteArrayViewVarHandle(long[].class, EntryDescriptor.ORDER);
 
@@ -31,11 +31,13 @@ final class CellPages {
     private static final int WIDE_WORDS = 1 + MAX_WIDE_LENGTH / Long.BYTES;
     private static final int FIRST_BANK = POSITIONS * NARROW_WORDS;
 
-    // Even elements are narrow pages.
-    private final AtomicReferenceArray<long[]> pages;
+    // Even elements are narrow pages. Plain reads suffice: an element is set once, to a page of zeros, and before any
+    // node
+    // or cell in that page is published.
+    private final long[][] pages;
 
     CellPages(final int cellCount) {
-        pages = new AtomicReferenceArray<>(2 * ((2 * cellCount >>> POSITION_BITS) + 1));
+        pages = new long[2 * (2 * cellCount / POSITIONS + 1)][];
     }
 
     /** Returns one of the two nodes that a position contributes. */
@@ -55,74 +57,74 @@ final class CellPages {
         return (node >>> 1 & (POSITIONS - 1)) * (NARROW_WORDS + (node & 1) * (WIDE_WORDS - NARROW_WORDS));
     }
 
-    /** Makes sure that a node has memory, and if it is narrow, its position's bank too. Returns false if the heap is full. */
-    boolean tryAllocate(final int node) {
-        if (pages.get(pageOf(node)) == null) {
-            try {
-                final long[] page = new long[isWide(node) ? POSITIONS * WIDE_WORDS : FIRST_BANK + POSITIONS];
-                pages.compareAndSet(pageOf(node), null, page);
-            } catch (final OutOfMemoryError e) {
-                return false;
-            }
+    /** Returns the page of a node, which it allocates if necessary, or null if the heap is full. */
+    long[] allocate(final int node) {
+        final long[] page = pages[pageOf(node)];
+        return page != null ? page : allocatePage(node);
+    }
+
+    private long[] allocatePage(final int node) {
+        try {
+            final long[] page = new long[isWide(node) ? POSITIONS * WIDE_WORDS : FIRST_BANK + POSITIONS];
+            PAGES.compareAndSet(pages, pageOf(node), (long[]) null, page);
+            return pages[pageOf(node)];
+        } catch (final OutOfMemoryError e) {
+            return null;
         }
-        return true;
     }
 
-    /** Returns whether a position has memory for its bank. */
-    boolean hasBank(final int position) {
-        return bankPage(position) != null;
-    }
-
-    private long[] bankPage(final int position) {
-        return pages.get(2 * (position >>> POSITION_BITS));
+    /** Returns the page with the banks of a cell, which is that of its narrow nodes, or null if it is not allocated. */
+    long[] banksOf(final int cell) {
+        return pages[2 * (cell >>> (POSITION_BITS - 1))];
     }
 
     private static int bankIndex(final int position) {
         return FIRST_BANK + (position & (POSITIONS - 1));
     }
 
-    long bank(final int position) {
-        return (long) WORDS.getVolatile(bankPage(position), bankIndex(position));
+    static long bank(final long[] banks, final int position) {
+        return (long) WORDS.getVolatile(banks, bankIndex(position));
     }
 
-    void compareAndSetBank(final int position, final long expected, final long word) {
-        WORDS.compareAndSet(bankPage(position), bankIndex(position), expected, word);
+    static void compareAndSetBank(final long[] banks, final int position, final long expected, final long word) {
+        WORDS.compareAndSet(banks, bankIndex(position), expected, word);
     }
 
-    /**
-     * Fills a node that the caller owns.
-     *
-     * @param bytes holds a value of more than one word at {@code offset}, followed by padding up to a whole word
-     */
-    void fill(
-            final int node,
-            final int position,
-            final int length,
-            final long firstWord,
-            final byte[] bytes,
-            final int offset) {
-        final long[] page = pages.get(pageOf(node));
-        int at = startOf(node);
-        WORDS.setRelease(page, at++, (long) length << Integer.SIZE | position);
-        WORDS.setRelease(page, at++, firstWord);
+    /** Stores the position, the length and the first word of a value in a node that the caller owns. */
+    static void fill(final long[] page, final int node, final int position, final int length, final long firstWord) {
+        final int start = startOf(node);
+        WORDS.setRelease(page, start, (long) length << Integer.SIZE | position);
+        WORDS.setRelease(page, start + 1, firstWord);
+    }
+
+    /** Stores the other words of a value that starts at {@code offset}. */
+    static void fillRest(final long[] page, final int node, final byte[] bytes, final int offset, final int length) {
+        int at = startOf(node) + 2;
         for (int i = Long.BYTES; i < length; i += Long.BYTES) {
             WORDS.setRelease(page, at++, wordAt(bytes, offset + i));
         }
     }
 
-    /** Returns 8 bytes of a value as the word that a node holds. */
+    /** Returns 8 bytes of a value, or those that are left of the array, as the word that a node holds. */
     static long wordAt(final byte[] bytes, final int index) {
-        return (long) BYTES.get(bytes, index);
+        if (index <= bytes.length - Long.BYTES) {
+            return (long) BYTES.get(bytes, index);
+        }
+        long word = 0;
+        for (int i = bytes.length - 1; i >= index; i--) {
+            word = word << Byte.SIZE | (bytes[i] & 0xFF);
+        }
+        return word;
     }
 
     /** Returns the position for which a node was filled. */
     int target(final int node) {
-        return (int) (long) WORDS.getAcquire(pages.get(pageOf(node)), startOf(node));
+        return (int) (long) WORDS.getAcquire(pages[pageOf(node)], startOf(node));
     }
 
     /** Copies the value of a node and returns its length. The copy may be torn if the node is being refilled. */
     int copy(final int node, final long[] into, final int offset) {
-        final long[] page = pages.get(pageOf(node));
+        final long[] page = pages[pageOf(node)];
         final int start = startOf(node);
         final int length = (int) ((long) WORDS.getAcquire(page, start) >>> Integer.SIZE);
         for (int i = 0; i * Long.BYTES < length; i++) {

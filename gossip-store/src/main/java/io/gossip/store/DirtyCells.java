@@ -1,6 +1,7 @@
 package io.gossip.store;
 
-import java.util.concurrent.atomic.AtomicLongArray;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 
 /**
  * The cells of one bank that were written since its last fold: a bit set with a summary bit for each word, so that a search
@@ -9,15 +10,17 @@ import java.util.concurrent.atomic.AtomicLongArray;
 final class DirtyCells {
     static final int NONE = -1;
 
+    private static final VarHandle WORDS = MethodHandles.arrayElementVarHandle(long[].class);
+
     private static final int WORD_SHIFT = 6;
     private static final int SUMMARY_SHIFT = 2 * WORD_SHIFT;
 
-    private final AtomicLongArray words;
-    private final AtomicLongArray summary;
+    private final long[] words;
+    private final long[] summary;
 
     DirtyCells(final int capacity) {
-        words = new AtomicLongArray((capacity >>> WORD_SHIFT) + 1);
-        summary = new AtomicLongArray((capacity >>> SUMMARY_SHIFT) + 1);
+        words = new long[(capacity >>> WORD_SHIFT) + 1];
+        summary = new long[(capacity >>> SUMMARY_SHIFT) + 1];
     }
 
     /** Checks both bits each time, because a late addition that races with {@link #clear} may leave only one of them. */
@@ -26,12 +29,12 @@ final class DirtyCells {
         setBit(words, cell);
     }
 
-    private static void setBit(final AtomicLongArray array, final int index) {
+    private static void setBit(final long[] array, final int index) {
         final int at = index >>> WORD_SHIFT;
         final long bit = 1L << index;
-        long bits = array.get(at);
-        while ((bits & bit) == 0 && !array.compareAndSet(at, bits, bits | bit)) {
-            bits = array.get(at);
+        long bits = (long) WORDS.getVolatile(array, at);
+        while ((bits & bit) == 0 && !WORDS.compareAndSet(array, at, bits, bits | bit)) {
+            bits = (long) WORDS.getVolatile(array, at);
         }
     }
 
@@ -39,7 +42,7 @@ final class DirtyCells {
     int nextWord(final int from, final int cellLimit) {
         long mask = -1L << from;
         for (int at = from >>> WORD_SHIFT; at <= cellLimit >>> SUMMARY_SHIFT; at++) {
-            final long bits = summary.get(at) & mask;
+            final long bits = (long) WORDS.getVolatile(summary, at) & mask;
             if (bits != 0) {
                 return firstOf(at, bits);
             }
@@ -49,7 +52,7 @@ final class DirtyCells {
     }
 
     long bits(final int word) {
-        return words.get(word);
+        return (long) WORDS.getVolatile(words, word);
     }
 
     /** Returns the number of the lowest bit of a word. */
@@ -60,12 +63,12 @@ final class DirtyCells {
     /** Empties the set. Its bank must be frozen. */
     void clear(final int cellLimit) {
         for (int at = 0; at <= cellLimit >>> SUMMARY_SHIFT; at++) {
-            final long marked = summary.get(at);
+            final long marked = (long) WORDS.getVolatile(summary, at);
             if (marked != 0) {
                 for (long bits = marked; bits != 0; bits &= bits - 1) {
-                    words.setRelease(firstOf(at, bits), 0);
+                    WORDS.setRelease(words, firstOf(at, bits), 0L);
                 }
-                summary.setRelease(at, 0);
+                WORDS.setRelease(summary, at, 0L);
             }
         }
     }

@@ -24,7 +24,11 @@ final class KeyLocator {
      * @param hash the {@link SlotHash} of the key
      */
     static int findValue(
-            final OwnerRecord record, final long publish, final Segment segment, final StoreKey<?> key, final int hash) {
+            final OwnerRecord record,
+            final long publish,
+            final Segment segment,
+            final StoreKey<?> key,
+            final int hash) {
         final ByteBuffer bytes = segment.bytes();
         final int base = segment.offset(OwnerRecord.address(publish));
         final int rows = ViewDescriptor.committedRows(View.commitAt(bytes, base));

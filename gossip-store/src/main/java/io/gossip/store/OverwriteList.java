@@ -124,10 +124,9 @@ final class OverwriteList {
         return entry;
     }
 
-    /** Adds the overwrites to empty writes, by rising version. */
+    /** Adds the {@linkplain #encode encoded} overwrites to empty writes. */
     void addTo(final Writes writes) {
-        final int end = encode();
-        for (int entry = 0; entry < end; entry += writes.length(writes.end() - 1)) {
+        for (int entry = 0; writes.end() < size; entry += writes.length(writes.end() - 1)) {
             final long version = EntryDescriptor.version(entries, entry);
             writes.addEncoded(version, EntryKind.SET, entries, entry, EntryDescriptor.keyLength(entries, entry));
         }

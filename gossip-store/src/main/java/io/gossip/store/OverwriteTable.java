@@ -1,9 +1,10 @@
 package io.gossip.store;
 
 import io.gossip.StoreKey;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
  * Lock-free overwrites of values of up to 64 bytes. They have a version and are visible on this node at once, and are
@@ -67,6 +68,8 @@ final class OverwriteTable {
         REFUSED
     }
 
+    private static final VarHandle WORDS = MethodHandles.arrayElementVarHandle(long[].class);
+
     private static final int MIN_FREE_CELLS = 32;
     /** Smaller tables are not worth shrinking. */
     private static final int MIN_SHRUNK_CELLS = 1 << 12;
@@ -80,6 +83,9 @@ final class OverwriteTable {
 
     private static final int FOLDED_VERSION = 0;
     private static final int HEAD = FOLDED_VERSION + 2 * STRIDE;
+    /** A head whose write is known to be installed. It spares most threads the look at the bank. */
+    private static final int INSTALLED = HEAD + 1;
+
     private static final int FIRST_SPARE = HEAD + 2 * STRIDE;
 
     // A spare is a word that is 1 while a thread has taken it, followed by what that thread then owns.
@@ -100,7 +106,7 @@ final class OverwriteTable {
     private final int capacity;
     private final CellIndex index;
     private final CellPages pages;
-    private final AtomicLongArray words;
+    private final long[] words;
     private final DirtyCells evenDirty;
     private final DirtyCells oddDirty;
     private final AtomicInteger nextCell;
@@ -127,16 +133,16 @@ final class OverwriteTable {
         this.nodeMask = (1L << sequenceShift) - (1L << NODE_SHIFT);
         this.index = new CellIndex(capacity);
         this.pages = new CellPages(capacity);
-        this.words = new AtomicLongArray(FIRST_SPARE + spareCount * STRIDE);
+        this.words = new long[FIRST_SPARE + spareCount * STRIDE];
         this.evenDirty = new DirtyCells(capacity);
         this.oddDirty = new DirtyCells(capacity);
         this.nextCell = new AtomicInteger(firstCell());
         this.disabledCells = new BitSet(capacity);
-        words.setPlain(FOLDED_VERSION, version);
-        words.setPlain(HEAD, CLOSED);
+        words[FOLDED_VERSION] = version;
+        words[HEAD] = CLOSED;
         for (int i = 0; i < spareCount; i++) {
-            words.setPlain(FIRST_SPARE + i * STRIDE + SPARE_NARROW_NODE, CellPages.nodeOf(1 + i, false));
-            words.setPlain(FIRST_SPARE + i * STRIDE + SPARE_WIDE_NODE, CellPages.nodeOf(1 + i, true));
+            words[FIRST_SPARE + i * STRIDE + SPARE_NARROW_NODE] = CellPages.nodeOf(1 + i, false);
+            words[FIRST_SPARE + i * STRIDE + SPARE_WIDE_NODE] = CellPages.nodeOf(1 + i, true);
         }
     }
 
@@ -154,7 +160,7 @@ final class OverwriteTable {
      * Overwrites the value of a key.
      *
      * @param firstWord the first 8 bytes of the value, little endian
-     * @param bytes holds a longer value at {@code offset}, followed by padding up to a whole word
+     * @param bytes holds a longer value at {@code offset}
      */
     Outcome tryWrite(
             final StoreKey<?> key, final int length, final long firstWord, final byte[] bytes, final int offset) {
@@ -167,13 +173,14 @@ final class OverwriteTable {
                 return Outcome.REFUSED;
             }
         }
-        for (int spare = FIRST_SPARE; spare < words.length(); spare += STRIDE) {
-            if (words.get(spare) == 0 && words.getAndSet(spare, 1) == 0) {
+        for (int spare = FIRST_SPARE; spare < words.length; spare += STRIDE) {
+            if (word(spare) == 0 && (long) WORDS.getAndSet(words, spare, 1L) == 0) {
                 final int cell = found == CellIndex.ABSENT ? addCell(spare, key) : found;
                 final Outcome outcome = cell == CellIndex.ABSENT
                         ? Outcome.REFUSED
                         : write(spare, cell, length, firstWord, bytes, offset);
-                words.setRelease(spare, 0); // after an error the spare stays taken, because its nodes may be in use
+                WORDS.setRelease(
+                        words, spare, 0L); // after an error the spare stays taken, because its nodes may be in use
                 return outcome;
             }
         }
@@ -183,7 +190,7 @@ final class OverwriteTable {
 
     /** Returns the cell of a key after adding it to the index, or {@link CellIndex#ABSENT} if there is no room. */
     private int addCell(final int spare, final StoreKey<?> key) {
-        int unused = (int) words.getPlain(spare + SPARE_CELL);
+        int unused = (int) words[spare + SPARE_CELL];
         if (unused == CellIndex.ABSENT) {
             unused = nextCell.get() < capacity ? nextCell.getAndIncrement() : capacity;
         }
@@ -193,13 +200,13 @@ final class OverwriteTable {
         }
         int cell = CellIndex.ABSENT;
         try {
-            if (pages.tryAllocate(CellPages.nodeOf(2 * unused, false))) {
+            if (pages.allocate(CellPages.nodeOf(2 * unused, false)) != null) {
                 cell = index.add(key, unused);
             }
         } catch (final OutOfMemoryError e) {
             unused = CellIndex.ABSENT; // the index may have taken it
         }
-        words.setPlain(spare + SPARE_CELL, cell == unused ? CellIndex.ABSENT : unused);
+        words[spare + SPARE_CELL] = cell == unused ? CellIndex.ABSENT : unused;
         return cell;
     }
 
@@ -210,34 +217,58 @@ final class OverwriteTable {
             final long firstWord,
             final byte[] bytes,
             final int offset) {
+        final long[] words = this.words;
+        final long[] banks = pages.banksOf(cell);
+        boolean isWide = length > CellPages.MAX_NARROW_LENGTH;
         while (true) {
+            final int owned = spare + (isWide ? SPARE_WIDE_NODE : SPARE_NARROW_NODE);
+            final int node = (int) words[owned];
+            final long[] page = pages.allocate(node);
             final long head = head();
             if ((head & CLOSED) != 0) {
                 return Outcome.CLOSED;
             }
             final int position = 2 * cell + bank(head);
-            final long displaced = pages.bank(position);
-            final boolean isWide = length > CellPages.MAX_NARROW_LENGTH || CellPages.isWide(node(displaced));
-            final int owned = spare + (isWide ? SPARE_WIDE_NODE : SPARE_NARROW_NODE);
-            final int node = (int) words.getPlain(owned);
-            final int nextSpare = node(displaced) != NO_NODE && CellPages.isWide(node(displaced)) == isWide
-                    ? node(displaced)
-                    : CellPages.nodeOf(position, isWide);
+            final long displaced = CellPages.bank(banks, position);
+            int nextSpare = node(displaced);
+            if (!isAdmitted(displaced) || CellPages.isWide(nextSpare) != isWide) {
+                if (!isWide && CellPages.isWide(nextSpare)) {
+                    isWide = true;
+                    continue;
+                }
+                nextSpare = prepare(position, displaced, isWide);
+            }
             final long next = ((head & ~nodeMask) + (1L << sequenceShift)) | (long) node << NODE_SHIFT;
-            if (next < 0
-                    || !(isAdmitted(displaced) || admission.admits(index.key(cell)))
-                    || !(nextSpare == node(displaced) || pages.tryAllocate(nextSpare))
-                    || !pages.tryAllocate(node)) {
+            if (nextSpare == NO_NODE || page == null || next < 0) {
                 return Outcome.REFUSED;
             }
-            pages.fill(node, position, length, firstWord, bytes, offset);
-            if (words.compareAndSet(HEAD, head, next)) {
-                install(position, displaced, next);
-                words.setPlain(owned, nextSpare);
+            CellPages.fill(page, node, position, length, firstWord);
+            if (length > Long.BYTES) {
+                CellPages.fillRest(page, node, bytes, offset, length);
+            }
+            if (WORDS.compareAndSet(words, HEAD, head, next)) {
+                install(banks, position, displaced, next);
+                WORDS.setRelease(words, INSTALLED, next);
+                words[owned] = nextSpare;
                 return Outcome.WRITTEN;
             }
             Backoff.spin(Backoff.MIN_SPINS);
         }
+    }
+
+    /**
+     * Prepares a write to a bank that is not admitted or too narrow. Returns the node that the writer gets in exchange for its
+     * own, which has the same width, or {@link #NO_NODE} if the write is refused.
+     */
+    private int prepare(final int position, final long displaced, final boolean isWide) {
+        if (!isAdmitted(displaced) && !admission.admits(index.key(position >>> 1))) {
+            return NO_NODE;
+        }
+        if (node(displaced) != NO_NODE && CellPages.isWide(node(displaced)) == isWide) {
+            return node(displaced);
+        }
+        final int unused = CellPages.nodeOf(position, isWide);
+        return pages.allocate(unused) == null ? NO_NODE : unused;
     }
 
     private boolean isAdmitted(final long bankWord) {
@@ -246,20 +277,35 @@ final class OverwriteTable {
 
     /** Returns the head, after installing its write if the writer has not done so yet. */
     private long head() {
-        final long head = words.get(HEAD);
-        if (node(head) != NO_NODE) {
-            final int position = pages.target(node(head));
-            final long displaced = pages.bank(position);
-            if (displaced < head && words.get(HEAD) == head) {
-                install(position, displaced, head);
-            }
+        final long head = word(HEAD);
+        if (head != word(INSTALLED) && node(head) != NO_NODE) {
+            help(head);
         }
         return head;
     }
 
-    private void install(final int position, final long displaced, final long word) {
-        dirty(bank(word)).add(position >>> 1);
-        pages.compareAndSetBank(position, displaced, word);
+    private void help(final long head) {
+        final int position = pages.target(node(head));
+        final long[] banks = pages.banksOf(position >>> 1);
+        final long displaced = CellPages.bank(banks, position);
+        if (displaced < head && word(HEAD) == head) {
+            install(banks, position, displaced, head);
+        }
+    }
+
+    private void install(final long[] banks, final int position, final long displaced, final long word) {
+        if (versionOf(displaced) <= foldedVersion()) { // a write that awaits its fold has set the bit already
+            dirty(bank(word)).add(position >>> 1);
+        }
+        CellPages.compareAndSetBank(banks, position, displaced, word);
+    }
+
+    private long word(final int at) {
+        return (long) WORDS.getVolatile(words, at);
+    }
+
+    private long bankWord(final int cell, final int bank) {
+        return CellPages.bank(pages.banksOf(cell), 2 * cell + bank);
     }
 
     private DirtyCells dirty(final int bank) {
@@ -289,7 +335,7 @@ final class OverwriteTable {
 
     /** Returns a version up to which the log has all writes. */
     long foldedVersion() {
-        return words.get(FOLDED_VERSION);
+        return word(FOLDED_VERSION);
     }
 
     /**
@@ -314,12 +360,12 @@ final class OverwriteTable {
     }
 
     private long latest(final int cell) {
-        return Math.max(pages.bank(2 * cell), pages.bank(2 * cell + 1));
+        return Math.max(bankWord(cell, 0), bankWord(cell, 1));
     }
 
     private boolean tryAdd(final int cell, final long word, final OverwriteList into) {
         final int length = into.copyValue(pages, node(word));
-        final boolean isValid = pages.bank(2 * cell + bank(word)) == word;
+        final boolean isValid = bankWord(cell, bank(word)) == word;
         if (isValid) {
             into.add(index.key(cell), versionOf(word), length);
         }
@@ -346,7 +392,7 @@ final class OverwriteTable {
     }
 
     boolean isClosed() {
-        return (words.get(HEAD) & CLOSED) != 0;
+        return (word(HEAD) & CLOSED) != 0;
     }
 
     // The remaining methods need the writers' lock.
@@ -362,7 +408,7 @@ final class OverwriteTable {
         for (int word = dirty.nextWord(0, limit); word != DirtyCells.NONE; word = dirty.nextWord(word + 1, limit)) {
             for (long bits = dirty.bits(word); bits != 0; bits &= bits - 1) {
                 final int cell = DirtyCells.firstOf(word, bits);
-                final long written = pages.bank(2 * cell + bank);
+                final long written = bankWord(cell, bank);
                 if (versionOf(written) > logVersion) {
                     tryAdd(cell, written, into); // succeeds, because the bank is frozen
                 }
@@ -372,7 +418,7 @@ final class OverwriteTable {
 
     /** Records that the log has the writes of the frozen bank. */
     void endFold() {
-        words.setRelease(FOLDED_VERSION, versionOf(frozenHead));
+        WORDS.setRelease(words, FOLDED_VERSION, versionOf(frozenHead));
         dirty(bank(frozenHead)).clear(cellLimit());
     }
 
@@ -380,25 +426,35 @@ final class OverwriteTable {
         while (true) {
             final long head = head();
             if ((head & CLOSED) != 0) {
-                words.setRelease(HEAD, head ^ flag); // no other thread changes a closed head
+                WORDS.setRelease(words, HEAD, head ^ flag); // no other thread changes a closed head
                 return head;
             }
-            if (words.compareAndSet(HEAD, head, (head & ~nodeMask) ^ flag)) {
+            if (WORDS.compareAndSet(words, HEAD, head, (head & ~nodeMask) ^ flag)) {
                 return head;
             }
         }
     }
 
-    void setClosed(final boolean isClosed) {
-        if (isClosed != isClosed()) {
-            toggle(CLOSED);
-        }
+    /** Closes the head, and returns whether there are writes to fold. */
+    boolean close() {
+        final long head = word(HEAD);
+        return versionOf((head & CLOSED) != 0 ? head : toggle(CLOSED)) > foldedVersion();
+    }
+
+    /** Opens the head, which must be closed. */
+    void open() {
+        WORDS.setRelease(words, HEAD, words[HEAD] & ~CLOSED);
+    }
+
+    /** Returns the number of writes that are not folded. */
+    long backlog() {
+        return versionOf(word(HEAD)) - foldedVersion();
     }
 
     /** Continues after a version that was written directly to the log. The table must be closed and folded. */
     void advanceTo(final long version) {
-        words.setRelease(FOLDED_VERSION, version);
-        words.setRelease(HEAD, (version - baseVersion) << sequenceShift | CLOSED);
+        WORDS.setRelease(words, FOLDED_VERSION, version);
+        WORDS.setRelease(words, HEAD, (version - baseVersion) << sequenceShift | CLOSED);
     }
 
     /** Notes that a key may be overwritten again, so that its cell no longer counts as wasted. */
@@ -418,10 +474,10 @@ final class OverwriteTable {
         if (cell == CellIndex.ABSENT) {
             return false;
         }
-        for (int position = 2 * cell; position < 2 * cell + 2; position++) {
-            final long word = pages.bank(position);
+        for (int bank = 0; bank < 2; bank++) {
+            final long word = bankWord(cell, bank);
             if (isAdmitted(word)) {
-                pages.compareAndSetBank(position, word, word | CLOSED);
+                CellPages.compareAndSetBank(pages.banksOf(cell), 2 * cell + bank, word, word | CLOSED);
             }
         }
         if (!disabledCells.get(cell)) {
@@ -457,10 +513,10 @@ final class OverwriteTable {
         final OverwriteTable next =
                 new OverwriteTable(admission, version, keyCount, needsMoreSpares() ? 2 * spareCount : spareCount);
         for (int cell = firstCell(); cell < cellLimit(); cell++) {
-            if (pages.hasBank(2 * cell) && isAdmitted(latest(cell))) {
+            if (pages.banksOf(cell) != null && isAdmitted(latest(cell))) {
                 final int carried = next.addCell(FIRST_SPARE, index.key(cell));
                 if (CellPages.isWide(node(latest(cell)))) {
-                    next.pages.tryAllocate(CellPages.nodeOf(2 * carried, true));
+                    next.pages.allocate(CellPages.nodeOf(2 * carried, true));
                 }
             }
         }

@@ -29,6 +29,7 @@ final class Overwrites implements OverwriteTable.Admission {
 
     // Null until a small value is written, and after an error has interrupted an update.
     private volatile OverwriteTable table;
+    private boolean mayBeOutdated;
 
     Overwrites(final SelfRecord record, final SelfLog log, final Writes writes, final Expiries expiries) {
         this.record = record;
@@ -90,30 +91,33 @@ final class Overwrites implements OverwriteTable.Admission {
             return;
         }
         int previousKeys = Integer.MAX_VALUE;
-        while (current.version() - current.foldedVersion() > MAX_WRITES_FOLDED_WHILE_CLOSED) {
+        while (current.backlog() > MAX_WRITES_FOLDED_WHILE_CLOSED) {
             fold();
             if (folded.size() >= previousKeys / 2) {
                 break;
             }
             previousKeys = folded.size();
         }
-        current.setClosed(true);
-        fold();
+        if (current.close()) {
+            fold();
+        }
+        mayBeOutdated = true;
     }
 
     /** Makes overwrites take the lock until {@link #reopen}. */
     void close() {
         dropIfOutdated();
         if (table != null) {
-            table.setClosed(true);
+            table.close();
         }
     }
 
     /** The log is ahead of the table if an error came between a publish and the end of {@link #onPublished}. */
     private void dropIfOutdated() {
-        if (table != null && table.isClosed() && table.version() < record.foldedVersion()) {
+        if (mayBeOutdated && table != null && table.isClosed() && table.version() < record.foldedVersion()) {
             table = null;
         }
+        mayBeOutdated = false;
     }
 
     /** Updates the table after writes that went directly to the log. */
@@ -149,6 +153,7 @@ final class Overwrites implements OverwriteTable.Admission {
         } else {
             current.advanceTo(version);
         }
+        mayBeOutdated = false;
     }
 
     /** Makes the writes of a key take the lock although the version stays the same. The table must be closed and folded. */
@@ -179,7 +184,7 @@ final class Overwrites implements OverwriteTable.Admission {
         final OverwriteTable current = table;
         try {
             if (log.settle(current != null) && current != null) {
-                current.setClosed(false);
+                current.open();
             }
         } catch (final OutOfMemoryError e) {
             // The caller's write has succeeded. The next one takes the lock and tries again.

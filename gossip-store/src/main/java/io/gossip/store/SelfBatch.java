@@ -114,18 +114,23 @@ final class SelfBatch {
             this.callback = callback;
         }
 
-        /** Unboxes in a method that is small enough to inline, so that the compiler can drop the caller's box. */
         @Override
         public <T> Batch put(final StoreKey<T> key, final T value) {
-            return value instanceof Long number && isInt64(key) ? putLong(key, number) : putFor(key, value, 0);
+            return putFor(key, value, 0);
         }
 
-        private boolean isInt64(final StoreKey<?> key) {
-            return key != null && ValueCodec.int64().equals(key.codec());
+        @Override
+        public Batch putLong(final StoreKey<Long> key, final long value) {
+            return key != null && ValueCodec.int64().equals(key.codec())
+                    ? addIfOpen(next().putLong(key, value, limits))
+                    : put(key, value);
         }
 
-        private Batch putLong(final StoreKey<?> key, final long bits) {
-            return addIfOpen(next().putLong(key, bits, limits));
+        @Override
+        public Batch putDouble(final StoreKey<Double> key, final double value) {
+            return key != null && ValueCodec.float64().equals(key.codec())
+                    ? addIfOpen(next().putLong(key, Double.doubleToRawLongBits(value), limits))
+                    : put(key, value);
         }
 
         @Override

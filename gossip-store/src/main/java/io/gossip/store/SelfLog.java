@@ -2,6 +2,7 @@ package io.gossip.store;
 
 import io.gossip.LimitExceededException;
 import io.gossip.StoreLimits;
+import io.gossip.spi.NioBuffer;
 import io.gossip.store.memory.Memory;
 import java.lang.invoke.VarHandle;
 
@@ -17,7 +18,7 @@ import java.lang.invoke.VarHandle;
  * <p><b>The reserve</b> is a second block, held while lock-free overwrites are accepted. A fold that finds the log full
  * compacts it into the reserve, and the old block becomes the next reserve. A fold by the merging thread, which gives up its
  * pin first, therefore needs no new memory unless overwrites have lengthened the record. In that case it takes the heap
- * rather than wait for the JVM.
+ * rather than wait for the JVM, and the next writer under the lock moves the record back.
  *
  * <p><b>A full record.</b> Only a write that enlarges the record is refused for lack of direct memory. Any other is compacted
  * into a block on the heap, which {@link #settle} moves back once the old block is free.
@@ -135,6 +136,10 @@ final class SelfLog {
      * @throws LimitExceededException if the reserve cannot take them and there is no other memory; nothing has changed
      */
     void publishOverwrites(final OverwriteList overwrites) {
+        overwrites.encode();
+        if (overwrites.size() == 1 && tryOverwrite(writes.base(), overwrites.entries())) {
+            return;
+        }
         overwrites.addTo(writes);
         change.plan(true);
         final long version = lastVersion();
@@ -272,7 +277,24 @@ final class SelfLog {
     boolean tryOverwrite(final SelfWrite value) {
         final View view = writes.base();
         view.wrap(memory, record.address());
-        if (!value.tryOverwrite(view, appender, writes.slotHash())) {
+        return tryOverwrite(view, value.encoded(view.version() + 1));
+    }
+
+    /** Does the same for an encoded entry. Most writes are of this kind, and they need no plan. */
+    private boolean tryOverwrite(final View view, final NioBuffer entry) {
+        final int keyLength = EntryDescriptor.keyLength(entry, 0);
+        final int valueLength = EntryDescriptor.valueLength(entry, 0, keyLength);
+        final int hash = writes.slotHash().of(entry, EntryDescriptor.KEY_OFFSET, keyLength);
+        final long slot = ViewDescriptor.slot(hash, EntryKind.SET, keyLength);
+        final int row = view.find(slot, entry, EntryDescriptor.KEY_OFFSET, 0);
+        if (row == View.ABSENT) {
+            return false;
+        }
+        final int old = view.entry(row);
+        final int length = EntryDescriptor.valueIndex(0, keyLength) + valueLength;
+        if (EntryDescriptor.kind(view.bytes(), old) != EntryKind.SET
+                || EntryDescriptor.valueLength(view.bytes(), old, keyLength) != valueLength
+                || !appender.tryOverwrite(row, hash, entry.byteArray(), length)) {
             return false;
         }
         rules.beforePublish();

@@ -8,6 +8,7 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.Topic;
+import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
 import io.gossip.store.OverwriteTable.Outcome;
 import io.gossip.store.memory.Memory;
@@ -38,6 +39,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     private static final byte[] NO_BYTES = {};
 
     private final StoreLimits limits;
+    private final int maxOverwriteLength;
     private final SelfRules rules;
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -67,6 +69,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
             final ChunkSource image) {
         super(id, ownerHash, new Memory(limits.maxMemory(), true));
         this.limits = limits;
+        this.maxOverwriteLength = Math.min(OverwriteTable.MAX_VALUE_LENGTH, limits.maxValueLength());
         this.rules = rules;
         this.writes = new Writes(slotHash);
         this.present = writes.base();
@@ -82,18 +85,24 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public <T> void put(final StoreKey<T> key, final T value) {
-        putFor(key, value, 0);
+        Outcome outcome = Outcome.CLOSED;
+        if (value instanceof byte[] bytes && key != null && ValueCodec.bytes().equals(key.codec())) {
+            outcome = tryOverwrite(key, bytes.length, CellPages.wordAt(bytes, 0), bytes); // needs no encoding
+        }
+        if (outcome != Outcome.WRITTEN) {
+            putFor(key, value, 0, outcome);
+        }
     }
 
     @Override
     public <T> void put(final StoreKey<T> key, final T value, final Duration ttl) {
-        putFor(key, value, SelfWrite.ttlNs(ttl));
+        putFor(key, value, SelfWrite.ttlNs(ttl), Outcome.REFUSED);
     }
 
-    private <T> void putFor(final StoreKey<T> key, final T value, final long ttlNs) {
+    private <T> void putFor(final StoreKey<T> key, final T value, final long ttlNs, final Outcome earlier) {
         final ThreadScratch scratch = ThreadScratch.take();
         try {
-            writeValue(scratch.write().put(key, value, ttlNs, limits));
+            writeValue(scratch.write().put(key, value, ttlNs, limits), earlier);
         } finally {
             scratch.release();
         }
@@ -101,11 +110,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public void putLong(final StoreKey<?> key, final long bits) {
-        Arguments.notNull(key, "key");
-        final OverwriteTable table = overwrites.table();
-        final Outcome outcome = table != null && refusal == null && limits.maxValueLength() >= Long.BYTES
-                ? table.tryWrite(key, Long.BYTES, bits, NO_BYTES, 0)
-                : Outcome.CLOSED;
+        final Outcome outcome = tryOverwrite(Arguments.notNull(key, "key"), Long.BYTES, bits, NO_BYTES);
         if (outcome != Outcome.WRITTEN) {
             putLongLocking(key, bits, outcome);
         }
@@ -125,7 +130,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     public void putBytes(final StoreKey<?> key, final DirectBuffer buffer, final int offset, final int length) {
         final ThreadScratch scratch = ThreadScratch.take();
         try {
-            writeValue(scratch.write().putBytes(key, buffer, offset, length, limits));
+            writeValue(scratch.write().putBytes(key, buffer, offset, length, limits), Outcome.CLOSED);
         } finally {
             scratch.release();
         }
@@ -187,6 +192,14 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         }
     }
 
+    private Outcome tryOverwrite(final StoreKey<?> key, final int length, final long firstWord, final byte[] bytes) {
+        if (length > maxOverwriteLength || refusal != null) {
+            return Outcome.REFUSED;
+        }
+        final OverwriteTable table = overwrites.table();
+        return table == null ? Outcome.CLOSED : table.tryWrite(key, length, firstWord, bytes, 0);
+    }
+
     private Outcome tryOverwrite(final SelfWrite value) {
         if (!value.fitsCell() || refusal != null) {
             return Outcome.REFUSED;
@@ -195,8 +208,9 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         return table == null ? Outcome.CLOSED : value.tryWriteTo(table);
     }
 
-    private void writeValue(final SelfWrite value) {
-        final Outcome outcome = tryOverwrite(value);
+    /** Tries to overwrite without the lock, unless an earlier attempt was refused. */
+    private void writeValue(final SelfWrite value, final Outcome earlier) {
+        final Outcome outcome = earlier == Outcome.REFUSED ? earlier : tryOverwrite(value);
         if (outcome == Outcome.WRITTEN) {
             return;
         }

@@ -66,14 +66,34 @@ final class SelfWrite {
         if (value == null) {
             throw new InvalidValueException("must not be null, remove a key instead, key=" + to + " value=null");
         }
-        final int length = to.codec().encodedLength(value);
-        if (length < 0) {
-            throw new InvalidValueException("codec returned a negative length, key=" + to + " length=" + length);
+        if (!(ValueCodec.utf8().equals(to.codec()) && tryPutAscii(to, (String) value, limits))) {
+            final int length = to.codec().encodedLength(value);
+            if (length < 0) {
+                throw new InvalidValueException("codec returned a negative length, key=" + to + " length=" + length);
+            }
+            beginValue(to, length, limits);
+            encode(to.codec(), value, valueIndex(), "key", to);
         }
-        beginValue(to, length, limits);
-        encode(to.codec(), value, valueIndex(), "key", to);
         ttlNs = timeToLiveNs;
         return this;
+    }
+
+    /** Encodes short text in one pass, where the codec needs three. Returns false if it is not ASCII. */
+    private boolean tryPutAscii(final StoreKey<?> to, final String text, final StoreLimits limits) {
+        final int length = text.length();
+        if (length > Math.min(OverwriteTable.MAX_VALUE_LENGTH, limits.maxValueLength())) {
+            return false;
+        }
+        beginKeyed(to, EntryKind.SET, length);
+        final byte[] out = array;
+        final int start = valueIndex();
+        int allBits = 0;
+        for (int i = 0; i < length; i++) {
+            final char c = text.charAt(i);
+            allBits |= c;
+            out[start + i] = (byte) c;
+        }
+        return allBits < 0x80;
     }
 
     /** Becomes a value of 8 bytes, little endian. */
@@ -180,7 +200,7 @@ final class SelfWrite {
     private void begin(final int ofKind, final int ofKeyLength, final int ofValueLength) {
         key = null;
         hasHead = false;
-        // The padding lets a value be read in whole words.
+        // The padding lets a value be read in whole words, which is faster.
         final int length = EntryDescriptor.OVERHEAD + ofKeyLength + ofValueLength + Long.BYTES;
         if (length > array.length) {
             reserve(length);
@@ -258,23 +278,10 @@ final class SelfWrite {
         return kind == EntryKind.TOMBSTONE;
     }
 
-    /**
-     * Appends this to the visible version if it replaces a value of the same length, which is what most writes do. The
-     * caller commits.
-     */
-    boolean tryOverwrite(final View view, final ViewAppender appender, final SlotHash slotHash) {
-        encodeHead(view.version() + 1);
-        final int hash = slotHash.of(entry, EntryDescriptor.KEY_OFFSET, keyLength);
-        final int row = view.find(ViewDescriptor.slot(hash, kind, keyLength), entry, EntryDescriptor.KEY_OFFSET, 0);
-        if (row == View.ABSENT) {
-            return false;
-        }
-        final int replaced = view.entry(row);
-        if (EntryDescriptor.kind(view.bytes(), replaced) != EntryKind.SET
-                || EntryDescriptor.valueLength(view.bytes(), replaced, keyLength) != valueLength) {
-            return false;
-        }
-        return appender.tryOverwrite(row, hash, array, valueIndex() + valueLength);
+    /** Returns a buffer that holds this as an entry of that version, at index 0. */
+    NioBuffer encoded(final long version) {
+        encodeHead(version);
+        return entry;
     }
 
     /** Gives this its version and adds it to the writes of a publish. */

@@ -14,8 +14,9 @@ import org.agrona.DirectBuffer;
 
 /**
  * Writes this node's own record. Any thread, where nothing else is said; a write is visible to every reader at return.
- * Overwriting a value of up to 8 bytes with one of the same length is lock-free, if neither has a time to live. Other writes
- * are serialised by a lock, which neither readers nor the merging thread wait for.
+ * Replacing a value of up to 64 bytes by another such value is lock-free, if neither has a time to live, with the exceptions
+ * that {@link io.gossip.GossipStore} lists. Other writes are serialised by a lock, which overwrites wait for while it is held
+ * for such a write. Neither readers nor the merging thread wait for it.
  * Validation comes first: a call that throws has changed nothing.
  */
 public interface SelfWriter {

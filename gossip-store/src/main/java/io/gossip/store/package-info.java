@@ -16,6 +16,9 @@
  * becomes visible by one store, and nothing is allocated on the heap. {@code OwnerRecord} explains why readers never wait
  * and always see one version. Entries have the same form in a block as in a packet.
  *
+ * <p>The own record's block goes on the heap if direct memory cannot hold a compaction that must not fail ({@code
+ * LogAllocator}).
+ *
  * <p>A record of 8 keys of 8 bytes with values of 64 bytes takes 888 bytes without free space. On the heap an owner takes
  * about 150 bytes.
  *
@@ -31,9 +34,10 @@
  * <ul>
  *   <li>Reading is lock-free.
  *   <li>Merging and encoding deltas take no lock, and wait only for new memory from the system.
- *   <li>Overwriting a small value of the own record is lock-free ({@code OverwriteTable}).
- *   <li>Its other writers share a lock. The merging thread never waits for it: it <em>tries</em> to fold, to purge, to expire
- *       and to begin a generation, and tries again later.
+ *   <li>Replacing a value of up to 64 bytes in the own record by another such value is lock-free ({@code OverwriteTable}), if
+ *       neither has a time to live. {@link io.gossip.GossipStore} lists the exceptions.
+ *   <li>Its other writers share a lock, and stop overwrites while they write. The merging thread never waits for it: it
+ *       <em>tries</em> to fold, to purge, to expire and to begin a generation, and tries again later.
  * </ul>
  */
 package io.gossip.store;

@@ -14,7 +14,6 @@ import io.gossip.store.memory.Memory;
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -194,9 +193,10 @@ final class FullRecordTest {
 
     /** Runs one scenario in a JVM with little direct memory. Each refusal by the JVM shows as a full collection. */
     static final class LimitedJvm {
+        private static final List<ByteBuffer> OTHERS = new ArrayList<>();
+
         private final FullRecordTest test = new FullRecordTest();
         private final SelfWriter self = test.self;
-        private final List<ByteBuffer> others = new ArrayList<>();
 
         private LimitedJvm() {}
 
@@ -208,7 +208,6 @@ final class FullRecordTest {
                 case "noHeap" -> jvm.postponeWithoutAnyMemory();
                 default -> jvm.lengthen();
             }
-            Reference.reachabilityFence(jvm);
         }
 
         private static long fullCollections() {
@@ -220,8 +219,8 @@ final class FullRecordTest {
 
         private void takeAllDirectMemory() {
             assertThrows(OutOfMemoryError.class, () -> {
-                while (others.size() < 1_000) {
-                    others.add(ByteBuffer.allocateDirect(64 << 10));
+                while (OTHERS.size() < 1_000) {
+                    OTHERS.add(ByteBuffer.allocateDirect(64 << 10));
                 }
             });
             assertTrue(fullCollections() > 0);

@@ -35,7 +35,7 @@ final class OverwriteTableTest {
 
     @BeforeEach
     void open() {
-        table.setClosed(false);
+        table.open();
     }
 
     private static byte[] value(final int length, final int content) {
@@ -71,8 +71,8 @@ final class OverwriteTableTest {
     private void whileNextWriterIsSuspended(final Runnable task) {
         write(table, value(1, 1));
         fold(); // the other bank has not been admitted yet
-        onAdmission = () ->
-                CompletableFuture.runAsync(task, work -> new Thread(work).start()).join();
+        onAdmission = () -> CompletableFuture.runAsync(task, work -> new Thread(work).start())
+                .join();
     }
 
     @Test
@@ -92,11 +92,11 @@ final class OverwriteTableTest {
     @Test
     void shouldRefuseASuspendedWriterWhenItsKeyIsRemovedMeanwhile() {
         whileNextWriterIsSuspended(() -> {
-            table.setClosed(true);
+            table.close();
             isAdmitted = false;
             table.disable(KEY);
             table.advanceTo(2);
-            table.setClosed(false);
+            table.open();
         });
         assertEquals(Outcome.REFUSED, write(table, value(64, 2)));
         assertEquals(2, table.version());
@@ -114,15 +114,15 @@ final class OverwriteTableTest {
 
     @Test
     void shouldContinueInANewTableWhenTheSequenceRunsOut() {
-        table.setClosed(true);
+        table.close();
         table.advanceTo(table.maxVersion() - 1);
         assertFalse(table.needsSuccessor(table.version(), 1));
-        table.setClosed(false);
+        table.open();
         assertEquals(Outcome.WRITTEN, write(table, value(8, 1)));
         assertEquals(Outcome.REFUSED, write(table, value(8, 2)));
         assertTrue(table.needsSuccessor(table.version() + 1, 1));
         final OverwriteTable next = table.successor(table.version() + 1, 1);
-        next.setClosed(false);
+        next.open();
         assertEquals(Outcome.WRITTEN, write(next, value(8, 3)));
         assertEquals(table.maxVersion() + 2, next.version());
     }

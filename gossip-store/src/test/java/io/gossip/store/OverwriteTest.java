@@ -112,7 +112,8 @@ final class OverwriteTest {
         for (int step = 0; step < 10_000; step++) {
             final int index = random.nextInt(keys.size());
             final StoreKey<byte[]> key = keys.get(index);
-            final byte[] value = new byte[random.nextInt(10) == 0 ? random.nextInt(index % 2 == 0 ? 12 : 80) : index % 9];
+            final byte[] value =
+                    new byte[random.nextInt(10) == 0 ? random.nextInt(index % 2 == 0 ? 12 : 80) : index % 9];
             random.nextBytes(value);
             final boolean isRemoved = random.nextInt(30) == 0 && self.remove(key);
             if (!isRemoved) {
@@ -218,7 +219,11 @@ final class OverwriteTest {
     @Test
     void shouldRefuseALongWhenValuesMustBeShorter() {
         final SelfWriter limited = OwnerStore.create(
-                        SELF, new Generation(1, 1), store.hash(), StoreLimits.defaults().withMaxValueLength(4), 1)
+                        SELF,
+                        new Generation(1, 1),
+                        store.hash(),
+                        StoreLimits.defaults().withMaxValueLength(4),
+                        1)
                 .self();
         limited.put(StoreKey.utf8(KEY.name()), "1");
         assertThrows(LimitExceededException.class, () -> limited.putLong(KEY, 1));

@@ -11,6 +11,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
+import io.gossip.ValueCodec;
 import io.gossip.spi.NioBuffer;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -29,6 +30,7 @@ final class WriteAllocationTest {
     private static final NodeId SELF = NodeId.of("self");
     private static final StoreKey<Long> BID = StoreKey.int64("bid");
     private static final StoreKey<Long> ASK = StoreKey.int64("ask");
+    private static final StoreKey<Double> LOAD = StoreKey.of("load", ValueCodec.float64());
     private static final int WRITES = 3_000;
     private static final int MAX_ROUNDS = 15;
 
@@ -118,8 +120,9 @@ final class WriteAllocationTest {
 
     @Test
     void shouldAllocateOnlyForTheFirstOverwriteOfAKey() {
-        final List<StoreKey<byte[]>> keys =
-                IntStream.range(0, 10_000).mapToObj(i -> StoreKey.bytes("k" + i)).toList();
+        final List<StoreKey<byte[]>> keys = IntStream.range(0, 10_000)
+                .mapToObj(i -> StoreKey.bytes("k" + i))
+                .toList();
         final byte[] value = new byte[64];
         final IntConsumer write = i -> self.put(keys.get(i), value);
         final long creation = allocatedBy(keys.size(), write);
@@ -144,9 +147,12 @@ final class WriteAllocationTest {
     @Test
     void shouldAllocateNothingWhenTheCallbackOfABatchCapturesNothing() {
         assertNoGarbage(i -> {
-            self.batch(batch -> batch.put(BID, 99L).put(ASK, 101L));
+            self.batch(batch -> batch.putLong(BID, 9_999).putLong(ASK, 10_001).putDouble(LOAD, 0.75));
             self.batch(batch -> batch.put(BID, 1L).remove(ASK).put(BID, 2L));
         });
+        final ValueCursor load = store.reader().cursor(SELF, LOAD);
+        assertTrue(load.refresh());
+        assertEquals(0.75, Double.longBitsToDouble(load.bits()));
     }
 
     @Test

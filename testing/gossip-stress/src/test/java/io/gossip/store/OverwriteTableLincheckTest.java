@@ -36,8 +36,8 @@ public class OverwriteTableLincheckTest {
                 .addCustomScenario(new ExecutionScenario(
                         List.of(put(1)), List.of(List.of(put(64)), List.of(put(2), fold, put(16), get)), after, null))
                 // Two first overwrites of one key.
-                .addCustomScenario(new ExecutionScenario(
-                        List.of(), List.of(List.of(put(9)), List.of(put(10), get)), after, null))
+                .addCustomScenario(
+                        new ExecutionScenario(List.of(), List.of(List.of(put(9)), List.of(put(10), get)), after, null))
                 .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(
                                 Backoff.class.getName(), NioBuffer.class.getName(), Values.class.getName())
                         .allMethods()
@@ -90,7 +90,7 @@ public class OverwriteTableLincheckTest {
         private volatile long logged;
 
         public Operations() {
-            table.setClosed(false);
+            table.open();
         }
 
         public boolean put(final int value) {
