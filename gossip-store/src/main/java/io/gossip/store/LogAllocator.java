@@ -9,7 +9,7 @@ import io.gossip.store.memory.Memory;
  * After one refusal, a block that the log can do without is therefore requested only if the JVM has granted as much before.
  *
  * <p>A compaction needs the old and the new block at once. If direct memory cannot hold both, the new one goes on the heap,
- * and {@link SelfLog} moves it back when the old one is free. Direct memory never exceeds {@code maxMemory}.
+ * and {@link SelfBlocks} moves it back when the old one is free. Direct memory never exceeds {@code maxMemory}.
  */
 final class LogAllocator {
     private static final long NO_REFUSAL = Long.MAX_VALUE;

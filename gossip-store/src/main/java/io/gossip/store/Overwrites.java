@@ -183,7 +183,7 @@ final class Overwrites implements OverwriteTable.Admission {
         dropIfOutdated();
         final OverwriteTable current = table;
         try {
-            if (log.settle(current != null) && current != null) {
+            if (log.blocks().settle(current != null) && current != null) {
                 current.open();
             }
         } catch (final OutOfMemoryError e) {

@@ -47,6 +47,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     private final Writes writes;
     private final View present;
     private final SelfLog log;
+    private final SelfBlocks blocks;
     private final Overwrites overwrites;
     private final Expiries expiries = new Expiries();
     private final EventLog events;
@@ -74,6 +75,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         this.writes = new Writes(slotHash);
         this.present = writes.base();
         this.log = new SelfLog(this, limits, rules, writes);
+        this.blocks = log.blocks();
         this.overwrites = new Overwrites(this, log, writes, expiries);
         this.events = new EventLog(id, image.nonce(), rules);
         if (!ChunkEntries.read(image, limits, writes)) {
@@ -454,7 +456,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public boolean tryFold() {
-        log.unpin(); // the fold may need that block
+        blocks.unpin(); // the fold may need that block
         return tryFoldForReader();
     }
 
@@ -488,10 +490,10 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public void unpin() {
-        log.unpin();
-        if (log.hasKeptBlock() && tryLock()) {
+        blocks.unpin();
+        if (blocks.hasKeptBlock() && tryLock()) {
             try {
-                log.releaseKeptBlock();
+                blocks.releaseKeptBlock();
             } finally {
                 endTry();
             }
@@ -503,7 +505,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         if (!foldsExplicitly && hasUnfoldedWrites()) {
             tryFold();
         }
-        return view.wrap(memory(), log.pin());
+        return view.wrap(memory(), blocks.pin());
     }
 
     @Override

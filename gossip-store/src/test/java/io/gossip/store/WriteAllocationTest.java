@@ -126,10 +126,10 @@ final class WriteAllocationTest {
         final byte[] value = new byte[64];
         final IntConsumer write = i -> self.put(keys.get(i), value);
         final long creation = allocatedBy(keys.size(), write);
-        assertTrue(creation < 150 * keys.size(), "keys that are written once have no cells, bytes=" + creation);
+        assertTrue(creation < 150L * keys.size(), "keys that are written once have no cells, bytes=" + creation);
         final long first = allocatedBy(keys.size(), write);
         assertEquals(keys.size(), self.foldedVersion(), "first overwrites are lock-free");
-        assertTrue(first < 220 * keys.size(), "bytes=" + first);
+        assertTrue(first < 220L * keys.size(), "bytes=" + first);
         self.tryFold();
         final long second = allocatedBy(keys.size(), write);
         assertTrue(second < keys.size(), "the other bank needs no more memory, bytes=" + second);

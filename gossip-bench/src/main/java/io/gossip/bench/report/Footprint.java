@@ -44,14 +44,14 @@ public record Footprint(int owners, long heapBytes, long directBytes, long paylo
         return heapBytes + directBytes - payloadBytes;
     }
 
-    private static long heap() {
+    static long heap() {
         for (int i = 0; i < COLLECTIONS; i++) {
             System.gc();
         }
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
-    private static long direct() {
+    static long direct() {
         return ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
                 .filter(pool -> pool.getName().equals("direct"))
                 .mapToLong(BufferPoolMXBean::getMemoryUsed)
