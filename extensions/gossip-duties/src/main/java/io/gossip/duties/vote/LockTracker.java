@@ -25,6 +25,8 @@ import java.util.function.Consumer;
  */
 public final class LockTracker {
     private static final long PUBLISH_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Locks that were acquired within one such step are listed together, because each change rewrites the member's whole record. */
+    private static final long PUBLISH_STEP_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /** A single attempt outlasts the start of a voter by this much. */
     private static final long ATTEMPT_MARGIN_NS = TimeUnit.SECONDS.toNanos(1);
     /** Shorter than any voter's wait after its start, so that this member learns of a restart before the name can be granted. */
@@ -204,7 +206,7 @@ public final class LockTracker {
             reserve(lock, request.atMostNs(), request.atLeastNs(), nowNs);
         } else if (lock.state == State.ASKING || lock.state == State.RESERVING) {
             lock.expireAt(nowNs + request.atMostNs());
-            lock.publishNs = nowNs + PUBLISH_DELAY_NS;
+            lock.publishNs = nowNs - nowNs % PUBLISH_STEP_NS + PUBLISH_DELAY_NS;
             leases.onHeld(lock, epochMs);
             lock.listener.onResult(Result.ACQUIRED);
         } else {
