@@ -3,7 +3,6 @@ package io.gossip.spi.duty;
 import io.gossip.InvalidValueException;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.PlainText;
-import java.util.Comparator;
 
 /**
  * Identifies a shard of a duty, or a lock: the unit that one member leases at a time. Ordered by duty, then number. Immutable.
@@ -17,9 +16,6 @@ public record DutyPart(String duty, int number) implements Comparable<DutyPart> 
 
     /** The maximum length of a name, in characters. */
     public static final int MAX_LENGTH = 200;
-
-    private static final Comparator<DutyPart> ORDER =
-            Comparator.comparing(DutyPart::duty).thenComparingInt(DutyPart::number);
 
     /** @throws InvalidValueException when the name is null, empty, over-long, has control characters or an unpaired surrogate, or the number out of range */
     public DutyPart {
@@ -43,7 +39,8 @@ public record DutyPart(String duty, int number) implements Comparable<DutyPart> 
 
     @Override
     public int compareTo(final DutyPart other) {
-        return ORDER.compare(this, other);
+        final int byName = duty.compareTo(other.duty);
+        return byName == 0 ? Integer.compare(number, other.number) : byName;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gossip.simulation;
 import static io.gossip.simulation.LeaseCluster.HOUR;
 import static io.gossip.simulation.LeaseCluster.VOTERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Messenger;
@@ -11,6 +12,8 @@ import io.gossip.Question;
 import io.gossip.Topic;
 import io.gossip.duties.DistributedLock;
 import io.gossip.duties.FencedLock;
+import io.gossip.duties.LockAttempt;
+import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -64,6 +67,39 @@ class LeaseTrafficSimulation {
         lab.cluster.await("the loop", done::isDone, Duration.ofSeconds(2));
         lab.run(1);
         assertEquals(1_000, told.get());
+    }
+
+    /** The holder asks again one millisecond after the replies to its release. */
+    @Test
+    void shouldQueueWithOneRequestAfterAContendedReleaseAndStayBehindTheWaiters() {
+        final DistributedLock mine = lab.duties("n3").lock("job", HOUR);
+        final FencedLock held = lab.acquire(mine);
+        final CompletableFuture<LockAttempt> first =
+                lab.duties("n0").lock("job", HOUR).acquireAsync(HOUR);
+        lab.cluster.run(Duration.ofMillis(20));
+        final CompletableFuture<LockAttempt> second =
+                lab.duties("n4").lock("job", HOUR).acquireAsync(HOUR);
+        lab.cluster.run(Duration.ofMillis(20));
+        for (final String voter : VOTERS) {
+            lab.cluster.link("n3", voter, LinkModel.fixed(Duration.ofMillis(1)));
+            lab.cluster.link(voter, "n3", LinkModel.fixed(Duration.ofMillis(1)));
+        }
+        held.close();
+        lab.cluster.run(Duration.ofMillis(3));
+        final long before = questionsAsked("n3");
+        final CompletableFuture<LockAttempt> again = mine.acquireAsync(HOUR);
+        lab.cluster.run(Duration.ofMillis(20));
+        assertEquals(VOTERS.size(), questionsAsked("n3") - before);
+
+        lab.await(first).lock().orElseThrow().close();
+        final FencedLock next = lab.await(second).lock().orElseThrow();
+        assertFalse(again.isDone());
+        next.close();
+        assertTrue(lab.await(again).lock().isPresent());
+    }
+
+    private long questionsAsked(final String id) {
+        return lab.cluster.node(id).gossiper().counters().get("questions asked");
     }
 
     private void lockRepeatedly(final DistributedLock lock, final int count, final CompletableFuture<Void> done) {

@@ -207,6 +207,15 @@ final class GrantTable {
 
     // Waiters
 
+    /** Returns the highest ticket in the queues of the names, or 0 if no process waits for them. */
+    long highestTicket(final Set<DutyPart> names) {
+        long highest = 0;
+        for (final DutyPart name : names) {
+            highest = Math.max(highest, waiters.highestTicket(name));
+        }
+        return highest;
+    }
+
     /** See {@link Voter#notificationsAfter}. */
     Map<Long, QueueStatus> notificationsAfter(final Ballot ballot, final long nowNs) {
         final Map<Long, List<DutyPart>> available = new TreeMap<>();

@@ -138,7 +138,7 @@ public final class Holder {
             restorer.onRevision(voter, reply.revision());
         }
         restorer.onReply(round, voter, reply, nowNs);
-        releases.onReply(round, voter, reply, nowNs);
+        releases.onReply(round, voter, reply, locks::onQueue, nowNs);
         rounds.onReply(round, voter, asked, reply, nowNs, epochMs);
     }
 

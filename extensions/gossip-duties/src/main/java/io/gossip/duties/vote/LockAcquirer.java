@@ -3,11 +3,13 @@ package io.gossip.duties.vote;
 import io.gossip.duties.vote.Lease.State;
 import io.gossip.duties.vote.LockFields.Mode;
 import io.gossip.duties.vote.LockLease.Result;
+import io.gossip.spi.duty.DutyPart;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a lock request makes its next attempt, and sends the attempts in batches. Not thread-safe.
@@ -15,10 +17,15 @@ import java.util.concurrent.TimeUnit;
  * <p>A waiter's first refusal tells it the highest ticket. Its second attempt enters the voters' queues with a higher one, and it is then parked
  * until a voter reports that the lock is available. At its timeout it makes a last attempt, which also leaves the queues. Without that attempt,
  * waiters with short timeouts could each give up just before their notification arrives, and a free lock would never be granted.
+ *
+ * <p>The replies to a release also state the highest ticket. A request that follows them at once needs no first refusal.
  */
 final class LockAcquirer {
     /** The longest pause between two attempts while no majority votes. */
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** How long the highest ticket from a release stays usable. A request can overtake those that have queued since the release. */
+    private static final long KNOWN_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final VoteRounds rounds;
     private final QueuePoller poller;
@@ -27,10 +34,30 @@ final class LockAcquirer {
     /** Requests whose next attempt waits for room in the window. */
     private final Set<LockLease> ready = new LinkedHashSet<>();
 
+    /** The last name whose queue a release has shown. */
+    private @Nullable DutyPart knownQueue;
+
+    private long knownQueueNs;
+
     LockAcquirer(final DutyTimes times, final VoteRounds rounds, final QueuePoller poller) {
         this.rounds = rounds;
         this.poller = poller;
         this.graceNs = times.timeoutNs();
+    }
+
+    /** Notes the highest ticket that a majority of the voters has for a name. */
+    void onQueue(final DutyPart name, final long highestTicket, final long nowNs) {
+        rounds.tokens.observe(highestTicket, nowNs);
+        knownQueue = name;
+        knownQueueNs = nowNs;
+    }
+
+    /** Makes the first attempt of a request as soon as possible. */
+    void start(final LockLease lock, final long nowNs) {
+        if (lock.request.waitNs() > 0 && lock.part().equals(knownQueue) && nowNs - knownQueueNs <= KNOWN_QUEUE_NS) {
+            lock.lastResult = Result.CONTENDED;
+        }
+        wake(lock);
     }
 
     /** Makes an attempt as soon as possible, or after the one that is under way. */

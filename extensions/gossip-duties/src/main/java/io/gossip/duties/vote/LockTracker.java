@@ -83,7 +83,7 @@ public final class LockTracker {
             finish(lock, Result.ABANDONED);
         } else if (leases.get(name) == null && !queued.containsKey(name)) {
             leases.add(lock);
-            acquirer.wake(lock);
+            acquirer.start(lock, nowNs);
         } else if (request.waitNs() > 0) {
             queued.computeIfAbsent(name, any -> new ArrayDeque<>()).add(lock);
         } else {
@@ -195,6 +195,11 @@ public final class LockTracker {
         if (!unwanted.isEmpty() && !isClosed) {
             rounds.leaveQueues(unwanted, nowNs, epochMs);
         }
+    }
+
+    /** See {@link ReleaseTracker.QueueListener}. */
+    void onQueue(final DutyPart name, final long highestTicket, final long nowNs) {
+        acquirer.onQueue(name, highestTicket, nowNs);
     }
 
     void onMajority(final LockLease lock, final long nowNs, final long epochMs) {

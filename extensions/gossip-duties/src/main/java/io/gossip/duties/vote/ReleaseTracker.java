@@ -1,6 +1,7 @@
 package io.gossip.duties.vote;
 
 import io.gossip.duties.vote.Ballot.Kind;
+import io.gossip.spi.duty.DutyPart;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -37,6 +38,12 @@ final class ReleaseTracker {
     /** Negative, unlike the numbers of {@link VoteRounds}. */
     private long lastNumber;
 
+    /** Receives the queues that the replies to a release show. */
+    interface QueueListener {
+        /** A majority of the voters has waiters for the name, none of which has a higher ticket than the given one. */
+        void onQueue(DutyPart name, long highestTicket, long nowNs);
+    }
+
     private static final class Release {
         private final LockLease lock;
         private final boolean endsReservation;
@@ -68,6 +75,8 @@ final class ReleaseTracker {
     private static final class Transmission {
         private final List<Release> releases = new ArrayList<>();
         private int outstanding;
+        private int repliesWithQueue;
+        private long highestTicket;
     }
 
     ReleaseTracker(final BallotFactory ballots, final RequestWindow window, final Holder.Effects effects) {
@@ -133,9 +142,14 @@ final class ReleaseTracker {
         return batch;
     }
 
-    void onReply(final long number, final int voter, final Reply reply, final long nowNs) {
+    /** The listener is called before the result of the release is reported, since its owner may then ask for the lock again. */
+    void onReply(final long number, final int voter, final Reply reply, final QueueListener queues, final long nowNs) {
         final Transmission transmission = open.get(number);
         if (transmission != null && reply.verdict() == Reply.Verdict.YES) {
+            transmission.highestTicket = Math.max(transmission.highestTicket, reply.highestToken());
+            if (reply.highestToken() > 0 && ++transmission.repliesWithQueue == voterCount / 2 + 1) {
+                queues.onQueue(transmission.releases.get(0).lock.part(), transmission.highestTicket, nowNs);
+            }
             for (final Release release : transmission.releases) {
                 release.acknowledged |= 1L << voter;
                 release.isRecorded |= reply.revision() > 0;

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param verdict applies to the whole request
  * @param waitMs how long a voter that is starting will refuse all requests
- * @param highestToken the next request for a refused lease needs a token above this one; 0 if none is refused
+ * @param highestToken the next request for a refused lease needs a token above this one; 0 if none is refused. After a release it is the highest
+ *     ticket in the queues of the names, or 0
  * @param refused the leases that are refused; with {@link Verdict#YES}, all others of the request are granted
  * @param revision the voter's protocol revision, appended to the first line if the request {@linkplain LockFields#needsRevision1 needs it}; else 0
  */

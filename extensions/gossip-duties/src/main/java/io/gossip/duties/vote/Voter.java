@@ -219,7 +219,10 @@ public final class Voter {
             for (final Map.Entry<DutyPart, Long> entry : ballot.tokens().entrySet()) {
                 isRecorded &= tryRelease(ballot, entry.getKey(), entry.getValue(), nowNs);
             }
-            return isRecorded ? Reply.of(Verdict.YES, 0) : Reply.of(Verdict.LATER, RETRY_MS);
+            return isRecorded
+                    ? new Reply(
+                            Verdict.YES, 0, grants.highestTicket(ballot.tokens().keySet()), Map.of(), 0)
+                    : Reply.of(Verdict.LATER, RETRY_MS);
         }
         if (startupWaitNs(nowNs) > 0) {
             if (ballot.lock().mode() == LockFields.Mode.RESTORE) {
