@@ -59,6 +59,7 @@ class SmokeTest {
                             .param("owners", "128")
                             .param("nodes", "16")
                             .param("record", "8")
+                            .param("subscriptions", "100")
                             .shouldFailOnError(true)
                             .verbosity(VerboseMode.SILENT)
                             .build())

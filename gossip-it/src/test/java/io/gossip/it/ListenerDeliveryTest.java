@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.AgentMode;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.NodeId;
@@ -115,6 +116,25 @@ class ListenerDeliveryTest {
             await().until(watched::get, Map.of(node.nodeId(), "primary")::equals);
             node.removeSelf(ROLE);
             await().until(watched::get, Map::isEmpty);
+        }
+    }
+
+    @Test
+    void shouldCorrectAWatchThatSawAStatusWhichWasUndoneBeforeTheNextDutyCycle() {
+        try (Gossiper node = builder("a")
+                .agentMode(AgentMode.INVOKER)
+                .listenerExecutor(Runnable::run)
+                .build()) {
+            node.updateSelf(ROLE, "primary");
+            node.start();
+            assertTrue(node.awaitStatus(NodeStatus.UP, TIMEOUT));
+            node.watch(ROLE, values -> {});
+            node.updateNodeStatus(node.nodeId(), NodeStatus.DOWN);
+            node.watch(ROLE, watched::set);
+            assertEquals(Map.of(), watched.get());
+            node.updateNodeStatus(node.nodeId(), NodeStatus.UP);
+            node.doWork();
+            assertEquals(Map.of(node.nodeId(), "primary"), watched.get());
         }
     }
 

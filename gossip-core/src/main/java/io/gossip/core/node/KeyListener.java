@@ -54,6 +54,16 @@ public interface KeyListener {
      */
     default void onRecordChanged(final NodeId owner, final long fromVersionExclusive) {}
 
+    /**
+     * Reports that a peer's status or generation may have changed, or that its record was removed. The rules of {@link #onRecordChanged}
+     * apply, and by default this calls it with version 0.
+     *
+     * @param member the peer
+     */
+    default void onMemberChanged(final NodeId member) {
+        onRecordChanged(member, 0);
+    }
+
     /** Reports that events or values may have gone unreported because the heap was full. {@link #onReported} follows. */
     default void onReportsLost() {}
 

@@ -27,8 +27,8 @@ public final class EventDispatch implements GossipListener, KeyListener {
     final NodeMemory memory;
     final ListenerScheduler scheduler;
     final int capacity;
+    final ChangeRouter router;
     private final CopyOnWriteArray<EventQueue> queues = new CopyOnWriteArray<>(new EventQueue[0]);
-    private final ChangeRouter router;
     private final ProgressSignal progress = new ProgressSignal();
 
     /** The keys of all event queues together. */
@@ -41,7 +41,7 @@ public final class EventDispatch implements GossipListener, KeyListener {
         this.memory = memory;
         this.scheduler = scheduler;
         this.capacity = capacity;
-        this.router = new ChangeRouter(memory.reader());
+        this.router = new ChangeRouter(memory);
         scheduler.endWhen(new ExecutorShutdown());
     }
 
@@ -71,10 +71,9 @@ public final class EventDispatch implements GossipListener, KeyListener {
     private Subscription add(final StoreSubscription subscription) {
         synchronized (this) {
             open(subscription);
-            router.subscriptions.add(subscription);
+            router.add(subscription);
         }
-        subscription.mark(null, false);
-        subscription.signalIfMarked();
+        subscription.signal();
         return subscription;
     }
 
@@ -88,10 +87,6 @@ public final class EventDispatch implements GossipListener, KeyListener {
     synchronized void remove(final EventQueue queue) {
         queues.remove(queue);
         keys = union(Set.of());
-    }
-
-    void remove(final StoreSubscription subscription) {
-        router.subscriptions.remove(subscription);
     }
 
     private Set<String> union(final Set<String> wanted) {
@@ -136,35 +131,32 @@ public final class EventDispatch implements GossipListener, KeyListener {
 
     @Override
     public void onOwnWrite() {
-        if (!router.isEmpty()) {
-            router.routeOwnWrites();
-            router.signalMarked();
-        }
+        router.routeOwnWrites();
     }
 
     @Override
     public void onRecordChanged(final NodeId owner, final long fromVersionExclusive) {
-        if (!router.isEmpty()) {
-            router.route(owner, fromVersionExclusive);
-        }
+        router.onChanged(owner, fromVersionExclusive == 0);
+    }
+
+    @Override
+    public void onMemberChanged(final NodeId member) {
+        router.onChanged(member, false);
     }
 
     @Override
     public void onReported(final boolean haveMembersChanged, final boolean hasDeclarationChanged) {
-        if (haveMembersChanged || hasDeclarationChanged) {
-            router.markAll(null, false);
-        }
         if (hasDeclarationChanged) {
             for (final EventQueue queue : queues.snapshot()) {
                 queue.onDeclarationChanged();
             }
         }
-        router.signalMarked();
+        router.routeChanges(haveMembersChanged || hasDeclarationChanged);
     }
 
     @Override
     public void onReportsLost() {
-        router.markAll(null, true);
+        router.onChangesLost();
         for (final EventQueue queue : queues.snapshot()) {
             queue.dropAll();
             queue.signal();
@@ -183,7 +175,7 @@ public final class EventDispatch implements GossipListener, KeyListener {
         for (final EventQueue queue : queues.snapshot()) {
             queue.close();
         }
-        for (final StoreSubscription subscription : router.subscriptions.snapshot()) {
+        for (final StoreSubscription subscription : router.subscriptions()) {
             subscription.close();
         }
         progress.wakeWaiters();

@@ -1,17 +1,17 @@
 package io.gossip.core.shell.events;
 
-import io.gossip.KeyPrefix;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.core.callback.Encoding;
 import io.gossip.spi.Arguments;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.agrona.DirectBuffer;
 
 /**
  * Passes the values of one key to a listener whenever they differ from those that it received last.
@@ -20,7 +20,6 @@ import org.agrona.DirectBuffer;
  */
 final class KeyWatch<T> extends StoreSubscription {
     private final StoreKey<T> key;
-    private final KeyPrefix<byte[]> name;
     private final Consumer<? super Map<NodeId, T>> listener;
     private volatile boolean isStale;
 
@@ -40,19 +39,23 @@ final class KeyWatch<T> extends StoreSubscription {
     }
 
     KeyWatch(final StoreKey<T> key, final Consumer<? super Map<NodeId, T>> listener, final EventDispatch dispatch) {
-        super(dispatch, listener);
-        this.key = Arguments.notNull(key, "key");
-        this.name = KeyPrefix.bytes(key.name());
+        super(Arguments.notNull(key, "key").name(), false, listener, dispatch);
+        this.key = key;
         this.listener = Arguments.notNull(listener, "listener");
     }
 
     @Override
-    boolean follows(final DirectBuffer buffer, final int offset, final int length) {
-        return length == key.length() && name.matches(buffer, offset, length);
+    void onWrite(final RoutedOwner owner, final long version) {
+        isStale = true;
     }
 
     @Override
-    void onMarked(final NodeId ownerOrNull, final boolean isReplaced) {
+    void markOwner(final RoutedOwner owner) {
+        isStale = true;
+    }
+
+    @Override
+    void markAll() {
         isStale = true;
     }
 
@@ -76,10 +79,11 @@ final class KeyWatch<T> extends StoreSubscription {
         } catch (final Throwable e) {
             onFailure(e);
         }
-        return true;
+        return isStale;
     }
 
     private Map<NodeId, T> changedValuesOrNull() {
+        final long resets = router.resetCount();
         final List<Value<T>> current = read();
         if (last != null && isUnchanged(current)) {
             return null;
@@ -88,21 +92,47 @@ final class KeyWatch<T> extends StoreSubscription {
         for (final Value<T> value : current) {
             values.put(value.owner, value.decoded);
         }
+        follow(current, resets);
         last = current;
         return values;
     }
 
+    /** Follows the owners that have gained a value, and stops following those that have lost theirs. */
+    private void follow(final List<Value<T>> current, final long resetsBeforeRead) {
+        final List<Value<T>> before = last == null ? List.of() : last;
+        if (haveSameOwners(before, current)) {
+            return;
+        }
+        final Set<NodeId> gone = new HashSet<>();
+        before.forEach(value -> gone.add(value.owner));
+        for (final Value<T> value : current) {
+            if (!gone.remove(value.owner) && !router.tryFollow(this, value.owner, resetsBeforeRead)) {
+                isStale = true;
+            }
+        }
+        for (final NodeId owner : gone) {
+            router.unfollow(this, owner);
+        }
+    }
+
+    private boolean haveSameOwners(final List<Value<T>> a, final List<Value<T>> b) {
+        boolean isSame = a.size() == b.size();
+        for (int i = 0; isSame && i < a.size(); i++) {
+            isSame = a.get(i).owner.equals(b.get(i).owner);
+        }
+        return isSame;
+    }
+
     private List<Value<T>> read() {
         final List<Value<T>> values = new ArrayList<>(last == null ? 1 : last.size());
-        memory.reader()
-                .forEachValue(key, memory.liveRecords(), (owner, counter, nonce, version, buffer, offset, length) -> {
-                    final T decoded = Encoding.decodeOrNull(key.codec(), buffer, offset, length, memory.counters());
-                    if (decoded != null) {
-                        final byte[] bytes = new byte[length];
-                        buffer.getBytes(offset, bytes);
-                        values.add(new Value<>(owner, bytes, decoded));
-                    }
-                });
+        memory.reader().forEachValue(key, router, (owner, counter, nonce, version, buffer, offset, length) -> {
+            final T decoded = Encoding.decodeOrNull(key.codec(), buffer, offset, length, memory.counters());
+            if (decoded != null) {
+                final byte[] bytes = new byte[length];
+                buffer.getBytes(offset, bytes);
+                values.add(new Value<>(owner, bytes, decoded));
+            }
+        });
         return values;
     }
 

@@ -1,55 +1,52 @@
 package io.gossip.core.shell.events;
 
-import io.gossip.NodeId;
 import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.node.NodeMemory;
-import org.agrona.DirectBuffer;
+import java.nio.charset.StandardCharsets;
 
 /**
- * The base of watches and prefix subscriptions, which read the store instead of queueing values. The dispatcher marks what may have
- * changed, and the listener's thread compares the store with what it has delivered.
- * A slow listener therefore skips intermediate values, but cannot miss the latest ones.
+ * The base of watches and prefix subscriptions, which read the store instead of queueing values. The {@link ChangeRouter} marks what
+ * may have changed, and the listener's thread compares the store with what it has delivered. A slow listener therefore skips
+ * intermediate values, but cannot miss the latest ones.
  *
- * <p>Any thread may mark. Marking calls no application code and does not throw.
+ * <p>The router marks under its lock, after the store shows the change. Marking calls no application code.
  */
 abstract class StoreSubscription extends SerialSubscription {
     final NodeMemory memory;
-    private final EventDispatch dispatch;
-    private volatile boolean needsSignal;
+    final ChangeRouter router;
 
-    StoreSubscription(final EventDispatch dispatch, final Object listener) {
+    /** The key or the prefix in UTF-8. */
+    final byte[] name;
+
+    final boolean isPrefix;
+
+    // The router's bookkeeping, guarded by its lock.
+    boolean isRouted;
+    int followedCount;
+    boolean isQueued;
+    StoreSubscription nextQueued;
+
+    StoreSubscription(final String name, final boolean isPrefix, final Object listener, final EventDispatch dispatch) {
         super(dispatch.scheduler, ListenerKind.STORE.unlessModule(listener));
+        this.name = name.getBytes(StandardCharsets.UTF_8);
+        this.isPrefix = isPrefix;
         this.memory = dispatch.memory;
-        this.dispatch = dispatch;
+        this.router = dispatch.router;
     }
 
-    /** Returns whether this subscription follows the key with this UTF-8 name. */
-    abstract boolean follows(DirectBuffer buffer, int offset, int length);
+    /** Notes a write or a deletion of a matching key. The versions of one owner rise until it is reset. */
+    abstract void onWrite(RoutedOwner owner, long version);
 
-    abstract void onMarked(NodeId ownerOrNull, boolean isReplaced);
+    /** Notes that a followed owner was reset. Calls of {@link #onWrite} follow for the matching keys that it shows now. */
+    abstract void markOwner(RoutedOwner owner);
 
-    /**
-     * Notes a possible change, after the store shows it.
-     *
-     * @param ownerOrNull the owner whose entries or status may have changed, or null for all owners
-     * @param isReplaced whether keys may have gone without a tombstone
-     */
-    final void mark(final NodeId ownerOrNull, final boolean isReplaced) {
-        onMarked(ownerOrNull, isReplaced);
-        needsSignal = true;
-    }
-
-    final void signalIfMarked() {
-        if (needsSignal) {
-            needsSignal = false;
-            signal();
-        }
-    }
+    /** Notes that anything may have changed. Allocates nothing. */
+    abstract void markAll();
 
     @Override
     protected final void onClose() {
-        dispatch.remove(this);
+        router.remove(this);
     }
 
     @Override

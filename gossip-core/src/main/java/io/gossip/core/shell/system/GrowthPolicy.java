@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
  * <ol>
  *   <li>A task first waits for 1 ms, because most listeners return sooner than a thread starts.
  *   <li>Up to {@value #PROMPT_THREADS} threads, that is the only delay.
- *   <li>Beyond that, a pool of n threads grows once in n ms, so that a backlog of t ms adds about &radic;(2t) threads.
+ *   <li>Beyond that, a pool of n threads grows once in n&sup2;/16 ms, so that its size follows the cube root of a backlog's duration.
  *   <li>If no task has finished for n ms, the threads are probably blocked, and the pool grows once in 1 ms.
  * </ol>
  *
@@ -48,7 +48,8 @@ final class GrowthPolicy {
             return graceNs;
         }
         final long sinceGrowthNs = nowNs - lastGrowthNs;
-        final long intervalNs = threads * STEP_NS - Math.max(sinceGrowthNs, nowNs - lastFinishNs);
-        return Math.max(graceNs, Math.max(intervalNs, STEP_NS - sinceGrowthNs));
+        final long gradualNs = STEP_NS * threads * threads / PROMPT_THREADS - sinceGrowthNs;
+        final long blockedNs = Math.max(STEP_NS * threads - (nowNs - lastFinishNs), STEP_NS - sinceGrowthNs);
+        return Math.max(graceNs, Math.min(gradualNs, blockedNs));
     }
 }

@@ -141,6 +141,11 @@ class PrefixSubscriptionTest extends ListenerFixture implements PrefixListener<O
         node.updateSelf(USERS.key("ann"), "on");
         assertTrue(
                 allocatedOnNewThread(() -> assertEquals(1, node.entries(USERS).size())) < 500_000);
+        final Runnable subscribe = () -> {
+            node.subscribeToPrefix(USERS, this);
+            expect("self ann=on");
+        };
+        assertTrue(allocatedOnNewThread(subscribe) < 500_000);
     }
 
     @Test

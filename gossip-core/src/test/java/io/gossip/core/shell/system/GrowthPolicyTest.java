@@ -33,9 +33,9 @@ class GrowthPolicyTest {
     }
 
     @Test
-    void shouldGrowWithTheSquareRootOfTheTimeWhileTasksFinish() {
-        final int threads = threadsAfter(6_000, 2);
-        assertTrue(threads > 100 && threads < 120, threads + " threads");
+    void shouldGrowWithTheCubeRootOfTheTimeWhileTasksFinish() {
+        final int threads = threadsAfter(7_000, 2);
+        assertTrue(threads > 65 && threads < 75, threads + " threads");
     }
 
     @Test

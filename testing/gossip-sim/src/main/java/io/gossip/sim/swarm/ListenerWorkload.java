@@ -25,8 +25,14 @@ final class ListenerWorkload implements Workload {
             RecordHistory.PREFIX + "k0",
             RecordHistory.PREFIX + "job20",
             RecordWriter.EXPIRING_PREFIX + 0);
-    private static final List<String> PREFIXES =
-            List.of(RecordHistory.PREFIX + "k2", RecordHistory.PREFIX + "job", RecordWriter.EXPIRING_PREFIX);
+
+    /** Some prefixes are nested in others or equal a watched key, and one matches nothing. */
+    private static final List<String> PREFIXES = List.of(
+            RecordHistory.PREFIX + "k2",
+            RecordHistory.PREFIX + "job",
+            RecordHistory.PREFIX + "job20",
+            RecordHistory.PREFIX + "jobless",
+            RecordWriter.EXPIRING_PREFIX);
 
     private final SwarmRun run;
     private final RandomGenerator random;

@@ -39,14 +39,19 @@ public final class StoreMirror implements AutoCloseable {
     private Optional<String> needlessCall = Optional.empty();
 
     /** Identifies a value, which is stored as its checksum. */
-    private record Slot(NodeId owner, String key) {}
+    private record Slot(NodeId owner, String key) {
+        /** The separator keeps the copies of overlapping prefixes apart. */
+        static Slot of(final NodeId owner, final String prefix, final String suffix) {
+            return new Slot(owner, prefix + "|" + suffix);
+        }
+    }
 
     /**
      * Subscribes to a node.
      *
      * @param node the node
      * @param keys the keys to follow through watches and through one event subscription
-     * @param prefixes the prefixes to follow, which must not overlap
+     * @param prefixes the prefixes to follow
      * @param beforeCall runs at the start of each call of a listener, for example to slow it down
      */
     public StoreMirror(
@@ -108,12 +113,12 @@ public final class StoreMirror implements AutoCloseable {
         @Override
         public void onPut(final NodeId owner, final String suffix, final byte[] value) {
             final int checksum = checksum(value);
-            call(() -> expectChange(prefixed.put(new Slot(owner, prefix + suffix), checksum), checksum, prefix));
+            call(() -> expectChange(prefixed.put(Slot.of(owner, prefix, suffix), checksum), checksum, prefix));
         }
 
         @Override
         public void onRemove(final NodeId owner, final String suffix) {
-            call(() -> expectChange(prefixed.remove(new Slot(owner, prefix + suffix)), null, prefix));
+            call(() -> expectChange(prefixed.remove(Slot.of(owner, prefix, suffix)), null, prefix));
         }
     }
 
@@ -143,7 +148,7 @@ public final class StoreMirror implements AutoCloseable {
         for (final String prefix : prefixes) {
             node.entries(KeyPrefix.bytes(prefix))
                     .forEach((owner, found) -> found.forEach(
-                            (suffix, value) -> entries.put(new Slot(owner, prefix + suffix), checksum(value))));
+                            (suffix, value) -> entries.put(Slot.of(owner, prefix, suffix), checksum(value))));
         }
         return compare("watches", watched, values)
                 .or(() -> compare("key events", subscribed, ofPeers))
