@@ -36,7 +36,7 @@ public final class ShutdownLeave implements Runnable {
         if (hook != null) {
             return;
         }
-        final Thread made = new Thread(this, "gossip-" + node.nodeId() + "-leave");
+        final Thread made = newThread(this, "-leave");
         try {
             Runtime.getRuntime().addShutdownHook(made);
             hook = made;
@@ -83,8 +83,7 @@ public final class ShutdownLeave implements Runnable {
     @Override
     public void run() {
         ShutdownLogger.onJvmEnding();
-        leaving = new Thread(this::leave, "gossip-" + node.nodeId() + "-farewell");
-        leaving.setDaemon(true);
+        leaving = newThread(this::leave, "-farewell");
         try {
             leaving.start();
             awaitLeave();
@@ -94,6 +93,12 @@ public final class ShutdownLeave implements Runnable {
         }
         // Flushing the journal is not limited by the leave timeout.
         journal.ifPresent(wasPostponed && !isClosing ? JournalAgent::flush : JournalAgent::close);
+    }
+
+    private Thread newThread(final Runnable task, final String suffix) {
+        return node.moduleSupport()
+                .daemonThreads("gossip-" + node.nodeId() + suffix)
+                .newThread(task);
     }
 
     private void awaitLeave() {
