@@ -198,4 +198,15 @@
         <field name="rangeTo" id="2" type="uint64" description="last position covered, inclusive"/>
         <field name="token" id="3" type="uint32" description="as in a Share"/>
     </sbe:message>
+
+    <sbe:message name="Declaration" id="18" sinceVersion="3" description="The sender's failure domain, and a summary of the declared members of which it needs a majority">
+        <field name="flags" id="1" type="uint8" description="reply: the receiver is asked to send its own Declaration"/>
+        <field name="refutation" id="2" type="uint32" description="refutation number of the sender, which it raises when its domain changes"/>
+        <field name="generation" id="3" type="generation" description="generation of the sender"/>
+        <field name="size" id="4" type="uint32" description="number of those members, below 2^31; 0 if there is nothing to compare, as in OPEN membership"/>
+        <field name="sum" id="5" type="uint64" description="sum of the keyed hashes of their ids, modulo 2^64"/>
+        <field name="sumOfSquares" id="6" type="uint64" description="the same for the squares of the hashes"/>
+        <field name="sumOfCubes" id="7" type="uint64" description="the same for their cubes"/>
+        <data name="domain" id="8" type="shortData" description="failure domain of the sender, at most 255 bytes without control characters"/>
+    </sbe:message>
 </sbe:messageSchema>

@@ -57,7 +57,7 @@ public record ClusterView(
      * @param incarnation its last one that is known; {@link Incarnation#NONE} before it has joined
      * @param address where it is reached, if known
      * @param quorumMember whether it counts for quorum
-     * @param clusterDomain its failure domain as declared, 0 to {@value NodeUpdate#MAX_DOMAIN_LENGTH} bytes of UTF-8
+     * @param clusterDomain its failure domain as declared or, if the quorum provider uses domains, as it reports; 0 to {@value NodeUpdate#MAX_DOMAIN_LENGTH} bytes of UTF-8
      * @param suspected whether a suspicion is open; its status is still that of before
      * @param since when it came up or went missing as far as this node knows, by its wall clock
      * @param reportedStatus what the node itself last said of its own quorum, since it last came: UP is in quorum, NOT_IN_QUORUM and

@@ -146,6 +146,9 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * Declares the membership: the complete list, this node expected in it (without it, it stays shown and is no quorum
      * member). Visible in {@link #view} at return, in every phase. Addresses are contacted for as long as they are declared.
      *
+     * <p>Change the members one at a time, because declarations that differ more can allow two majorities. In OPEN membership the
+     * declaration gives only addresses and failure domains, and {@link #health} reports that it does not decide the quorum.
+     *
      * @param nodes by id, copied
      * @throws InvalidValueException when the map, a key or a value is null
      */

@@ -194,7 +194,7 @@ public final class GossiperBuilder {
      * Declares the members by node id and selects MANAGED membership. {@code shop-[0-2]} expands to three ids. Include this node
      * unless it is an {@link #onlooker}.
      *
-     * <p>The seeds say where they are. An argument may be a comma-separated list; see {@link NodeId#namedFor} for ids that contain
+     * <p>The seeds say where they are, and each member reports its own {@link #clusterDomain}. An argument may be a comma-separated list; see {@link NodeId#namedFor} for ids that contain
      * a comma. Replaces an earlier call.
      */
     public GossiperBuilder members(final String... names) {

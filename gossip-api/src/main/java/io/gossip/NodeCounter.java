@@ -281,7 +281,9 @@ public enum NodeCounter implements LabelledCounters.Labelled {
     /** Nodes refused because the {@code joinerCheck} rejected them or threw. */
     JOINERS_VETOED(120, "joiners refused by the application"),
     /** The time since this node learned of the oldest write of a present member that it still lacks. It is 0 when all replicas are current. */
-    LAG_CURRENT(141, "replica lag, ns", Kind.GAUGE);
+    LAG_CURRENT(141, "replica lag, ns", Kind.GAUGE),
+    /** Pauses of this process during which a peer declared it DOWN. Shorten the pauses, or raise {@code toleratedPause} on all nodes. */
+    DOWN_DURING_PAUSE(150, "declared down during a pause");
 
     private enum Kind {
         TOTAL,

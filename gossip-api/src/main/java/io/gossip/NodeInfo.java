@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param entries by key: the last write of each, tombstones included; copied, iterates in the order of keys
  * @param status local opinion
  * @param quorumMember as declared here
- * @param clusterDomain as declared here, 0 to {@value NodeUpdate#MAX_DOMAIN_LENGTH} bytes of UTF-8
+ * @param clusterDomain as declared here or learned from the node, 0 to {@value NodeUpdate#MAX_DOMAIN_LENGTH} bytes of UTF-8
  * @param address as declared or heard, if any
  * @param lastUpdate local time of the last publish or accepted sign of life, for display only
  */

@@ -12,7 +12,8 @@ import java.util.Map;
  * @param selfDomain the failure domain it is in
  * @param memberCount how many nodes count for quorum, from 0, known or not; at least as many as are known
  * @param members the known ones of them with their statuses, in the order of ids; what they report of themselves is not
- *     told to providers: a node gives it as INVALID
+ *     told to providers: a node gives it as INVALID. If the provider uses domains and the empty domain is not active, a member
+ *     whose domain is unknown is given as DOWN in {@code selfDomain}
  * @param activeMap state by failure domain; one that is not listed is inactive
  */
 public record QuorumMembership(

@@ -54,6 +54,8 @@ public interface QuorumProvider {
     /**
      * More than half of the members in active domains must be up, and the node's own domain must be active.
      *
+     * <p>A domain that is not declared is learned from the member itself. Until then the member counts for the size, but not as up.
+     *
      * @return the provider
      */
     static QuorumProvider failureDomains() {

@@ -1,5 +1,6 @@
 package io.gossip.bench.workload;
 
+import io.gossip.core.wire.DeclarationMessage;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
 import io.gossip.core.wire.MemberClaim;
@@ -66,6 +67,9 @@ public abstract class IgnoringHandler implements MessageHandler {
 
     @Override
     public void onShare(final PacketOrigin from, final ShareDecoder share) {}
+
+    @Override
+    public void onDeclaration(final PacketOrigin from, final DeclarationMessage message) {}
 
     @Override
     public void onZoneShare(final PacketOrigin from, final ZoneShareDecoder share) {}

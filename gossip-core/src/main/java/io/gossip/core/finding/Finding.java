@@ -36,6 +36,7 @@ public record Finding(FindingCode code, String subject, String fact, String reme
     public boolean isCollective() {
         return switch (code) {
             case HIDDEN,
+                    MEMBERS_DIFFER,
                     ONLOOKER_COUNTS,
                     VALUES_REFUSED,
                     DATAGRAMS_LOST,

@@ -44,6 +44,30 @@ public enum FindingCode {
             "activate it by updateClusterDomainsActiveMap, unless it is a standby"),
     /** Derived from the view by {@code health()}, and never stored in {@link Findings}. */
     NO_QUORUM("no-quorum", "too few members are up for a quorum", "start the missing members, or replace them"),
+    DOMAINS_UNKNOWN(
+            "domains-unknown",
+            "members whose failure domain is unknown prevent a quorum",
+            "start them; standby members and older releases report no domain, so declare theirs by updateCluster"),
+    MEMBERS_DIFFER(
+            "members-differ",
+            "the declared members of two nodes differ enough to allow two majorities",
+            "declare the same members on all nodes; add or remove one member at a time"),
+    QUORUM_REGAINED(
+            "quorum-regained",
+            "this node has regained the quorum without the missing members, which may hold a quorum of their own",
+            "make sure that the missing members are stopped; use MANAGED membership if the quorum protects data"),
+    DECLARATION_IGNORED(
+            "declaration-ignored",
+            "nodes are declared, but in OPEN membership they do not decide the quorum",
+            "set membershipMode to MANAGED, or use seeds and expectedMembers instead of the declaration"),
+    SOLE_MEMBER(
+            "sole-member",
+            "this node has a quorum by itself, because all other members are in inactive failure domains",
+            "correct their declared domains or the active map, unless they are standby members"),
+    DECLARED_DOWN(
+            "declared-down",
+            "peers declared this node DOWN during a pause of its process",
+            "shorten the pauses, or set toleratedPause above them on all nodes"),
     ONLOOKER_COUNTS(
             "onlooker-counts",
             "an onlooker, which is a read-only observer, is counted as a member",

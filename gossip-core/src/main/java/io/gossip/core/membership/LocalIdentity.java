@@ -85,6 +85,11 @@ public final class LocalIdentity {
     /** Others reach this node somewhere else. They believe that of a newer incarnation only. */
     public void moveTo(final NodeAddress next) {
         address = next;
+        raiseIncarnation();
+    }
+
+    /** Supersedes what peers know about this node's generation. */
+    public void raiseIncarnation() {
         refute(Math.min(incarnation.refutation() + 1, Incarnation.MAX_REFUTATION));
     }
 

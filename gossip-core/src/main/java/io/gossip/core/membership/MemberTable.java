@@ -187,6 +187,11 @@ public final class MemberTable {
         reportCount++;
     }
 
+    /** Returns the highest {@link MemberSnapshot#turn} so far. */
+    public int lastTurn() {
+        return turn;
+    }
+
     /** @return number of the next turn of a member, another one each time */
     int nextTurn() {
         return ++turn;

@@ -104,6 +104,7 @@ final class Corrections {
      */
     void onClaimAboutSelf(final PacketOrigin from, final MemberClaim claim, final long nowNs) {
         final boolean isPast = claim.incarnation().compareTo(parts.self.incarnation()) < 0;
+        parts.pauseCheck.onClaim(claim, nowNs);
         parts.defence.onClaim(claim, nowNs);
         final Member sender = parts.table.findPresent(from.senderHash());
         if (claim.state() == MemberState.DEAD && !isPast && sender != null) {

@@ -17,8 +17,10 @@ import io.gossip.core.view.Snapshots;
 import io.gossip.spi.Arguments;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.EpochClock;
@@ -57,6 +59,29 @@ public final class Declarations {
     }
 
     /**
+     * Declares the quorum members by id alone; see {@link io.gossip.GossiperBuilder#members}. Their addresses come from the seeds, and
+     * their failure domains from the members themselves.
+     *
+     * @throws InvalidValueException when the set or an element is null
+     */
+    public void declareMembers(final Set<NodeId> members) {
+        final Set<NodeId> peers = new HashSet<>(Arguments.copyOf(members, "members"));
+        final boolean hasSelf = peers.remove(self);
+        declare(last -> {
+            final Map<NodeId, NodeUpdate> nodes = new HashMap<>();
+            for (final NodeId peer : peers) {
+                nodes.put(peer, new NodeUpdate(Optional.empty(), true, ""));
+            }
+            if (hasSelf) {
+                nodes.put(
+                        self,
+                        new NodeUpdate(Optional.empty(), true, last.domains().own()));
+            }
+            return last.withNodes(nodes, peers, self, now());
+        });
+    }
+
+    /**
      * Declares one node more; see {@link GossipStore#addNode}.
      *
      * @throws InvalidValueException when an argument is null or the domain malformed
@@ -79,12 +104,20 @@ public final class Declarations {
                         known == null ? Optional.empty() : known.address(),
                         update.quorumMember(),
                         update.clusterDomain()));
-        final Declaration next = last.withNodes(nodes, self, now());
+        final Declaration next = withOneChanged(last, nodes, node);
         final boolean isNew = !snapshots.isShown(node, last);
         final boolean isThere =
                 snapshots.member(node) != null && snapshots.member(node).isPresent();
         // Of one that is new here and known to be there, membership knows better.
         return isNew && isThere ? next : withStatus(next, node, status);
+    }
+
+    /** Declares members that differ from the last ones in one node. The failure domains of all others stay as they are. */
+    private Declaration withOneChanged(final Declaration last, final Map<NodeId, NodeUpdate> nodes, final NodeId node) {
+        final Set<NodeId> withoutDomain = new HashSet<>(last.peerDomains().undeclared());
+        withoutDomain.remove(node);
+        final Declaration next = last.withNodes(nodes, withoutDomain, self, now());
+        return node.equals(self) || next.domains().equals(last.domains()) ? next : next.withDomains(last.domains());
     }
 
     private Declaration withStatus(final Declaration last, final NodeId node, final NodeStatus status) {
@@ -109,7 +142,7 @@ public final class Declarations {
         if (last.nodes().containsKey(node)) {
             final Map<NodeId, NodeUpdate> nodes = new TreeMap<>(last.nodes());
             nodes.remove(node);
-            return last.withNodes(nodes, self, now());
+            return withOneChanged(last, nodes, node);
         }
         if (node.equals(self)) {
             return last;

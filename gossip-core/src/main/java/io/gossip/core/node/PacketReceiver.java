@@ -9,6 +9,7 @@ import io.gossip.core.membership.ClaimOutcome;
 import io.gossip.core.membership.Member;
 import io.gossip.core.probe.PendingMember;
 import io.gossip.core.probe.PingKind;
+import io.gossip.core.wire.DeclarationMessage;
 import io.gossip.core.wire.DigestKind;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
@@ -20,6 +21,7 @@ import io.gossip.core.wire.MessageHandler;
 import io.gossip.core.wire.PacketOrigin;
 import io.gossip.core.wire.ReportedStatus;
 import io.gossip.core.wire.sbe.AckDecoder;
+import io.gossip.core.wire.sbe.DeclarationDecoder;
 import io.gossip.core.wire.sbe.DigestDecoder;
 import io.gossip.core.wire.sbe.GenerationDecoder;
 import io.gossip.core.wire.sbe.JoinDecoder;
@@ -62,6 +64,9 @@ final class PacketReceiver implements MessageHandler {
 
     private boolean isDenied;
 
+    /** Whether the packet answers any packet of this node, which shows that this node can send. */
+    private boolean isAnswer;
+
     /** Whether the packet answers a join of this node. */
     private boolean isAnswerToJoin;
     /** Whole member tables are taken as they are until then. */
@@ -92,6 +97,7 @@ final class PacketReceiver implements MessageHandler {
     void beginPacket(final int bulkLength) {
         senderHash = 0;
         seenTemplates = 0;
+        isAnswer = false;
         isAnswerToJoin = false;
         isDenied = false;
         corrections.beginPacket();
@@ -105,7 +111,7 @@ final class PacketReceiver implements MessageHandler {
             final Member sender = parts.table.find(senderHash);
             parts.pulls.flush(sender);
             parts.broadcastReceiver.endPacket(sender);
-            parts.silence.onHeard(sender, nowNs);
+            parts.silence.onPacket(sender, isAnswer, nowNs);
             parts.detector.ports().onPacketFrom(sender);
         } else {
             parts.pulls.discard();
@@ -152,6 +158,9 @@ final class PacketReceiver implements MessageHandler {
         onRootHash(from, ping.rootHash());
         parts.downReports.onPing(from.senderHash());
         final GenerationDecoder life = ping.generation();
+        if (PingKind.of((int) ping.sequence()) == PingKind.ARRIVAL) {
+            parts.pauseCheck.onValidation(from.senderHash(), life.counter(), nowNs);
+        }
         parts.responder.onPing(from, (int) ping.sequence(), ping.target(), life.counter(), life.nonce());
         corrections.onPing(
                 from,
@@ -165,6 +174,7 @@ final class PacketReceiver implements MessageHandler {
         if (!isFirst(AckDecoder.TEMPLATE_ID)) {
             return;
         }
+        isAnswer = true;
         final int sequence = (int) ack.sequence();
         final PingKind kind = PingKind.of(sequence);
         if (kind == PingKind.ARRIVAL && !parts.joiner.tryAck(from.senderHash(), sequence, nowNs)) {
@@ -174,7 +184,11 @@ final class PacketReceiver implements MessageHandler {
         }
         onOwnWord(from, ack.generation(), ack.refutation(), ack.ownVersion(), ack.status());
         onRootHash(from, ack.rootHash());
-        parts.downReports.onAck(from.senderHash(), sequence, isDenied && denied == sequence, nowNs);
+        final boolean isReportedDown = isDenied && denied == sequence;
+        parts.downReports.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
+        if (isReportedDown && isFromMember()) {
+            parts.pauseCheck.onReportedDown(nowNs);
+        }
         switch (kind) {
             case PROBE -> parts.detector.prober().onAck(from.lane(), from.senderHash(), sequence, nowNs);
             case REQUEST -> parts.pinger.onAck(sequence, nowNs);
@@ -380,6 +394,7 @@ final class PacketReceiver implements MessageHandler {
         if (!isFirst(JoinReplyDecoder.TEMPLATE_ID) || !parts.joiner.onReply(reply, from.senderHash(), nowNs)) {
             return;
         }
+        isAnswer = true;
         isAnswerToJoin = true;
         parts.joinHandler.onVerdict(reply, from.source(), nowNs);
         if (reply.verdict() == JoinVerdict.OUTBID && !parts.defence.isGivingWay(nowNs)) {
@@ -418,6 +433,14 @@ final class PacketReceiver implements MessageHandler {
         }
         if ((sync.flags() & 1) != 0 && parts.memberSync.onRequest(member, nowNs)) {
             parts.antiEntropy.meet(member);
+        }
+    }
+
+    @Override
+    public void onDeclaration(final PacketOrigin from, final DeclarationMessage message) {
+        final Member member = isFirst(DeclarationDecoder.TEMPLATE_ID) ? presentSender(from) : null;
+        if (member != null) {
+            parts.declarations.onMessage(member, message, nowNs);
         }
     }
 
@@ -472,6 +495,7 @@ final class PacketReceiver implements MessageHandler {
     public void onTaken(final PacketOrigin from, final TakenDecoder taken) {
         final Member member = presentSender(from);
         if (member != null) {
+            isAnswer = true;
             for (final TakenDecoder.TokensDecoder one : taken.tokens()) {
                 parts.broadcaster.onTaken(member, from.lane(), (int) one.token(), nowNs);
             }

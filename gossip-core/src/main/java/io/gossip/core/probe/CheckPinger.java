@@ -29,7 +29,8 @@ public final class CheckPinger {
         return nextSequence;
     }
 
-    void ping(final Member member) {
+    /** Pings one member. */
+    public void ping(final Member member) {
         final PacketEncoder packet = parts.outbox().packet();
         if (member.state() == MemberState.SUSPECT) {
             // The suspicion precedes the ping in the packet, so the ack already carries the refutation.

@@ -18,12 +18,13 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * All that the application declared and thinks, as one immutable snapshot, so that no evaluation ever sees half of a change.
+ * All that the application declared and thinks, with the failure domains learned from peers, as one immutable snapshot, so that no evaluation ever sees half of a change.
  *
  * @param number rises with each declaration
  * @param nodes the membership by id; empty before the first declaration
  * @param since when each of them was declared first, by the wall clock, for display
  * @param domains failure domains and their states
+ * @param peerDomains the failure domains that are learned from peers instead
  * @param quorumProvider who decides on quorum
  * @param opinions what the application thinks of nodes
  */
@@ -32,6 +33,7 @@ public record Declaration(
         Map<NodeId, NodeUpdate> nodes,
         Map<NodeId, Instant> since,
         Domains domains,
+        PeerDomains peerDomains,
         QuorumProvider quorumProvider,
         Opinions opinions) {
 
@@ -46,7 +48,8 @@ public record Declaration(
     /** @return nothing declared yet but what the configuration says */
     public static Declaration first(final NodeConfig config) {
         final Domains domains = new Domains(config.clusterDomain(), Map.of());
-        return new Declaration(0, Map.of(), Map.of(), domains, config.quorumProvider(), Opinions.NONE);
+        return new Declaration(
+                0, Map.of(), Map.of(), domains, PeerDomains.NONE, config.quorumProvider(), Opinions.NONE);
     }
 
     /**
@@ -56,6 +59,12 @@ public record Declaration(
      * @throws InvalidValueException when the map, a key or a value is null
      */
     public Declaration withNodes(final Map<NodeId, NodeUpdate> next, final NodeId self, final Instant now) {
+        return withNodes(next, Set.of(), self, now);
+    }
+
+    /** Returns the same as the other overload, but ignores the failure domains of the members in {@code withoutDomain}. */
+    public Declaration withNodes(
+            final Map<NodeId, NodeUpdate> next, final Set<NodeId> withoutDomain, final NodeId self, final Instant now) {
         if (next == null) {
             throw new InvalidValueException("must not be null, nodes=null");
         }
@@ -79,21 +88,33 @@ public record Declaration(
                 Collections.unmodifiableMap(copy),
                 Collections.unmodifiableMap(dates),
                 own == null ? domains : new Domains(own.clusterDomain(), domains.activeMap()),
+                new PeerDomains(Set.copyOf(withoutDomain), peerDomains.learned())
+                        .withoutLearned(
+                                id -> copy.containsKey(id) ? !withoutDomain.contains(id) : undeclared.contains(id)),
                 quorumProvider,
                 opinions.without(undeclared));
     }
 
     public Declaration withQuorumProvider(final QuorumProvider next) {
-        return new Declaration(number + 1, nodes, since, domains, next, opinions);
+        return new Declaration(number + 1, nodes, since, domains, peerDomains, next, opinions);
     }
 
     public Declaration withDomains(final Domains next) {
-        return new Declaration(number + 1, nodes, since, next, quorumProvider, opinions);
+        return new Declaration(number + 1, nodes, since, next, peerDomains, quorumProvider, opinions);
+    }
+
+    /** Returns this declaration with other learned domains, or the same object if they are unchanged. */
+    Declaration withPeerDomains(final PeerDomains next) {
+        return next == peerDomains
+                ? this
+                : new Declaration(number + 1, nodes, since, domains, next, quorumProvider, opinions);
     }
 
     /** The same declaration where the opinions are the same. */
     public Declaration withOpinions(final Opinions next) {
-        return next == opinions ? this : new Declaration(number + 1, nodes, since, domains, quorumProvider, next);
+        return next == opinions
+                ? this
+                : new Declaration(number + 1, nodes, since, domains, peerDomains, quorumProvider, next);
     }
 
     /**
@@ -104,6 +125,7 @@ public record Declaration(
     public boolean isEventAfter(final Declaration last) {
         return nodes != last.nodes
                 || domains != last.domains
+                || peerDomains != last.peerDomains
                 || quorumProvider != last.quorumProvider
                 || opinions.ofPeers() != last.opinions.ofPeers();
     }
@@ -136,10 +158,47 @@ public record Declaration(
         return isActive(domains.own());
     }
 
-    /** @return the failure domain of another node as declared, empty when it is not */
+    /** Returns whether the quorum is a majority of some members, as with the built-in providers other than noop. */
+    public boolean needsMajority() {
+        return quorumProvider == QuorumProvider.majority() || quorumProvider == QuorumProvider.failureDomains();
+    }
+
+    boolean isDomainDeclared(final NodeId id) {
+        return nodes.containsKey(id) && !peerDomains.undeclared().contains(id);
+    }
+
+    /**
+     * Returns a peer's failure domain as declared, otherwise as learned, otherwise the empty string. An active map in which the empty
+     * domain is active need not list the domains of undeclared peers, so those that it omits count as the empty domain.
+     */
     String domainOf(final NodeId id) {
-        final NodeUpdate node = nodes.get(id);
-        return node == null ? "" : node.clusterDomain();
+        if (isDomainDeclared(id)) {
+            return nodes.get(id).clusterDomain();
+        }
+        final String learned = peerDomains.learned().getOrDefault(id, "");
+        return domains.activeMap().get("") == ClusterDomainState.ACTIVE
+                        && !domains.activeMap().containsKey(learned)
+                ? ""
+                : learned;
+    }
+
+    /** Returns whether this node cannot tell if a peer is in an active domain. */
+    public boolean isDomainUnknown(final NodeId id) {
+        return !isActive("") && !isDomainDeclared(id) && !peerDomains.learned().containsKey(id);
+    }
+
+    /** Returns whether a peer is known to be in an inactive domain. */
+    public boolean isStandby(final NodeId id) {
+        return !isActive(domainOf(id)) && !isDomainUnknown(id);
+    }
+
+    /** Returns the number of declared quorum members that are not in an inactive domain. */
+    public int countedMembers() {
+        int count = 0;
+        for (final Map.Entry<NodeId, NodeUpdate> node : nodes.entrySet()) {
+            count += node.getValue().quorumMember() && !isStandby(node.getKey()) ? 1 : 0;
+        }
+        return count;
     }
 
     /**

@@ -103,7 +103,9 @@ final class ViewComposer {
      * @return whether the quorum holds
      */
     boolean inQuorum(final TableSnapshot table, final Declaration declaration, final Supplier<ClusterView> view) {
-        if (mode == MembershipMode.MANAGED || !declaration.opinions().ofPeers().isEmpty()) {
+        if (mode == MembershipMode.MANAGED
+                || declaration.quorumProvider().goesByDomains()
+                || !declaration.opinions().ofPeers().isEmpty()) {
             return view.get().quorum().inQuorum();
         }
         final int up = table.upCount() + (table.selfStatus().countsAsUp() ? 1 : 0);
@@ -117,7 +119,7 @@ final class ViewComposer {
                 self,
                 declaration.domains().own(),
                 mode == MembershipMode.MANAGED ? declaration.quorumMembers() : openCount(table),
-                voters(members, table),
+                voters(members, table, declaration),
                 declaration.domains().activeMap());
     }
 
@@ -126,11 +128,12 @@ final class ViewComposer {
         return Math.max(expectedMembers, table.members().voterCount() + 1 + table.buriedFailures());
     }
 
-    private List<ClusterView.Member> voters(final Collection<ClusterView.Member> members, final TableSnapshot table) {
+    private List<ClusterView.Member> voters(
+            final Collection<ClusterView.Member> members, final TableSnapshot table, final Declaration declaration) {
         final List<ClusterView.Member> voters = new ArrayList<>(members.size());
         for (final ClusterView.Member member : members) {
             if (member.quorumMember()) {
-                voters.add(asVoter(member, table));
+                voters.add(asVoter(member, table, declaration));
             }
         }
         return voters;
@@ -138,14 +141,18 @@ final class ViewComposer {
 
     /**
      * A provider of the user's, too, shall go by what this node sees, and not by what others say of themselves. When this node
-     * hears nobody, others are as good as down, and so is one that holds this node for DOWN.
+     * hears nobody, others are as good as down, and so is one that holds this node for DOWN. A member whose failure domain is unknown
+     * may be active, so it is presented as a member of this node's domain that is down: it counts for the size, but not as up.
      */
-    private ClusterView.Member asVoter(final ClusterView.Member member, final TableSnapshot table) {
-        final Optional<Instant> lostSince = table.lostSince(member.id());
+    private ClusterView.Member asVoter(
+            final ClusterView.Member member, final TableSnapshot table, final Declaration declaration) {
+        final boolean isDomainUnknown = !member.id().equals(self) && declaration.isDomainUnknown(member.id());
+        final Optional<Instant> lostSince =
+                isDomainUnknown ? Optional.of(member.since()) : table.lostSince(member.id());
         final boolean isLost = lostSince.isPresent()
                 && member.status().countsAsUp()
                 && !member.id().equals(self);
-        return member.reportedStatus() == NodeStatus.INVALID && !isLost
+        return member.reportedStatus() == NodeStatus.INVALID && !isLost && !isDomainUnknown
                 ? member
                 : new ClusterView.Member(
                         member.id(),
@@ -153,7 +160,7 @@ final class ViewComposer {
                         member.incarnation(),
                         member.address(),
                         member.quorumMember(),
-                        member.clusterDomain(),
+                        isDomainUnknown ? declaration.domains().own() : member.clusterDomain(),
                         member.suspected(),
                         isLost ? lostSince.get() : member.since(),
                         NodeStatus.INVALID,
@@ -184,7 +191,7 @@ final class ViewComposer {
                 member == null ? Incarnation.NONE : member.incarnation(),
                 member == null ? update.address() : Optional.of(member.address()),
                 update.quorumMember(),
-                update.clusterDomain(),
+                declaration.domainOf(id),
                 member != null && member.isSuspected(),
                 member == null ? table.dates().missing(id, declaration.since().get(id)) : since(member),
                 member == null ? NodeStatus.INVALID : member.reportedStatus(),

@@ -2,6 +2,7 @@ package io.gossip.core.wire;
 
 import io.gossip.core.wire.sbe.AckDecoder;
 import io.gossip.core.wire.sbe.ChunkDecoder;
+import io.gossip.core.wire.sbe.DeclarationDecoder;
 import io.gossip.core.wire.sbe.DigestDecoder;
 import io.gossip.core.wire.sbe.JoinDecoder;
 import io.gossip.core.wire.sbe.JoinReplyDecoder;
@@ -49,7 +50,8 @@ enum Block {
     TAKEN(TakenDecoder.BLOCK_LENGTH, 0),
     TAKEN_TOKEN(TakenDecoder.TokensDecoder.sbeBlockLength(), 4),
     LETTER(LetterDecoder.BLOCK_LENGTH, 38),
-    ZONE_SHARE(ZoneShareDecoder.BLOCK_LENGTH, 20);
+    ZONE_SHARE(ZoneShareDecoder.BLOCK_LENGTH, 20),
+    DECLARATION(DeclarationDecoder.BLOCK_LENGTH, 49);
 
     /** Those of messages, by their template ids, which begin with 1. */
     private static final Block[] OF_MESSAGES = {
@@ -69,7 +71,8 @@ enum Block {
         TAKEN,
         LETTER,
         PART,
-        ZONE_SHARE
+        ZONE_SHARE,
+        DECLARATION
     };
 
     /** From schema version 0 on. Nobody changes it. */

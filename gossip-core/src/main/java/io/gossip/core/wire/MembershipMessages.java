@@ -4,6 +4,7 @@ import io.gossip.Generation;
 import io.gossip.Incarnation;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
+import io.gossip.core.wire.sbe.DeclarationDecoder;
 import io.gossip.core.wire.sbe.GenerationDecoder;
 import io.gossip.core.wire.sbe.JoinDecoder;
 import io.gossip.core.wire.sbe.JoinReplyDecoder;
@@ -20,6 +21,7 @@ final class MembershipMessages {
     private final MemberDecoder member = new MemberDecoder();
     private final JoinDecoder join = new JoinDecoder();
     private final JoinReplyDecoder joinReply = new JoinReplyDecoder();
+    private final DeclarationDecoder declaration = new DeclarationDecoder();
 
     MembershipMessages(final NodeIdCache ids, final PacketOrigin origin) {
         this.ids = ids;
@@ -96,6 +98,23 @@ final class MembershipMessages {
         } else {
             handler.onJoinReply(origin, reply);
         }
+        return MessageOutcome.DISPATCHED;
+    }
+
+    MessageOutcome onDeclaration(final MessageFrame frame, final MessageHandler handler) {
+        declaration.wrap(frame.buffer(), frame.body(), frame.blockLength(), frame.version());
+        final Incarnation incarnation = incarnationOrNull(declaration.generation(), declaration.refutation());
+        final String domain = textOrNull(frame);
+        if (incarnation == null
+                || domain == null
+                || domain.chars().anyMatch(Character::isISOControl)
+                || declaration.size() > Integer.MAX_VALUE) {
+            return MessageOutcome.MALFORMED;
+        }
+        final MemberSetSummary members = new MemberSetSummary(
+                (int) declaration.size(), declaration.sum(), declaration.sumOfSquares(), declaration.sumOfCubes());
+        final boolean requestsReply = (declaration.flags() & MessageFlags.DECLARATION_REPLY) != 0;
+        handler.onDeclaration(origin, new DeclarationMessage(requestsReply, incarnation, domain, members));
         return MessageOutcome.DISPATCHED;
     }
 

@@ -1,6 +1,7 @@
 package io.gossip.core.wire;
 
 import io.gossip.NodeAddress;
+import io.gossip.core.wire.sbe.DeclarationEncoder;
 import io.gossip.core.wire.sbe.JoinEncoder;
 import io.gossip.core.wire.sbe.JoinReplyEncoder;
 import io.gossip.core.wire.sbe.MemberEncoder;
@@ -15,6 +16,7 @@ final class MembershipWriter {
     private final MemberEncoder member = new MemberEncoder();
     private final JoinEncoder join = new JoinEncoder();
     private final JoinReplyEncoder joinReply = new JoinReplyEncoder();
+    private final DeclarationEncoder declaration = new DeclarationEncoder();
 
     MembershipWriter(final PacketFrames frames) {
         this.frames = frames;
@@ -64,6 +66,26 @@ final class MembershipWriter {
                 .putClusterId(clusterId, 0, clusterId.length)
                 .putGossipVersion(gossipVersion, 0, gossipVersion.length);
         frames.close(join.limit());
+        return true;
+    }
+
+    boolean tryDeclaration(final DeclarationMessage message) {
+        final byte[] domain = utf8(message.domain());
+        if (!frames.fits(DeclarationEncoder.BLOCK_LENGTH + DeclarationEncoder.domainHeaderLength() + domain.length)) {
+            return false;
+        }
+        final MemberSetSummary members = message.members();
+        declaration
+                .wrapAndApplyHeader(frames.buffer, frames.headerIndex(), frames.header)
+                .flags((short) (message.requestsReply() ? MessageFlags.DECLARATION_REPLY : 0))
+                .refutation(message.incarnation().refutation())
+                .size(members.size())
+                .sum(members.sum())
+                .sumOfSquares(members.sumOfSquares())
+                .sumOfCubes(members.sumOfCubes());
+        PacketFrames.put(declaration.generation(), message.incarnation());
+        declaration.putDomain(domain, 0, domain.length);
+        frames.close(declaration.limit());
         return true;
     }
 

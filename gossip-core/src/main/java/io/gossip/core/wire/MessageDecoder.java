@@ -3,6 +3,7 @@ package io.gossip.core.wire;
 import io.gossip.Topic;
 import io.gossip.core.wire.sbe.AckDecoder;
 import io.gossip.core.wire.sbe.ChunkDecoder;
+import io.gossip.core.wire.sbe.DeclarationDecoder;
 import io.gossip.core.wire.sbe.DigestDecoder;
 import io.gossip.core.wire.sbe.JoinDecoder;
 import io.gossip.core.wire.sbe.JoinReplyDecoder;
@@ -79,6 +80,7 @@ final class MessageDecoder {
             case MemberDecoder.TEMPLATE_ID -> membership.onMember(frame, handler);
             case JoinDecoder.TEMPLATE_ID -> membership.onJoin(frame, handler, false);
             case JoinReplyDecoder.TEMPLATE_ID -> membership.onJoinReply(frame, handler, false);
+            case DeclarationDecoder.TEMPLATE_ID -> membership.onDeclaration(frame, handler);
             case SyncDecoder.TEMPLATE_ID -> {
                 handler.onSync(origin, sync.wrap(buffer, body, length, version));
                 yield MessageOutcome.DISPATCHED;

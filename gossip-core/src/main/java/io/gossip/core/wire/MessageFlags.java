@@ -9,6 +9,8 @@ public final class MessageFlags {
     public static final int MEMBER_HEARSAY = 1;
     /** Sync: send me your table too. */
     public static final int SYNC_REPLY = 1;
+    /** Declaration: the receiver is asked for its own. */
+    public static final int DECLARATION_REPLY = 1;
     /** Digest entry: send all of this owner at once. */
     public static final int DIGEST_COMPLETE = 1;
     /** Digest entry: a stage is open, of which the entry speaks. */

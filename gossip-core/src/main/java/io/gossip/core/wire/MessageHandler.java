@@ -74,6 +74,9 @@ public interface MessageHandler {
     /** A piece of a packet that is too long for a datagram. */
     void onPart(PacketOrigin from, PartDecoder part);
 
+    /** The sender's failure domain and declared members. */
+    void onDeclaration(PacketOrigin from, DeclarationMessage message);
+
     /** Someone of another cluster wants to join: not to be merged, only to be told. */
     void onForeignJoin(PacketOrigin from, JoinRequest join);
 

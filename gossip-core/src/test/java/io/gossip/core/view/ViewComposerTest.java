@@ -84,6 +84,30 @@ class ViewComposerTest {
     }
 
     @Test
+    void shouldNotCountMembersThatReportThisNodeDownInTheOpenShortcut() {
+        known(1, MemberState.ALIVE);
+        known(2, MemberState.ALIVE);
+        assertTrue(holdsByCounting());
+
+        denying = Map.of(Cluster.id(1), GONE);
+        assertTrue(holdsByCounting());
+
+        denying = Map.of(Cluster.id(1), GONE, Cluster.id(2), GONE);
+        assertFalse(holdsByCounting());
+        assertFalse(compose(MembershipMode.OPEN, 0).quorum().inQuorum());
+    }
+
+    private boolean holdsByCounting() {
+        final NodeConfig config =
+                Cluster.config(0).membershipMode(MembershipMode.OPEN).build();
+        final TableSnapshot table = new TableSnapshot(
+                3, 3, NodeStatus.UP, Cluster.inc(1_000, 2), members(), buried, Set.of(), silentSince, denying, dates);
+        return new ViewComposer(config, Cluster.address(0)).inQuorum(table, Declaration.first(config), () -> {
+            throw new AssertionError("the shortcut needs no view");
+        });
+    }
+
+    @Test
     void shouldShowItselfWhenNothingElseIsDeclared() {
         known(1, MemberState.ALIVE);
         final ClusterView view = managed();

@@ -158,6 +158,9 @@ class AllocationTest {
         }
 
         @Override
+        public void onDeclaration(final PacketOrigin from, final DeclarationMessage message) {}
+
+        @Override
         public void onZoneShare(final PacketOrigin from, final ZoneShareDecoder share) {
             sum += share.rangeFrom() + share.rangeTo() + share.token();
         }

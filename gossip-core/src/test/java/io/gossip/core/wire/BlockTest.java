@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.core.wire.sbe.AckDecoder;
 import io.gossip.core.wire.sbe.ChunkDecoder;
+import io.gossip.core.wire.sbe.DeclarationDecoder;
 import io.gossip.core.wire.sbe.DigestDecoder;
 import io.gossip.core.wire.sbe.GenerationDecoder;
 import io.gossip.core.wire.sbe.GroupSizeEncodingDecoder;
@@ -53,7 +54,8 @@ class BlockTest {
             TakenDecoder.class,
             TakenDecoder.TokensDecoder.class,
             LetterDecoder.class,
-            ZoneShareDecoder.class);
+            ZoneShareDecoder.class,
+            DeclarationDecoder.class);
 
     /** Nodes of the first release send these for as long as there are any: the numbers here never change. */
     @Test

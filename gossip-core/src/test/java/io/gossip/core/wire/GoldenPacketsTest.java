@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 class GoldenPacketsTest {
     /** The schema version that brought a kind, where it is not the first. */
     private static final Map<String, Integer> SINCE =
-            Map.of("letter", 1, "part", 1, "share", 1, "taken", 1, "zone-share", 2);
+            Map.of("letter", 1, "part", 1, "share", 1, "taken", 1, "zone-share", 2, "declaration", 3);
 
     @TestFactory
     Stream<DynamicTest> shouldEncodeEachKindAsPinned() {
@@ -53,7 +53,7 @@ class GoldenPacketsTest {
                 .toArray();
 
         assertEquals(
-                List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L, 13L, 14L, 15L, 16L, 17L),
+                List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L, 13L, 14L, 15L, 16L, 17L, 18L),
                 Arrays.stream(templates).boxed().toList());
     }
 }

@@ -38,10 +38,22 @@ final class MessageArbitraries {
                         sketch(),
                         letter(),
                         part(),
+                        declaration(),
                         Combinators.combine(longs(), longs(), ints()).as(Message.Share::new),
                         Combinators.combine(longs(), longs(), ints()).as(Message.ZoneShare::new),
                         ints().list().ofMinSize(1).ofMaxSize(128).map(Message.Taken::new)))
                 .withoutEdgeCases();
+    }
+
+    private static Arbitrary<Message> declaration() {
+        final Arbitrary<MemberSetSummary> members = Combinators.combine(
+                        Arbitraries.integers().greaterOrEqual(0), longs(), longs(), longs())
+                .as(MemberSetSummary::new);
+        final Arbitrary<String> domains =
+                Arbitraries.strings().alpha().withChars('-', '\u00e9').ofMaxLength(127);
+        return Combinators.combine(Arbitraries.of(true, false), incarnations(), domains, members)
+                .as(DeclarationMessage::new)
+                .map(Message.Declaration::new);
     }
 
     private static Arbitrary<Message> ping() {

@@ -46,6 +46,7 @@ class NumberRegisterTest {
         expected.put("member flag, bit", bits(MessageFlags.class, "MEMBER_"));
         expected.put("join verdict", codes(JoinVerdict.values(), JoinVerdict::code));
         expected.put("sync flag, bit", bits(MessageFlags.class, "SYNC_"));
+        expected.put("declaration flag, bit", bits(MessageFlags.class, "DECLARATION_"));
         expected.put("digest kind", codes(DigestKind.values(), DigestKind::code));
         expected.put("digest entry flag, bit", bits(MessageFlags.class, "DIGEST_"));
         expected.put("chunk flag, bit", bits(ChunkFlags.class, ""));

@@ -187,6 +187,11 @@ final class RecordingHandler implements MessageHandler {
     }
 
     @Override
+    public void onDeclaration(final PacketOrigin from, final DeclarationMessage message) {
+        add(from, new Message.Declaration(message));
+    }
+
+    @Override
     public void onZoneShare(final PacketOrigin from, final ZoneShareDecoder share) {
         add(from, new Message.ZoneShare(share.rangeFrom(), share.rangeTo(), (int) share.token()));
     }

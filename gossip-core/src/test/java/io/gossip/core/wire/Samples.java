@@ -51,6 +51,10 @@ final class Samples {
         kinds.put("letter", new Message.Letter(LetterKind.ASKED, 0, 9, "install", "v42"));
         kinds.put("part", new Message.Part(5, 1, 3, "piece"));
         kinds.put("zone-share", new Message.ZoneShare(0x0102_0304_0506_0708L, 0x2122_2324_2526_2728L, 0x3132_3334));
+        kinds.put(
+                "declaration",
+                new Message.Declaration(
+                        new DeclarationMessage(true, LIFE, "zone-a", new MemberSetSummary(3, 0x11, 0x22, 0x33))));
         return kinds;
     }
 

@@ -48,7 +48,7 @@ class WireDocTest {
             assertEquals(expected, offset, row.group());
             expected += sizes.getOrDefault(row.group(2), 0);
         }
-        assertEquals(26, layouts, "header, envelope, frame, seventeen messages, six groups");
+        assertEquals(27, layouts, "header, envelope, frame, eighteen messages, six groups");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gossip.transport.udp;
 
+import io.gossip.ClusterDomainState;
 import io.gossip.GossipEvent;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
@@ -9,6 +10,7 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
 import io.gossip.NodeValue;
+import io.gossip.QuorumProviderType;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import java.time.Duration;
@@ -45,6 +47,22 @@ final class FromGoExample {
         node.updateCluster(Map.of(
                 NodeId.of("node-1"), new NodeUpdate(Optional.of(first), true, "zone-a"),
                 NodeId.of("node-2"), new NodeUpdate(Optional.of(second), true, "zone-a")));
+    }
+
+    static JoinResult startWithDomains(final Gossiper node, final NodeAddress... seeds) {
+        return node.start(GossipStartConfiguration.seeds(seeds)
+                .withQuorumProviderType(QuorumProviderType.FAILURE_DOMAINS)
+                .withActiveMap(Map.of("zone-a", ClusterDomainState.ACTIVE, "zone-b", ClusterDomainState.ACTIVE)));
+    }
+
+    static boolean failOver(final Gossiper node) {
+        return node.updateClusterDomainsActiveMap(
+                Map.of("zone-a", ClusterDomainState.ACTIVE, "zone-b", ClusterDomainState.INACTIVE));
+    }
+
+    static boolean mustLeave(final Gossiper node, final NodeId other) {
+        final NodeId leaver = node.externalNodeLeave(other);
+        return leaver.equals(node.nodeId());
     }
 
     static boolean publish(final Gossiper node) {

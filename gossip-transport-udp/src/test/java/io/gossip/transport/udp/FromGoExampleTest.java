@@ -1,6 +1,7 @@
 package io.gossip.transport.udp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
@@ -24,6 +25,21 @@ class FromGoExampleTest {
     private static final NodeId FIRST = NodeId.of("node-1");
     private static final NodeId SECOND = NodeId.of("node-2");
     private static final Duration LONG = Duration.ofSeconds(30);
+
+    @Test
+    void shouldFailOverAsThePageSays() {
+        try (Gossiper first = FromGoExample.make("node-1", "zone-a", ANYWHERE)) {
+            first.addNode(FIRST, NodeStatus.DOWN, true, "zone-a");
+            first.addNode(SECOND, NodeStatus.DOWN, true, "zone-b");
+            FromGoExample.startWithDomains(first);
+            assertTrue(FromGoExample.mustLeave(first, SECOND));
+
+            assertTrue(FromGoExample.failOver(first));
+
+            assertTrue(first.awaitStatus(NodeStatus.UP, LONG));
+            assertFalse(FromGoExample.mustLeave(first, SECOND));
+        }
+    }
 
     @Test
     void shouldDoWhatThePageSays() throws InterruptedException {

@@ -3,12 +3,14 @@ package io.gossip.sim;
 import io.gossip.MembershipMode;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
+import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.Lifeguard;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +29,7 @@ import java.util.function.Consumer;
  * @param maxByteBudget see {@link io.gossip.core.node.NodeMemory#maxByteBudget}; empty for the default
  * @param keys lines of a key file that all nodes begin with; none where packets are not sealed
  * @param config applied to the configuration of every life of every node
+ * @param beforeStart called before each start of a process
  */
 record ClusterSettings(
         MembershipMode membershipMode,
@@ -41,4 +44,5 @@ record ClusterSettings(
         Optional<Duration> toleratedPause,
         OptionalLong maxByteBudget,
         List<String> keys,
-        Consumer<NodeConfig.Builder> config) {}
+        Consumer<NodeConfig.Builder> config,
+        BiConsumer<VirtualCluster, GossipNode> beforeStart) {}

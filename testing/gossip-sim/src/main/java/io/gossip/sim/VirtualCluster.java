@@ -412,6 +412,7 @@ public final class VirtualCluster {
         if (settings.membershipMode() == MembershipMode.MANAGED) {
             node.updateCluster(nodes.declaration(settings.onlookers()));
         }
+        settings.beforeStart().accept(this, node);
     }
 
     List<NodeAddress> seedsFor(final VirtualNode node) {

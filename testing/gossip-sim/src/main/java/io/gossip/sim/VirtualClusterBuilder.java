@@ -6,6 +6,7 @@ import io.gossip.MembershipMode;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import io.gossip.StoreLimits;
+import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.Lifeguard;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.network.NetworkLimits;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Describes a {@link VirtualCluster}. Every call replaces what an earlier one said; {@link #start} may be called again. */
@@ -53,6 +55,7 @@ public final class VirtualClusterBuilder {
     private Optional<Duration> toleratedPause = Optional.empty();
     private OptionalLong maxByteBudget = OptionalLong.empty();
     private Consumer<NodeConfig.Builder> config = builder -> {};
+    private BiConsumer<VirtualCluster, GossipNode> beforeStart = (cluster, node) -> {};
 
     VirtualClusterBuilder() {}
 
@@ -303,6 +306,16 @@ public final class VirtualClusterBuilder {
         return this;
     }
 
+    /**
+     * Sets code that runs before each start of a process, for example to declare failure domains.
+     *
+     * @param value receives the cluster and the new node, to which the members have been declared in MANAGED mode
+     */
+    public VirtualClusterBuilder beforeStart(final BiConsumer<VirtualCluster, GossipNode> value) {
+        beforeStart = Arguments.notNull(value, "beforeStart");
+        return this;
+    }
+
     /** {@return a cluster whose first node starts now; the others follow as virtual time goes on} */
     public VirtualCluster start() {
         final VirtualTime time = new VirtualTime(startNs);
@@ -349,7 +362,8 @@ public final class VirtualClusterBuilder {
                 toleratedPause,
                 maxByteBudget,
                 keys,
-                all);
+                all,
+                beforeStart);
     }
 
     private static List<NodeId> numbered(final int count) {

@@ -27,7 +27,7 @@ final class AbbreviatedList {
         add(address.toString(), address.toString());
     }
 
-    private void add(final String name, final String shown) {
+    void add(final String name, final String shown) {
         if (count++ < MAX_SHOWN) {
             names.add(name);
             descriptions.add(shown);

@@ -29,6 +29,9 @@ final class FindingLogger {
             FindingCode.STREAMS_LOST,
             FindingCode.LONG_PACKETS_LOST,
             FindingCode.HIDDEN,
+            FindingCode.DECLARATION_IGNORED,
+            FindingCode.SOLE_MEMBER,
+            FindingCode.DECLARED_DOWN,
             FindingCode.DEFAULT_CLUSTER);
     /** Codes that concern this node. Their subject, if any, is an address. */
     private static final Set<FindingCode> OF_SELF = Set.of(

@@ -263,6 +263,11 @@ public final class NetworkFaults {
         unblocked.accept(hosts.require(node));
     }
 
+    /** {@return whether a partition, a cut or an interface that is down stops all packets from one node to the other} */
+    public boolean isCut(final NodeAddress from, final NodeAddress to) {
+        return isCut(hosts.require(Arguments.notNull(from, "from")), hosts.require(Arguments.notNull(to, "to")));
+    }
+
     boolean isCut(final Host from, final Host to) {
         return from.island != to.island
                 || !from.isInterfaceUp

@@ -1,0 +1,136 @@
+package io.gossip.core.view;
+
+import io.gossip.Generation;
+import io.gossip.NodeId;
+import io.gossip.core.finding.Finding;
+import io.gossip.core.finding.FindingCode;
+import io.gossip.core.finding.Findings;
+import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberTable;
+import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.MemberSetSummary;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reports peers whose declared members differ from this node's enough to allow two majorities. The node compares with several peers after
+ * its start and after each change of its own declaration, and with one peer periodically. A conflict with a peer that has failed stays
+ * reported, because a partition is when it matters. Protocol thread only.
+ */
+final class DeclarationComparison implements TimedTask {
+    /** The number of peers that are asked after a change, and of conflicts that are tracked. */
+    private static final int SAMPLE_SIZE = 8;
+    /** Gives the application time to make the same change on all nodes. */
+    private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private record Conflict(Generation generation, int size, long sinceNs) {}
+
+    private final MemberTable table;
+    private final Findings findings;
+    private final DeclarationExchange exchange;
+    private final Map<NodeId, Conflict> conflicts = new LinkedHashMap<>();
+    private long nextNs = NEVER;
+    private boolean isSampleDue;
+    private int cursor;
+
+    DeclarationComparison(final MemberTable table, final Findings findings, final DeclarationExchange exchange) {
+        this.table = table;
+        this.findings = findings;
+        this.exchange = exchange;
+    }
+
+    void onOwnChange(final long nowNs) {
+        conflicts.clear();
+        report(nowNs);
+        scheduleSample(nowNs);
+    }
+
+    /** In a large cluster the sample of the arriving member is enough. */
+    void onArrived(final long nowNs) {
+        if (table.peers().size() <= SAMPLE_SIZE) {
+            scheduleSample(nowNs);
+        }
+    }
+
+    private void scheduleSample(final long nowNs) {
+        if (exchange.members().size() > 0) {
+            isSampleDue = true;
+            nextNs = Math.min(nextNs, nowNs + SETTLE_NS);
+        }
+    }
+
+    void onMessage(final Member sender, final MemberSetSummary theirs, final long nowNs) {
+        final Conflict known = conflicts.get(sender.id());
+        if (!exchange.members().allowsDisjointMajorities(theirs)) {
+            if (conflicts.remove(sender.id()) != null) {
+                report(nowNs);
+            }
+        } else if (known != null || conflicts.size() < SAMPLE_SIZE) {
+            final long sinceNs = known == null ? nowNs : known.sinceNs();
+            conflicts.put(sender.id(), new Conflict(sender.incarnation().generation(), theirs.size(), sinceNs));
+            nextNs = known == null ? Math.min(nextNs, nowNs + SETTLE_NS) : nextNs;
+        }
+    }
+
+    @Override
+    public long deadlineNs() {
+        return nextNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        if (exchange.members().size() == 0) {
+            nextNs = NEVER;
+            return;
+        }
+        nextNs = nowNs + INTERVAL_NS;
+        final List<Member> peers = table.peers();
+        for (int left = Math.min(peers.size(), isSampleDue ? SAMPLE_SIZE : 1); left > 0; left--) {
+            cursor = (cursor + 1) % peers.size();
+            exchange.request(peers.get(cursor));
+        }
+        isSampleDue = false;
+        if (!conflicts.isEmpty()) {
+            recheckConflicts(nowNs);
+            report(nowNs);
+        }
+    }
+
+    private void recheckConflicts(final long nowNs) {
+        conflicts.entrySet().removeIf(entry -> hasEnded(table.find(entry.getKey()), entry.getValue()));
+        conflicts.forEach((peer, conflict) -> {
+            final Member member = table.find(peer);
+            if (member.isPresent()) {
+                exchange.request(member);
+            }
+            if (nowNs < conflict.sinceNs() + SETTLE_NS) {
+                nextNs = Math.min(nextNs, conflict.sinceNs() + SETTLE_NS);
+            }
+        });
+    }
+
+    private static boolean hasEnded(final Member member, final Conflict conflict) {
+        return member == null
+                || member.snapshot().hasLeft()
+                || !member.incarnation().generation().equals(conflict.generation());
+    }
+
+    private void report(final long nowNs) {
+        for (final Map.Entry<NodeId, Conflict> entry : conflicts.entrySet()) {
+            if (nowNs - entry.getValue().sinceNs() >= SETTLE_NS) {
+                final String fact = "this node and " + entry.getKey()
+                        + " declare different members, so both sides of a partition could hold a quorum, membersHere="
+                        + exchange.members().size() + " membersThere="
+                        + entry.getValue().size();
+                findings.replace(
+                        new Finding(FindingCode.MEMBERS_DIFFER, entry.getKey().value(), fact), nowNs);
+                return;
+            }
+        }
+        findings.end(FindingCode.MEMBERS_DIFFER);
+    }
+}

@@ -1,0 +1,37 @@
+package io.gossip.core.view;
+
+import io.gossip.NodeId;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The failure domains that the application has not declared. Immutable.
+ *
+ * @param undeclared the members that were declared by id alone
+ * @param learned the domains that peers have reported for themselves
+ */
+public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> learned) {
+    static final PeerDomains NONE = new PeerDomains(Set.of(), Map.of());
+
+    /** Returns this with a peer's domain, or the same object if that is known already. */
+    PeerDomains withLearned(final NodeId peer, final String domain) {
+        if (domain.equals(learned.get(peer))) {
+            return this;
+        }
+        final Map<NodeId, String> next = new HashMap<>(learned);
+        next.put(peer, domain);
+        return new PeerDomains(undeclared, next);
+    }
+
+    /** Returns this without the learned domains of some peers, or the same object if none of them has one. */
+    PeerDomains withoutLearned(final Predicate<NodeId> peers) {
+        if (learned.keySet().stream().noneMatch(peers)) {
+            return this;
+        }
+        final Map<NodeId, String> next = new HashMap<>(learned);
+        next.keySet().removeIf(peers);
+        return new PeerDomains(undeclared, next);
+    }
+}
