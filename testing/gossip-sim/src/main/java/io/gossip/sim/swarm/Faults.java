@@ -170,7 +170,8 @@ final class Faults {
         } else if (run.settings.mode() == MembershipMode.OPEN && !run.settings.isEncrypted()) {
             run.note("start a second process with the id " + original.id());
             run.unordered.add(original.id());
-            duplicate = Optional.of(DuplicateProcess.start(cluster, original, nextAddress()));
+            duplicate = Optional.of(DuplicateProcess.start(run, original, nextAddress()));
+            run.hasDuplicate = true;
         }
     }
 
@@ -180,6 +181,7 @@ final class Faults {
             process.kill();
         });
         duplicate = Optional.empty();
+        run.hasDuplicate = false;
     }
 
     private NodeAddress nextAddress() {

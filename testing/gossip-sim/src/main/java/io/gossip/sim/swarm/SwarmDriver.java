@@ -4,6 +4,7 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -26,13 +27,16 @@ final class SwarmDriver {
 
     private final SwarmRun run;
     private final VirtualCluster cluster;
-    private final List<Workload> workloads;
+    private final QuorumCheck quorum;
+    private final List<Workload> workloads = new ArrayList<>();
     private final Faults faults;
 
     SwarmDriver(final SwarmRun run, final List<Workload> workloads) {
         this.run = run;
         this.cluster = run.cluster();
-        this.workloads = workloads;
+        this.quorum = new QuorumCheck(run);
+        this.workloads.addAll(workloads);
+        this.workloads.add(quorum);
         this.faults = new Faults(run, this::onNodeStarted);
     }
 
@@ -65,6 +69,26 @@ final class SwarmDriver {
         awaitEqualState();
         checkIdleTraffic();
         awaitEqualState();
+        checkQuorumUnderCuts();
+    }
+
+    /** The workloads have ended, so the cuts change neither their schedules nor their results. */
+    private void checkQuorumUnderCuts() {
+        workloads.retainAll(List.of(quorum));
+        quorum.onAllMet();
+        final Cuts cuts = new Cuts(run, quorum);
+        for (final Cuts.Kind kind : cuts.draw()) {
+            cuts.apply(kind);
+            advance(QuorumCheck.GROUP_TIMEOUT);
+            for (long polls = STABLE_TIME.dividedBy(POLL_INTERVAL); polls > 0; polls--) {
+                advance(POLL_INTERVAL);
+                quorum.pending().ifPresent(run::fail);
+            }
+            cuts.heal();
+            run.enter(Phase.HEALED, run.repaired());
+            awaitStableMembership();
+            quorum.pending().ifPresent(run::fail);
+        }
     }
 
     private void enter(final Phase phase, final List<VirtualNode> repaired) {

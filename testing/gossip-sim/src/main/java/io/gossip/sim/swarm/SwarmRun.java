@@ -26,11 +26,14 @@ public final class SwarmRun {
 
     final long seed;
     final SwarmSettings settings;
+    final QuorumSettings quorum;
     final Links links;
     final List<String> schedule = new ArrayList<>();
     final Set<NodeId> leaving = new HashSet<>();
     /** The members whose generations may not be in the order of their starts, because of a clock step or a duplicate id. */
     final Set<NodeId> unordered = new HashSet<>();
+    /** Whether a second process with the id of a member is running. */
+    boolean hasDuplicate;
 
     private final RandomStreams streams;
     private final VirtualCluster cluster;
@@ -43,9 +46,11 @@ public final class SwarmRun {
         this.seed = seed;
         streams = new RandomStreams(seed);
         settings = SwarmSettings.draw(streams.stream("swarm/settings"), nodes);
-        cluster = settings.start(seed);
+        quorum = QuorumSettings.draw(streams.stream("swarm/quorum"), settings);
+        cluster = settings.start(seed, quorum);
         links = new Links(cluster, streams.stream("swarm/links"));
         schedule.add(settings.toString());
+        schedule.add(quorum.toString());
     }
 
     /** {@return the cluster} Workloads must not advance its time. */

@@ -2,6 +2,7 @@ package io.gossip.sim.swarm;
 
 import io.gossip.GossipIntervals;
 import io.gossip.MembershipMode;
+import io.gossip.QuorumProvider;
 import io.gossip.Retention;
 import io.gossip.StoreLimits;
 import io.gossip.core.seal.SealKey;
@@ -53,17 +54,23 @@ record SwarmSettings(
                 random.nextInt(4) > 0);
     }
 
-    VirtualCluster start(final long seed) {
+    VirtualCluster start(final long seed, final QuorumSettings quorum) {
         final VirtualClusterBuilder builder = VirtualCluster.builder()
                 .nodes(nodes)
                 .seed(seed)
                 .membershipMode(mode)
+                .seedNodes(quorum.seedNodes())
+                .expectedMembers(quorum.expectedMembers())
+                .beforeStart(quorum::declare)
                 .storeLimits(limits)
                 .networkLimits(network)
                 .intervals(GossipIntervals.lan().withTick(Duration.ofMillis(tickMillis)))
                 .givesSigns(reportsConnections)
                 .configure(config -> {
                     config.retention(retention).immediateSends(immediateSends);
+                    if (quorum.domains() > 0) {
+                        config.quorumProvider(QuorumProvider.failureDomains());
+                    }
                     if (byteBudget > 0) {
                         config.byteBudget(byteBudget);
                     }
