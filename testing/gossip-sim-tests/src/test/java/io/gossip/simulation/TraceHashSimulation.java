@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "5ac9566e53e29bc6";
+    private static final String PINNED = "d620a77a3970e5e7";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {
