@@ -99,7 +99,15 @@ public interface Gossiper extends GossipStore, AutoCloseable {
     }
 
     /**
-     * Stops. This node's status is DOWN at once; it says good-bye to the others, unless the time is zero. A second stop meanwhile fails at
+     * Leaves the cluster, unless the time is zero, and stops. This node's status is DOWN at once. The leave first replicates the writes and
+     * events from before this call, and then tells the members that this node has left. It reserves three gossip rounds for that, or
+     * half of the time if that is less.
+     *
+     * <p>The result is true if every member has confirmed both. Members that are leaving themselves do not count. Nor do members that
+     * are suspected or fail meanwhile, unless this node may be the one that is cut off. Members of older releases cannot confirm
+     * the leave, and count as told when it has been gossiped. With a time of zero, the result is whether no other member is up.
+     *
+     * <p>A second stop meanwhile fails at
      * once; a close meanwhile ends the wait. An interrupted thread does not wait for the others. If your code blocks the protocol thread,
      * this waits 5 s at most; the node ends when that code returns. If there is a durable directory, all writes are in it at return, unless
      * the disk takes longer than 10 s.
@@ -107,8 +115,8 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * <p>A child process that another thread is starting holds this process's sockets for a moment. A start at the same port can then fail
      * with a {@link io.gossip.spi.TransportException}: start again.
      *
-     * @param leaveTimeout longest wait until all members know, 0 to 1 day
-     * @return whether all members knew in time; it is stopped in any case
+     * @param leaveTimeout longest wait for the confirmations, 0 to 1 day
+     * @return whether the members confirmed the last writes and the leave in time; it is stopped in any case
      * @throws InvalidValueException when the time is null or out of range
      * @throws LifecycleException when it was not started, is stopped or closed, or on the thread that drives it
      */

@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * Which seeds have answered, which refused, and which are still being tried. Those not contacted go on being tried for ever, with back-off.
- * A name with several addresses is contacted when any of them is.
+ * A name with several addresses is contacted when any of them is. An address that did not have to be asked, because a member was already
+ * known to be there, counts as contacted too.
  *
  * @param contacted addresses behind which a member of the cluster answered
  * @param failed addresses behind which somebody refused, with the reason

@@ -16,7 +16,8 @@ public interface MessageListener<T> {
     void onMessage(Message<T> message);
 
     /**
-     * Reports that events were lost because this node was disconnected or the listener was too slow. Called before the next event.
+     * Reports that events were lost because this node was disconnected or the listener was too slow. It is also called if a node that
+     * joins cannot find out whether a publisher's retained events preceded the join. Called before the next event.
      *
      * @param from the publisher
      * @param atMost the maximum number of lost events on all topics; 0 if it is unknown because the publisher has restarted

@@ -39,6 +39,7 @@ public interface Messenger {
 
     /**
      * Subscribes to the future events of a topic. The node need not be running, and the subscription survives a stop and start.
+     * A node that joins receives the events from its join on, which include all that a member publishes after it has seen the node up.
      *
      * @param topic the topic
      * @param listener called until the subscription or the node is closed

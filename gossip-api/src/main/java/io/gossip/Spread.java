@@ -11,7 +11,8 @@ public interface Spread {
     /**
      * {@return completes with whether so many have it, in time; never fails}
      *
-     * @param share of the members that were up then and have not gone since: above 0, to 1 for all
+     * @param share of the members that were up then and have not gone since: above 0, to 1 for all. A member that only
+     *     seems to have failed, because this node has lost contact with most of the cluster, still counts
      * @throws InvalidValueException when the share is out of range
      */
     CompletableFuture<Boolean> reached(double share);

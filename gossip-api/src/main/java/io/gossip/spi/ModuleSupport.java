@@ -63,6 +63,7 @@ public interface ModuleSupport {
     /**
      * Keeps the node in the cluster during a JVM shutdown while a module still has to reach other members. This postpones the leave of {@link
      * io.gossip.GossiperBuilder#leaveAtShutdown}, but not the end of the JVM, so it helps only while another shutdown hook is running.
+     * The members are given notice, and report a leave even if the JVM halts first.
      *
      * @param condition polled after the wait for the tasks of {@link #beforeLeaving}; must not block, and must become false in bounded time
      * @throws io.gossip.InvalidValueException when it is null

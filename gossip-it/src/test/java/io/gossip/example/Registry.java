@@ -4,6 +4,7 @@ import io.gossip.Gossiper;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -18,6 +19,7 @@ public final class Registry {
         final Gossiper node = Gossiper.node(arguments[0])
                 .bind(arguments[1])
                 .expectedMembers(2)
+                .awaitRecords(Duration.ofSeconds(5))
                 .build();
         // Before start, so that the endpoint is there when the node joins.
         register(node, arguments[2], System.out::println);

@@ -3,21 +3,26 @@ package io.gossip.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.GossipEvent;
 import io.gossip.Gossiper;
+import io.gossip.NodeStatus;
 import io.gossip.duties.Duties;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A JVM shuts down while a job holds a reserved lock. */
+/** A JVM shuts down while a job holds a reserved lock. Its peer sees a leave, whether or not the job finishes. */
 @Tag("long")
 class UnlockAtShutdownIT {
     @TempDir
@@ -28,11 +33,20 @@ class UnlockAtShutdownIT {
         try (Gossiper voter =
                         Gossiper.node("v").transport("udp").bind("127.0.0.1:0").build();
                 Duties duties = Duties.of(voter, "v")) {
+            final BlockingQueue<Class<?>> ends = new LinkedBlockingQueue<>();
+            voter.subscribe(event -> {
+                if (event instanceof GossipEvent.MemberLeft || event instanceof GossipEvent.MemberFailed) {
+                    ends.add(event.getClass());
+                }
+            });
             voter.start();
             final String finished = run(voter, true);
             assertTrue(duties.reservation("job").isEmpty(), finished);
+            assertEquals(GossipEvent.MemberLeft.class, ends.poll(1, TimeUnit.MINUTES), finished);
             final String unfinished = run(voter, false);
             assertTrue(duties.reservation("job").isPresent(), unfinished);
+            assertEquals(GossipEvent.MemberLeft.class, ends.poll(1, TimeUnit.MINUTES), unfinished);
+            assertTrue(voter.awaitStatus(NodeStatus.UP, Duration.ofMinutes(1)));
             assertTrue(finished.contains("shutdown waits for lock, node=w name='job'"), finished);
         }
     }

@@ -61,6 +61,11 @@ public final class EventLog {
         isShut = isRefusing;
     }
 
+    /** {@return the random number that distinguishes this process's events from those of an earlier one; any thread} */
+    public long run() {
+        return run;
+    }
+
     /** {@return number of the last event, 0 before the first; any thread} */
     public long last() {
         return last;

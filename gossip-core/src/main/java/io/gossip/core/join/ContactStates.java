@@ -68,6 +68,16 @@ final class ContactStates {
         }
     }
 
+    /** Returns whether a join request is unanswered, and only other members say that a member is at the address. */
+    boolean isHearsay(final NodeAddress address) {
+        final Contact contact = contacts.findOrNull(address);
+        return contact != null
+                && contact.attempt != Joiner.NO_ATTEMPT
+                && table.findPresent(contact.answeredBy) == null
+                && isTaken(contact)
+                && !table.findPresent(contact.takenBy).isSchemaKnown();
+    }
+
     /** Returns the state of an address. */
     ContactState of(final NodeAddress address) {
         final Contact contact = contacts.findOrNull(address);

@@ -41,6 +41,11 @@ public final class JoinProgress implements BiConsumer<NodeAddress, ContactState>
         hasTable = true;
     }
 
+    /** Returns whether the table of a peer has arrived. */
+    public boolean hasTable() {
+        return hasTable;
+    }
+
     /** Returns the current stage. {@link Stage#COMPLETE} is final. */
     public Stage stage() {
         // The members of a table that arrives late are added only when they have answered a ping.

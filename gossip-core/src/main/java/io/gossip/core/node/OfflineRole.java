@@ -97,6 +97,11 @@ final class OfflineRole implements Role, ReplicaListener {
     }
 
     @Override
+    public boolean isContactHearsay(final NodeAddress address) {
+        return false;
+    }
+
+    @Override
     public void ping(final long nodeHash, final NodeAddress address, final PingListener listener, final long nowNs) {
         throw new LifecycleException("this node's failure domain is not active, nodeId=" + memory.config.nodeId()
                 + " clusterDomain='" + memory.snapshots.declaration().domains().own() + "'");
@@ -108,16 +113,19 @@ final class OfflineRole implements Role, ReplicaListener {
     }
 
     @Override
-    public void sayGoodbye(final long nowNs) {}
+    public void giveNotice(final long timeoutNs, final long nowNs) {}
 
     @Override
-    public boolean hasSaidGoodbye(final long nowNs) {
+    public void sayGoodbye(final long timeoutNs, final long nowNs) {}
+
+    @Override
+    public boolean hasSaidGoodbye() {
         return true;
     }
 
     @Override
-    public long goodbyeDeadlineNs(final long nowNs) {
-        return TimedTask.NEVER;
+    public boolean isLeaveConfirmed() {
+        return true;
     }
 
     @Override

@@ -53,6 +53,8 @@ final class PacketReceiver implements MessageHandler {
     private final NodeParts parts;
     private final Corrections corrections;
     private final WriteReceiver writes;
+    private final LetterReceiver letters;
+    private final GracefulLeave leave;
     private long nowNs;
     /** Hash of whose word the messages so far were, 0 for nobody's. */
     private long senderHash;
@@ -75,11 +77,13 @@ final class PacketReceiver implements MessageHandler {
     /** A packet whose last part has come, else null. */
     private NioBuffer whole;
 
-    PacketReceiver(final NodeMemory memory, final NodeParts parts) {
+    PacketReceiver(final NodeMemory memory, final NodeParts parts, final GracefulLeave leave) {
         this.memory = memory;
         this.parts = parts;
         this.corrections = new Corrections(parts);
         this.writes = new WriteReceiver(parts);
+        this.letters = new LetterReceiver(parts, leave);
+        this.leave = leave;
     }
 
     /** This node knows nobody yet, or nobody any more. */
@@ -271,7 +275,8 @@ final class PacketReceiver implements MessageHandler {
             final boolean isSame = rootHash == parts.rootHash.getAsLong();
             parts.antiEntropy.onRootHash(member, isSame);
             if (isSame) {
-                parts.initialSync.onAgreement();
+                parts.boundaryClient.onAgreement();
+                leave.onAgreement();
                 parts.joinProgress.onTable();
                 parts.unicast.onAgreement(member, hashedVersion);
             }
@@ -504,9 +509,9 @@ final class PacketReceiver implements MessageHandler {
 
     @Override
     public void onLetter(final PacketOrigin from, final LetterDecoder letter) {
-        final Member member = isFirst(LetterDecoder.TEMPLATE_ID) ? presentSender(from) : null;
+        final Member member = isFirst(LetterDecoder.TEMPLATE_ID) ? sender(from) : null;
         if (member != null) {
-            parts.unicast.onLetter(Letter.read(letter), member, nowNs);
+            letters.onLetter(Letter.read(letter), member, nowNs);
         }
     }
 

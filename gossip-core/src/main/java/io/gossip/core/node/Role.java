@@ -52,6 +52,9 @@ sealed interface Role extends PeerStatuses.Members permits Protocol, OfflineRole
     /** Returns the state of the join attempts to an address. */
     ContactState contactState(NodeAddress address);
 
+    /** See {@link GossipNode#isContactHearsay}. */
+    boolean isContactHearsay(NodeAddress address);
+
     /**
      * Pings the node with the given id hash.
      *
@@ -62,14 +65,17 @@ sealed interface Role extends PeerStatuses.Members permits Protocol, OfflineRole
     /** Declares a missing member permanently gone, and gossips that. Returns whether the member was known. */
     boolean forget(NodeId node, long nowNs);
 
-    /** Starts a graceful leave, which is gossiped for a few rounds. */
-    void sayGoodbye(long nowNs);
+    /** See {@link GossipNode#giveNotice}. */
+    void giveNotice(long timeoutNs, long nowNs);
 
-    /** Returns whether the graceful leave is complete. */
-    boolean hasSaidGoodbye(long nowNs);
+    /** Starts a graceful leave, or changes the timeout of the one in progress. */
+    void sayGoodbye(long timeoutNs, long nowNs);
 
-    /** Returns when {@link #hasSaidGoodbye} must be checked even if no task is due. */
-    long goodbyeDeadlineNs(long nowNs);
+    /** Returns whether the graceful leave is complete or has timed out. */
+    boolean hasSaidGoodbye();
+
+    /** See {@link GossipNode#isLeaveConfirmed}. */
+    boolean isLeaveConfirmed();
 
     /** Returns the hash of all records and members, or 0 if this node is offline. */
     long rootHash();

@@ -100,6 +100,7 @@ final class WritePickup implements TimedTask {
         final long fromVersionExclusive = isNewGeneration ? 0 : version;
         signal.announce();
         parts.eventRetention.onWrite(nowNs);
+        parts.boundaryServer.onWrite(nowNs);
         if (parts.zones.lookAtSelf()) {
             parts.broadcaster.onJoined(nowNs);
         }

@@ -15,7 +15,15 @@ public enum LetterKind {
     /** Acknowledges a query that is still being processed. */
     AT_WORK(6),
     /** Cancels a query. */
-    CANCELLED(7);
+    CANCELLED(7),
+    /** Gives notice of a graceful leave, and asks what the recipient knows of the sender. */
+    LEAVING(8),
+    /** The reply to {@link #LEAVING}. */
+    LEAVE_STATE(9),
+    /** Asks a publisher which of its events preceded the sender's join. */
+    JOINED(10),
+    /** The reply to {@link #JOINED}. */
+    EARLIER(11);
 
     private static final LetterKind[] BY_CODE = values();
 
@@ -23,6 +31,11 @@ public enum LetterKind {
 
     LetterKind(final int code) {
         this.code = code;
+    }
+
+    /** Returns whether letters of this kind belong to a join or a leave, rather than to the application. */
+    public boolean isHandshake() {
+        return code >= LEAVING.code;
     }
 
     /** Returns the kind with this code, or null if the code is unknown. */

@@ -70,6 +70,10 @@ final class EventReader implements EntryVisitor, ViewVisitor {
             return counter == ofCounter && nonce == ofNonce ? version : 0;
         }
 
+        long counter() {
+            return counter;
+        }
+
         long run() {
             return run;
         }
@@ -78,6 +82,15 @@ final class EventReader implements EntryVisitor, ViewVisitor {
             return last;
         }
     }
+
+    /**
+     * Summarises the events in a record.
+     *
+     * @param run identifies the publishing process, and is 0 if there are no events
+     * @param last the number of the last event
+     * @param count the number of events that have not been cleared
+     */
+    record Retained(long run, long last, int count) {}
 
     EventReader(final OwnerReader reader, final int maxOwners) {
         this.reader = reader;
@@ -99,13 +112,32 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         positions.clear();
     }
 
-    /** Moves past the owner's existing events, and returns the new position. */
-    Position skip(final NodeId owner) {
+    /** Moves past the owner's existing events. */
+    void skip(final NodeId owner) {
         next(owner);
-        return positions.computeIfAbsent(owner, unseen -> new Position());
+        positions.computeIfAbsent(owner, unseen -> new Position());
     }
 
-    /** Returns the owner's events since the last read, in order. The first read returns all retained events. */
+    /** Sets the position of an owner to just after an event, and returns it. */
+    Position startAfter(final NodeId owner, final long ofRun, final long number) {
+        final Position position = new Position();
+        position.run = ofRun;
+        position.last = number;
+        positions.put(owner, position);
+        return position;
+    }
+
+    /** Summarises the owner's events without moving its position. */
+    Retained peek(final NodeId owner) {
+        read(owner, 0);
+        int count = 0;
+        for (final Entry entry : found) {
+            count += entry.isGone ? 0 : 1;
+        }
+        return new Retained(run, found.isEmpty() ? 0 : found.get(found.size() - 1).number, count);
+    }
+
+    /** Returns the owner's events since the last read, in order. The first read starts at event 1. */
     List<Event> next(final NodeId owner) {
         if (!reader.look(owner, this)) {
             return List.of();
@@ -121,21 +153,19 @@ final class EventReader implements EntryVisitor, ViewVisitor {
             positions.put(owner, now);
         }
         // The position moves last, so that a read that fails for lack of memory can be repeated.
-        final List<Event> events = found.isEmpty() ? List.of() : take(now, known == null);
+        final List<Event> events = found.isEmpty() ? List.of() : take(now);
         now.counter = counter;
         now.nonce = nonce;
         now.version = version;
         return events;
     }
 
-    private List<Event> take(final Position position, final boolean isFirst) {
+    private List<Event> take(final Position position) {
         final List<Event> events = new ArrayList<>();
         long last = position.last;
         if (run != position.run && position.run != 0) {
             events.add(Event.REPLACED);
             last = 0;
-        } else if (isFirst) {
-            last = found.get(0).number - 1;
         }
         for (final Entry entry : found) {
             if (entry.number > last) {

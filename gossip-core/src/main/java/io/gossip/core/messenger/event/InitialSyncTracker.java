@@ -1,8 +1,8 @@
 package io.gossip.core.messenger.event;
 
 /**
- * Tracks whether a starting node has received the records that existed before it joined. Events in those records count as earlier
- * events. The synchronisation is over when a peer has the same state, or 15 rounds after the first peer joined. Protocol thread only.
+ * Tracks whether a starting node has met the members that existed before it joined, whose records may hold earlier events. The
+ * synchronisation is over when a peer has the same state, or 15 rounds after the first peer joined. Protocol thread only.
  */
 public final class InitialSyncTracker {
     private static final int MAX_TICKS = 15;

@@ -67,6 +67,16 @@ final class MessageSubscription<T> extends SerialSubscription {
         }
     }
 
+    /** Reports events as missed that may have been published after the join, except those that the listener gets as earlier ones. */
+    void onUncertain(final NodeId owner, final EventReader.Retained retained) {
+        final long count = retained.last() - (wantsEarlier ? retained.count() : 0);
+        if (count > 0) {
+            synchronized (gaps) {
+                addGap(owner, count);
+            }
+        }
+    }
+
     /** Queues an event. If this throws for lack of memory, the event is not queued and the call can be repeated. */
     void put(final NodeId owner, final Event event) {
         synchronized (gaps) {

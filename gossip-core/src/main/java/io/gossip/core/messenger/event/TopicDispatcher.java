@@ -11,7 +11,10 @@ import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.spi.Arguments;
 import io.gossip.store.OwnerReader;
 import io.gossip.store.SelfWriter;
+import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -30,6 +33,9 @@ public final class TopicDispatcher {
 
     /** Its lock keeps each owner's events in order, and guards the following fields. No application code runs under it. */
     private final EventReader events;
+
+    /** The owners whose events are not read until it is known which of them preceded this node's join. */
+    private final Set<NodeId> held = new HashSet<>();
 
     // Events that were read but are not in all queues yet. If the heap is full, the next call continues from here.
     private NodeId pendingOwner;
@@ -81,6 +87,7 @@ public final class TopicDispatcher {
             if (!isListening()) {
                 // The positions are stale, because nothing is read while there are no subscriptions.
                 events.forgetAll();
+                held.clear();
                 reader.forEachOwner(events::skip);
             }
             reader.forEachOwner(owner -> catchUp(owner, subscription));
@@ -153,26 +160,72 @@ public final class TopicDispatcher {
         return subscriptions.snapshot().length > 0;
     }
 
-    /**
-     * Delivers the events in a new version of an owner's record. If this throws for lack of memory, the call can be repeated.
-     *
-     * @param isSynced whether the initial synchronisation is over; until then, the events of an unknown owner count as earlier ones
-     */
-    public void onLog(final NodeId owner, final boolean isSynced) {
+    /** Delivers the events in a new version of an owner's record. If this throws for lack of memory, the call can be repeated. */
+    public void onLog(final NodeId owner) {
         synchronized (events) {
-            if (!isListening()) {
-                return;
-            }
-            if (!isSynced && events.positionOrNull(owner) == null) {
-                final EventReader.Position until = events.skip(owner);
-                for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
-                    subscription.replay(owner, until);
-                }
-            } else if (!distribute(owner)) {
+            if (!isListening() || held.contains(owner) || !distribute(owner)) {
                 return;
             }
         }
         signalAll();
+    }
+
+    /** Returns whether the owner's events have been read from a generation with a higher counter. */
+    public boolean hasReadAfter(final NodeId owner, final long counter) {
+        synchronized (events) {
+            final EventReader.Position position = events.positionOrNull(owner);
+            return position != null && position.counter() > counter;
+        }
+    }
+
+    /**
+     * Holds back the events of an owner until {@link #release} is called.
+     *
+     * @return the events that its record has now, or null if nothing is held, because there is no subscription or the owner has been read
+     */
+    EventReader.Retained holdOrNull(final NodeId owner) {
+        synchronized (events) {
+            if (!isListening() || events.positionOrNull(owner) != null) {
+                return null;
+            }
+            final EventReader.Retained retained = events.peek(owner);
+            held.add(owner);
+            return retained;
+        }
+    }
+
+    /**
+     * Delivers the held events of an owner that follow this node's join.
+     *
+     * @param retained the result of {@link #holdOrNull}
+     * @param lastEarlier the last event before the join; if it is empty, the events in {@code retained} are reported as missed
+     */
+    void release(final NodeId owner, final EventReader.Retained retained, final OptionalLong lastEarlier) {
+        synchronized (events) {
+            if (!held.remove(owner) || !isListening()) {
+                return;
+            }
+            final EventReader.Position start =
+                    events.startAfter(owner, retained.run(), lastEarlier.orElse(retained.last()));
+            for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
+                if (lastEarlier.isEmpty() && isShown.test(owner)) {
+                    subscription.onUncertain(owner, retained);
+                }
+                subscription.replay(owner, start);
+            }
+            distribute(owner);
+        }
+        signalAll();
+    }
+
+    /** Reports events as missed that were skipped as earlier ones, but may have followed this node's join. */
+    void reportUncertain(final NodeId owner, final EventReader.Retained retained) {
+        for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
+            if (isShown.test(owner)) {
+                subscription.onUncertain(owner, retained);
+                subscription.signalIfQueued();
+            }
+        }
     }
 
     private void signalAll() {
@@ -194,7 +247,7 @@ public final class TopicDispatcher {
         for (long counted = lastCounted.get(); counted < last; counted = lastCounted.get()) {
             if (lastCounted.compareAndSet(counted, last)) {
                 scheduler.counters().add(NodeCounter.EVENTS_PUBLISHED, last - counted);
-                onLog(self, true);
+                onLog(self);
             }
         }
     }

@@ -234,7 +234,10 @@ final class QueryClient implements TimedTask {
     void onGone(final Member member, final NoAnswer reason) {
         forEach(query -> {
             if (query.target == member.hash()) {
-                fail(query, reason, "");
+                // A node that is cut off sees all members fail, which must not pass for a successful replication.
+                final boolean isInDoubt = query.request.kind == LetterKind.HELD
+                        && member.snapshot().isFailureUnconfirmed();
+                fail(query, isInDoubt ? NoAnswer.SILENT : reason, "");
             }
         });
     }

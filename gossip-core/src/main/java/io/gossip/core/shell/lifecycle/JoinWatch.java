@@ -20,9 +20,12 @@ import java.util.concurrent.CompletableFuture;
  * since that one tells of the others. Protocol thread only.
  */
 public final class JoinWatch {
+    /** How long a seed may take to answer once another member has listed it as up. It may have crashed a moment ago. */
+    private static final int HEARSAY_TICKS = 5;
+
     private final List<NodeAddress> asked;
     private final Optional<SeedFeed> seeds;
-    final long deadlineNs;
+    private long deadlineNs;
     private final CompletableFuture<JoinResult> result;
 
     public JoinWatch(
@@ -34,6 +37,10 @@ public final class JoinWatch {
         this.seeds = seeds;
         this.deadlineNs = deadlineNs;
         this.result = result;
+    }
+
+    long deadlineNs() {
+        return deadlineNs;
     }
 
     /** @return whether the result is there now */
@@ -49,15 +56,29 @@ public final class JoinWatch {
         final JoinResult now = look(node, asked);
         final JoinResult found = look(node, seeds.isPresent() ? seeds.get().others() : Set.of());
         final boolean isFound = found.isJoined() || found.retrying().isEmpty();
-        final boolean isAnswered = now.retrying().isEmpty()
-                && isFound
-                && (seeds.isEmpty() || seeds.get().hasAnswered());
+        final boolean areSourcesDone =
+                isFound && (seeds.isEmpty() || seeds.get().hasAnswered());
+        final boolean isAnswered = areSourcesDone && now.retrying().isEmpty();
+        if (areSourcesDone && !isAnswered && areAllHearsay(node, now.retrying())) {
+            deadlineNs = Math.min(
+                    deadlineNs,
+                    nowNs + HEARSAY_TICKS * node.config().intervals().tickNs());
+        }
         // Nobody answers a node that takes no part: not as long as its failure domain is not active.
         final boolean isOver = isAnswered || nowNs >= deadlineNs || !node.takesPart();
         if (isOver) {
             result.complete(together(now, found));
         }
         return isOver;
+    }
+
+    private static boolean areAllHearsay(final GossipNode node, final Set<NodeAddress> addresses) {
+        for (final NodeAddress address : addresses) {
+            if (!node.isContactHearsay(address)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static JoinResult together(final JoinResult one, final JoinResult other) {
@@ -78,7 +99,7 @@ public final class JoinWatch {
             final ContactState state = node.contactState(address);
             switch (state) {
                 case SELF -> {}
-                case CONTACTED -> contacted.add(address);
+                case CONTACTED -> (node.isContactHearsay(address) ? retrying : contacted).add(address);
                 case WAITING, UNREACHABLE -> retrying.add(address);
                 default -> failed.put(address, state);
             }

@@ -53,7 +53,7 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
     /** What the first command threw, until it has been told. */
     private Throwable failureOfFirst;
 
-    /** Completes with true when the node has said good-bye, with false when it ended without. */
+    /** Completes with true when the members have confirmed the node's leave, and with false when it ended without that. */
     final CompletableFuture<Boolean> farewell = new CompletableFuture<>();
     /** Completes when nothing of this run moves any more. */
     final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -226,7 +226,7 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
             // Those who wait have their time, whatever becomes of the cycle.
             completeWatches(nowNs);
             if (node.isStopped()) {
-                farewell.complete(true);
+                farewell.complete(node.isLeaveConfirmed());
             }
         }
         dueNs = nextDueNs();
@@ -276,7 +276,7 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
             earliestNs = Math.min(earliestNs, upkeep.get(i).deadlineNs());
         }
         for (int i = 0; i < watches.size(); i++) {
-            earliestNs = Math.min(earliestNs, watches.get(i).deadlineNs);
+            earliestNs = Math.min(earliestNs, watches.get(i).deadlineNs());
         }
         return earliestNs;
     }
@@ -330,7 +330,11 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
     /** What one step throws keeps nobody waiting, and no socket open. */
     private void end(final int step) {
         switch (step) {
-            case 0 -> node.stop();
+            case 0 -> {
+                node.stop();
+                // A leave that is cut short is announced by the stop.
+                transport.flush();
+            }
             case 1 -> transport.close();
             case 2 -> effects.onEnd();
             case 3 -> failCommands();

@@ -54,10 +54,15 @@ public record Run(Transport transport, Driver driver) {
         return result;
     }
 
-    /** @return completes with whether the node has said good-bye */
-    public CompletableFuture<Boolean> leave() {
+    /** Tells the members that this node is about to leave. */
+    public void giveNotice() {
+        driver.agent.submit(new CompletableFuture<>(), GossipNode::giveNotice);
+    }
+
+    /** Starts a graceful leave, and returns a future of whether the members have confirmed it within the timeout. */
+    public CompletableFuture<Boolean> leave(final long timeoutNs) {
         // One that comes too late fails nothing: the farewell is over then.
-        driver.agent.submit(new CompletableFuture<>(), GossipNode::leave);
+        driver.agent.submit(new CompletableFuture<>(), (node, nowNs) -> node.leave(nowNs, timeoutNs));
         return driver.agent.farewell;
     }
 

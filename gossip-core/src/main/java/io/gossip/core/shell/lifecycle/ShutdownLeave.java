@@ -55,14 +55,18 @@ public final class ShutdownLeave implements Runnable {
     }
 
     /**
-     * Waits while the condition holds and the node is not being closed, if the caller is the leave of a JVM shutdown.
+     * Waits while the condition holds and the node is not being closed, if the caller is the leave of a JVM shutdown. The JVM may
+     * halt meanwhile, so the members are given notice first, and then take the exit for a leave.
      *
      * @return the nanoseconds that it waited
      */
-    public long postponeWhile(final BooleanSupplier condition) {
+    public long postponeWhile(final BooleanSupplier condition, final Run run) {
         final long startNs = System.nanoTime();
         while (Thread.currentThread().equals(leaving) && !isClosing && condition.getAsBoolean()) {
-            wasPostponed = true;
+            if (!wasPostponed) {
+                wasPostponed = true;
+                run.giveNotice();
+            }
             LockSupport.parkNanos(POLL_NS);
         }
         return System.nanoTime() - startNs;

@@ -53,7 +53,7 @@ class TopicDispatcherTest {
     private long bytesForPlainWrites(final int count) {
         final long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < count; i++) {
-            dispatcher.onLog(SELF, true);
+            dispatcher.onLog(SELF);
         }
         return threads.getCurrentThreadAllocatedBytes() - before;
     }

@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -194,7 +195,7 @@ class NodeAgentTest {
         final CompletableFuture<Duration> ping = ping();
         final CompletableFuture<JoinResult> join = join();
         agent.cycle();
-        final CompletableFuture<Boolean> farewell = run.leave();
+        final CompletableFuture<Boolean> farewell = run.leave(TimeUnit.SECONDS.toNanos(2));
         agent.cycle();
         assertTrue(farewell.join());
         assertStopped(ping);

@@ -13,6 +13,7 @@ import io.gossip.store.KeyedHash;
 import io.gossip.store.MergeOutcome;
 import io.gossip.store.OwnerDigest;
 import io.gossip.store.OwnerStore;
+import java.util.OptionalLong;
 
 /**
  * A node that listens to one publisher, and the oracle of what it hears: whatever was heard or told as missed adds up to the number of the
@@ -59,7 +60,11 @@ final class EventOracle implements MessageListener<Long> {
 
     void merge(final ChunkBuffer chunk, final long nowNs) {
         if (store.replica().merge(chunk) == MergeOutcome.PUBLISHED) {
-            dispatcher.onLog(publisher, initialSync.isOver(nowNs));
+            final EventReader.Retained retained = initialSync.isOver(nowNs) ? null : dispatcher.holdOrNull(publisher);
+            if (retained != null) {
+                dispatcher.release(publisher, retained, OptionalLong.of(accounted));
+            }
+            dispatcher.onLog(publisher);
         }
     }
 

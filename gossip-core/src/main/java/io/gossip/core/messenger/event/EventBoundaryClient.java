@@ -1,0 +1,268 @@
+package io.gossip.core.messenger.event;
+
+import io.gossip.Generation;
+import io.gossip.NodeId;
+import io.gossip.core.join.Handshakes;
+import io.gossip.core.join.JoinParts;
+import io.gossip.core.membership.Member;
+import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
+import io.gossip.core.wire.MemberState;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.agrona.collections.LongHashSet;
+
+/**
+ * Finds out which events in the first records that a starting node receives were published before it joined. A record does not tell, so
+ * this node asks the publisher's {@link EventBoundaryServer}, and holds that publisher's events back meanwhile. Without an answer, the
+ * listeners are told that they may have missed events. Nothing is sent unless this node has a subscription and the record has events.
+ * Protocol thread only.
+ */
+public final class EventBoundaryClient implements TimedTask {
+    /** A publisher may reuse the slots of its events after this time, so waiting longer would gain nothing. */
+    private static final int TIMEOUT_TICKS = EventRetention.HELD_TICKS;
+
+    /** A join request that is older than this has not brought the first peer. */
+    private static final int MAX_JOIN_TICKS = 5;
+
+    /** The shortest {@code keepEvents} that a publisher can have. */
+    private static final long MIN_RETENTION_NS = 1_000_000_000;
+
+    private final TopicDispatcher dispatcher;
+    private final JoinParts parts;
+    private final Handshakes handshakes;
+    private final long tickNs;
+    private final InitialSyncTracker initialSync;
+
+    /** The members that were up during the initial synchronisation, until their first record arrives. */
+    private LongHashSet present = new LongHashSet();
+
+    /** The members that had already failed or left when this node joined, until their first record arrives. */
+    private final LongHashSet departed = new LongHashSet();
+
+    /** The events that were skipped because their publisher had failed. If it was only cut off, they may not have been earlier. */
+    private final Map<Long, Skipped> skipped = new HashMap<>();
+
+    private final Map<Long, Query> queries = new LinkedHashMap<>();
+    private long dueNs = NEVER;
+
+    // The first peer, when it became a member here, and when this node sent the request that led to that.
+    private long firstPeer;
+    private long joinedNs = NEVER;
+    private long requestedNs;
+
+    private record Skipped(Generation generation, EventReader.Retained retained) {}
+
+    /** The events of one publisher that are held back. */
+    private static final class Query {
+        final NodeId owner;
+        final EventReader.Retained retained;
+        final long endNs;
+        long nextNs = Long.MIN_VALUE;
+        int attempts;
+        boolean isDecided;
+        /** Whether the events have been skipped already, so that they can only be reported as missed. */
+        boolean isSkipped;
+
+        OptionalLong lastEarlier = OptionalLong.empty();
+
+        Query(final NodeId owner, final EventReader.Retained retained, final long endNs) {
+            this.owner = owner;
+            this.retained = retained;
+            this.endNs = endNs;
+        }
+
+        void decide(final OptionalLong number) {
+            isDecided = true;
+            lastEarlier = number;
+        }
+    }
+
+    public EventBoundaryClient(
+            final TopicDispatcher dispatcher, final JoinParts parts, final Handshakes handshakes, final long tickNs) {
+        this.dispatcher = dispatcher;
+        this.parts = parts;
+        this.handshakes = handshakes;
+        this.tickNs = tickNs;
+        this.initialSync = new InitialSyncTracker(tickNs);
+    }
+
+    /** Notes a member that the first member table lists as failed or left. All its events precede the join. */
+    public void onDepartedBefore(final Member member, final long nowNs) {
+        if (!initialSync.isOver(nowNs)) {
+            departed.add(member.hash());
+        }
+    }
+
+    /**
+     * Notes that a member is up.
+     *
+     * @param lastJoinNs when this node sent its last join request
+     */
+    public void onJoined(final Member member, final long lastJoinNs, final long nowNs) {
+        initialSync.onMember(nowNs);
+        if (joinedNs == NEVER) {
+            firstPeer = member.hash();
+            joinedNs = nowNs;
+            requestedNs = lastJoinNs >= nowNs - MAX_JOIN_TICKS * tickNs ? lastJoinNs : nowNs;
+        }
+        if (departed.remove(member.hash()) || !initialSync.isOver(nowNs)) {
+            present.add(member.hash());
+        }
+        final Skipped before = skipped.isEmpty() ? null : skipped.remove(member.hash());
+        if (before != null && before.generation().equals(member.incarnation().generation())) {
+            final Query query = queries.computeIfAbsent(member.hash(), hash -> {
+                final Query late = new Query(member.id(), before.retained(), nowNs);
+                late.isSkipped = true;
+                return late;
+            });
+            query.decide(OptionalLong.empty());
+            dueNs = nowNs;
+        }
+    }
+
+    /** Notes that a peer has the same state as this node. Members that are met from now on have joined after this node. */
+    public void onAgreement() {
+        initialSync.onAgreement();
+    }
+
+    /** Forgets a member that was removed from the table. */
+    public void onRemoved(final Member member) {
+        present.remove(member.hash());
+        departed.remove(member.hash());
+        skipped.remove(member.hash());
+    }
+
+    /**
+     * Holds back the events of a record that has become visible, if it is the first one of a member that may be older than this node.
+     *
+     * @param counter the counter of the record's generation
+     */
+    public void onRecord(final NodeId owner, final long ownerHash, final long counter, final long nowNs) {
+        final boolean hadDeparted = !departed.isEmpty() && departed.remove(ownerHash);
+        if (!hadDeparted && !tryRemovePresent(ownerHash)) {
+            return;
+        }
+        final EventReader.Retained retained = dispatcher.holdOrNull(owner);
+        if (retained != null && !queries.containsKey(ownerHash)) {
+            final Query query = new Query(owner, retained, nowNs + TIMEOUT_TICKS * tickNs);
+            final Member member = parts.table().find(ownerHash);
+            final Generation known = member.incarnation().generation();
+            // The record of a restarted member can arrive before the news of its return.
+            final boolean isOver = hadDeparted && counter <= known.counter();
+            // Cleared events have been retained for a while, so soon after the join they are earlier ones.
+            final boolean mayFollowJoin =
+                    retained.count() > 0 || (retained.last() > 0 && nowNs - requestedNs >= MIN_RETENTION_NS);
+            if (isOver || !mayFollowJoin) {
+                query.decide(OptionalLong.of(retained.last()));
+            }
+            if (isOver && mayFollowJoin && member.state() == MemberState.DEAD) {
+                skipped.put(ownerHash, new Skipped(known, retained));
+            }
+            // Even a decided query waits for the task, because listeners may run only when the view shows the owner.
+            queries.put(ownerHash, query);
+            dueNs = nowNs;
+        }
+    }
+
+    private boolean tryRemovePresent(final long hash) {
+        final boolean isRemoved = !present.isEmpty() && present.remove(hash);
+        if (isRemoved && present.isEmpty()) {
+            // The set may have grown to the size of the cluster.
+            present = new LongHashSet();
+        }
+        return isRemoved;
+    }
+
+    /** Returns whether the events of a member are held back. That member must neither reuse their slots nor finish its leave. */
+    public boolean isWaitingFor(final long memberHash) {
+        final Query query = queries.isEmpty() ? null : queries.get(memberHash);
+        return query != null && !query.isDecided;
+    }
+
+    /** Handles the reply of a publisher. */
+    public void onReply(final Letter reply, final long nowNs) {
+        final Query query = queries.get(reply.way().source());
+        if (query == null || query.isDecided || reply.way().number() != requestNumber()) {
+            return;
+        }
+        final long[] runAndNumber = Handshakes.decodeOrNull(reply, 2);
+        final boolean isKnown = runAndNumber != null && runAndNumber[0] == query.retained.run() && runAndNumber[1] >= 0;
+        query.decide(isKnown ? OptionalLong.of(runAndNumber[1]) : OptionalLong.empty());
+        dueNs = nowNs;
+    }
+
+    /** Distinguishes the replies to this generation from late ones to its predecessor. */
+    private long requestNumber() {
+        return parts.self().incarnation().generation().nonce() >>> 1;
+    }
+
+    @Override
+    public long deadlineNs() {
+        return dueNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        long nextNs = NEVER;
+        for (final Long hash : List.copyOf(queries.keySet())) {
+            final Query query = queries.get(hash);
+            if (query == null) {
+                // A listener on this thread has stopped the node.
+                continue;
+            }
+            final Member member = parts.table().find(hash);
+            if (query.isDecided || nowNs >= query.endNs || !canAnswer(member)) {
+                finish(query);
+                queries.remove(hash);
+            } else {
+                if (nowNs >= query.nextNs) {
+                    ask(member, query, nowNs);
+                }
+                nextNs = Math.min(nextNs, Math.min(query.nextNs, query.endNs));
+            }
+        }
+        dueNs = nextNs;
+    }
+
+    /** A member that has left keeps answering until this node has confirmed its leave, and a failed one may have restarted. */
+    private static boolean canAnswer(final Member member) {
+        return member != null && member.knowsSchema(Handshakes.SCHEMA_VERSION);
+    }
+
+    /**
+     * The publisher subtracts the age from the time at which the request arrives, so its boundary is later than the join by the latency.
+     * The age therefore counts from the join request. The first peer needs no such margin, because it takes part in the join.
+     */
+    private void ask(final Member member, final Query query, final long nowNs) {
+        final Generation own = parts.self().incarnation().generation();
+        final long ageNs = nowNs - (member.hash() == firstPeer ? joinedNs : requestedNs);
+        final byte[] value = Handshakes.encode(own.counter(), own.nonce(), ageNs);
+        query.nextNs = nowNs
+                + (handshakes.tryRequest(member, LetterKind.JOINED, requestNumber(), value, query.attempts)
+                        ? handshakes.timeoutNs(member, query.attempts++)
+                        : Handshakes.RETRY_NS);
+    }
+
+    /** Releases all held events, because this run of the node ends. */
+    public void end() {
+        final List<Query> open = List.copyOf(queries.values());
+        queries.clear();
+        dueNs = NEVER;
+        for (final Query query : open) {
+            finish(query);
+        }
+    }
+
+    private void finish(final Query query) {
+        if (query.isSkipped) {
+            dispatcher.reportUncertain(query.owner, query.retained);
+        } else {
+            dispatcher.release(query.owner, query.retained, query.lastEarlier);
+        }
+    }
+}

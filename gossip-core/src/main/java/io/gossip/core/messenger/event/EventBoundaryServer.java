@@ -1,0 +1,103 @@
+package io.gossip.core.messenger.event;
+
+import io.gossip.Generation;
+import io.gossip.core.join.Handshakes;
+import io.gossip.core.membership.Member;
+import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
+import io.gossip.store.EventLog;
+import org.agrona.collections.Long2LongHashMap;
+
+/**
+ * Tells a new member which of this node's events preceded its join. The member reports how long ago it joined, so no clocks are
+ * compared. An event that was published after this node saw the member up never counts as earlier, however long the request was delayed.
+ * Protocol thread only.
+ */
+public final class EventBoundaryServer {
+    /** The number of batches of events whose time is remembered. */
+    private static final int HISTORY_LENGTH = 1_024;
+
+    private static final long UNKNOWN = -1;
+
+    private final EventLog events;
+    private final Handshakes handshakes;
+
+    /** The last event when each member first came up in its current generation. A member that came up before the first event has no entry. */
+    private final Long2LongHashMap lastWhenUp = new Long2LongHashMap(0);
+
+    // A ring of the last event of each batch and the time at which it was sent. Null until the first event.
+    private long[] numbers;
+    private long[] timesNs;
+    private long batchCount;
+
+    private final long startNs;
+    private final long lastAtStart;
+    private long lastSeen;
+
+    public EventBoundaryServer(final EventLog events, final Handshakes handshakes, final long nowNs) {
+        this.events = events;
+        this.handshakes = handshakes;
+        this.startNs = nowNs;
+        this.lastAtStart = events.last();
+        this.lastSeen = lastAtStart;
+    }
+
+    /** Notes that this node's latest writes are being disseminated. */
+    public void onWrite(final long nowNs) {
+        final long last = events.last();
+        if (last == lastSeen) {
+            return;
+        }
+        if (timesNs == null) {
+            numbers = new long[HISTORY_LENGTH];
+            timesNs = new long[HISTORY_LENGTH];
+        }
+        final int index = (int) (batchCount++ % HISTORY_LENGTH);
+        numbers[index] = last;
+        timesNs[index] = nowNs;
+        lastSeen = last;
+    }
+
+    /** Notes that a member is up, or has a new generation. Called before the application can see that. */
+    public void onUp(final Member member) {
+        final long last = events.last();
+        if (member.tryMarkFirstUp() && last > 0) {
+            lastWhenUp.put(member.hash(), last);
+        }
+    }
+
+    /** Forgets a member that was removed from the table. */
+    public void onRemoved(final Member member) {
+        lastWhenUp.remove(member.hash());
+    }
+
+    /**
+     * Answers a request.
+     *
+     * @param neighbor the member whose packet carried it, which is its source or a relay
+     */
+    public void onRequest(final Letter request, final Member source, final Member neighbor, final long nowNs) {
+        final long[] fields = Handshakes.decodeOrNull(request, 3);
+        if (fields == null || fields[2] < 0) {
+            return;
+        }
+        final Generation known = source.incarnation().generation();
+        final boolean wasUp = source.hasBeenUp() && known.counter() == fields[0] && known.nonce() == fields[1];
+        final long lastAtJoin = lastBefore(fields[2], nowNs);
+        final long last = wasUp ? Math.min(lastAtJoin, lastWhenUp.get(source.hash())) : lastAtJoin;
+        final byte[] value = last == UNKNOWN ? Handshakes.encode() : Handshakes.encode(events.run(), last);
+        handshakes.reply(request, neighbor, LetterKind.EARLIER, value);
+    }
+
+    /** Returns the last event that is at least so old, or {@link #UNKNOWN} if the history does not reach back that far. */
+    private long lastBefore(final long ageNs, final long nowNs) {
+        final long oldest = Math.max(0, batchCount - HISTORY_LENGTH);
+        for (long batch = batchCount - 1; batch >= oldest; batch--) {
+            final int index = (int) (batch % HISTORY_LENGTH);
+            if (nowNs - timesNs[index] >= ageNs) {
+                return numbers[index];
+            }
+        }
+        return oldest == 0 && (lastAtStart == 0 || nowNs - startNs >= ageNs) ? lastAtStart : UNKNOWN;
+    }
+}

@@ -1,0 +1,249 @@
+package io.gossip.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.GossipEvent;
+import io.gossip.JoinResult;
+import io.gossip.MembershipMode;
+import io.gossip.Message;
+import io.gossip.MessageListener;
+import io.gossip.NodeAddress;
+import io.gossip.NodeId;
+import io.gossip.Topic;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.LinkModel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node receives the events from its join on, and none from before. */
+class JoinEventsSimulation {
+    private static final Topic<String> TOPIC = Topic.utf8("topic");
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+
+    private VirtualCluster cluster;
+
+    /** Records each event as its value, marks earlier ones, and records each call of {@code onMissed}. */
+    private static final class Log implements MessageListener<String> {
+        final List<String> lines = new ArrayList<>();
+
+        @Override
+        public void onMessage(final Message<String> message) {
+            lines.add((message.isEarlier() ? "earlier " : "") + message.value());
+        }
+
+        @Override
+        public void onMissed(final NodeId from, final long atMost) {
+            lines.add("missed " + atMost);
+        }
+    }
+
+    private void start(final int size, final LinkModel link, final long seed) {
+        cluster = VirtualCluster.builder()
+                .nodes(size)
+                .seedNodes(1)
+                .seed(seed)
+                .link(link)
+                .checkInterval(Duration.ofNanos(100_000))
+                .membershipMode(MembershipMode.OPEN)
+                .start();
+        cluster.run(Duration.ofSeconds(15));
+    }
+
+    private static Log subscribe(final VirtualNode node) {
+        final Log log = new Log();
+        node.messenger().subscribe(TOPIC, log);
+        return log;
+    }
+
+    private void publish(final String id, final String value) {
+        cluster.node(id).messenger().publish(TOPIC, value);
+    }
+
+    private boolean seesUp(final String observer, final String id) {
+        return cluster.node(observer).node().status(NodeId.of(id)).countsAsUp();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 0", "4, 1, 0", "4, 40, 0", "12, 5, 0.05"})
+    void shouldDeliverWhatEachMemberPublishesAsSoonAsItSeesTheJoiner(
+            final int size, final int oneWayMs, final double loss) {
+        for (final long seed : Seeds.few(5)) {
+            start(size, LinkModel.fixed(Duration.ofMillis(oneWayMs)).withLoss(loss), seed);
+            for (final VirtualNode member : cluster.nodes()) {
+                member.messenger().publish(TOPIC, "before");
+                member.gossiper().subscribe(event -> {
+                    if (event instanceof GossipEvent.MemberJoined
+                            && event.node().equals(NodeId.of("joiner"))) {
+                        member.messenger().publish(TOPIC, "after");
+                    }
+                });
+            }
+            final Log log = subscribe(cluster.add("joiner"));
+
+            cluster.run(LIMIT);
+
+            assertEquals(IntStream.range(0, size).mapToObj(i -> "after").toList(), log.lines, "seed=" + seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40})
+    void shouldDeliverWhatAMemberPublishesBeforeItHasHeardOfTheJoiner(final int oneWayMs) {
+        start(4, LinkModel.fixed(Duration.ofMillis(oneWayMs)), 1);
+        publish("n3", "before");
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.await("the join", () -> seesUp("joiner", "n0"), LIMIT);
+        assertFalse(seesUp("n3", "joiner"));
+
+        publish("n3", "after");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("after"), log.lines);
+    }
+
+    @Test
+    void shouldDeliverWhatTheFirstPeerOfALoneNodePublishesAfterItsJoin() {
+        start(1, LinkModel.lan(), 1);
+        final Log log = subscribe(cluster.node("n0"));
+        cluster.add("joiner");
+        publish("joiner", "before");
+        cluster.await("the join", () -> seesUp("joiner", "n0"), LIMIT);
+
+        publish("joiner", "after");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("after"), log.lines);
+    }
+
+    @Test
+    void shouldDeliverToARestartedMemberThatWasNeverSeenDown() {
+        start(3, LinkModel.lan(), 1);
+        publish("n1", "before");
+        cluster.run(Duration.ofSeconds(1));
+        cluster.crash("n2");
+        cluster.restart("n2");
+        final Log log = subscribe(cluster.node("n2"));
+        cluster.await("the join", () -> seesUp("n2", "n0"), LIMIT);
+
+        publish("n1", "after");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("after"), log.lines);
+    }
+
+    @Test
+    void shouldMarkOnlyTheEventsFromBeforeTheJoinAsEarlier() {
+        start(1, LinkModel.lan(), 1);
+        publish("n0", "before");
+        final Log log = new Log();
+        cluster.add("joiner").messenger().subscribeWithEarlier(TOPIC, log);
+        cluster.await("the join", () -> seesUp("n0", "joiner"), LIMIT);
+
+        publish("n0", "after");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("earlier before", "after"), log.lines);
+    }
+
+    @Test
+    void shouldReportMissedEventsWhenThePublisherCannotBeAsked() {
+        start(3, LinkModel.lan(), 1);
+        publish("n2", "before");
+        cluster.run(Duration.ofSeconds(1));
+        cluster.pause("n2");
+        final Log log = subscribe(cluster.add("joiner"));
+
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("missed 1"), log.lines);
+    }
+
+    @Test
+    void shouldReportNothingWhenThePublisherLeftBeforeTheJoin() {
+        start(3, LinkModel.lan(), 1);
+        publish("n2", "before");
+        assertTrue(cluster.node("n2").gossiper().stop());
+        final Log log = subscribe(cluster.add("joiner"));
+
+        cluster.run(LIMIT);
+
+        assertEquals(List.of(), log.lines);
+    }
+
+    @Test
+    void shouldReportTheEventsThatWereClearedBeforeTheFirstRecordArrived() {
+        start(1, LinkModel.fixed(Duration.ofMillis(5)), 1);
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.await("the join", () -> seesUp("joiner", "n0"), LIMIT);
+        cluster.partition("joiner");
+        publish("n0", "after");
+        cluster.run(Duration.ofSeconds(70));
+
+        cluster.heal();
+        cluster.run(Duration.ofMinutes(1));
+
+        assertEquals(List.of("missed 1"), log.lines);
+    }
+
+    @Test
+    void shouldReportTheEventsThatWereOverwrittenBeforeTheFirstRecordArrived() {
+        start(2, LinkModel.lan(), 1);
+        final Log log = subscribe(cluster.node("n1"));
+        cluster.pause("n1");
+        cluster.add("joiner");
+        for (int i = 1; i <= 70; i++) {
+            cluster.run(Duration.ofMillis(100));
+            publish("joiner", "event " + i);
+        }
+
+        cluster.resume("n1");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("missed 6", "event 7"), log.lines.subList(0, 2));
+        assertEquals(65, log.lines.size());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40})
+    void shouldDeliverTheEventsOfAJobToMembersThatHaveJustStarted(final int oneWayMs) {
+        start(1, LinkModel.fixed(Duration.ofMillis(oneWayMs)), 1);
+        final List<Log> logs =
+                List.of(subscribe(cluster.node("n0")), subscribe(cluster.add("a")), subscribe(cluster.add("b")));
+        cluster.await("the joins", () -> seesUp("a", "n0") && seesUp("b", "n0"), LIMIT);
+        cluster.add("job");
+        cluster.await("the job's join", () -> seesUp("job", "n0"), LIMIT);
+        final List<String> events =
+                IntStream.range(0, 30).mapToObj(i -> "event " + i).toList();
+        events.forEach(event -> publish("job", event));
+
+        assertTrue(cluster.node("job").gossiper().stop());
+
+        logs.forEach(log -> assertEquals(events, log.lines));
+    }
+
+    @Test
+    void shouldNotReportAnAnswerOfASeedThatIsOnlyListedByAnother() {
+        start(3, LinkModel.lan(), 1);
+        final NodeAddress live = cluster.node("n0").address();
+        final NodeAddress frozen = cluster.node("n1").address();
+        cluster.pause("n1");
+
+        final CompletableFuture<JoinResult> result =
+                cluster.add("joiner").gossiper().joinAsync(List.of(live, frozen));
+        cluster.await("the result", result::isDone, Duration.ofMillis(1_100));
+
+        assertEquals(Set.of(live), result.join().contacted());
+        assertEquals(Set.of(frozen), result.join().retrying());
+    }
+}
