@@ -25,7 +25,12 @@ public final class Swarm {
     /** {@return the test that {@code gossip sim --scenario swarm} runs} */
     public static Swarm standard() {
         return new Swarm(
-                List.of(MembershipCheck::new, RecordWorkload::new, EventWorkload::new, ListenerWorkload::new),
+                List.of(
+                        MembershipCheck::new,
+                        RecordWorkload::new,
+                        EventWorkload::new,
+                        ListenerWorkload::new,
+                        TransitionWorkload::following),
                 DEFAULT_REPLAY,
                 OptionalInt.empty());
     }

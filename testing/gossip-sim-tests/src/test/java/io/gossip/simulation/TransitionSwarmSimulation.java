@@ -1,0 +1,23 @@
+package io.gossip.simulation;
+
+import io.gossip.sim.swarm.Swarm;
+import io.gossip.sim.swarm.TransitionWorkload;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the faults of the swarm test with further leaves, each right after the last writes, events and requests. */
+class TransitionSwarmSimulation {
+    static LongStream seeds() {
+        return LongStream.of(Seeds.few(Boolean.getBoolean("long") ? 60 : 20));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldReportOnlyWhatIsTrueWhenFaultsAreRandom(final long seed) {
+        Swarm.withoutWrites()
+                .with(TransitionWorkload::withLeaves)
+                .replayedBy("TransitionSwarmSimulation with -Dseeds=1 -Dseeds.first=")
+                .run(seed);
+    }
+}

@@ -1,0 +1,203 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.ClusterView;
+import io.gossip.NoAnswerException;
+import io.gossip.NodeId;
+import io.gossip.Question;
+import io.gossip.Spread;
+import io.gossip.StoreKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Makes the calls that report something about other members, and compares their results with the true state of those members. */
+final class ResultCheck {
+    /** Every process writes this key before its first packet is answered, and overwrites it with rising numbers. */
+    static final StoreKey<Long> MARKER = StoreKey.int64("transition");
+
+    private static final Question<String, String> ECHO = Question.utf8("transition");
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final SwarmRun run;
+    private final Map<NodeId, ObservedProcess> processes;
+    private final Consumer<String> violations;
+    private final Set<String> handled = new HashSet<>();
+    private final Set<String> reportedAsNotRun = new HashSet<>();
+    private final Map<CompletableFuture<?>, ObservedProcess> open = new LinkedHashMap<>();
+    private final List<ObservedProcess> starting = new ArrayList<>();
+    private final Set<ObservedProcess> watched = new HashSet<>();
+
+    /** The processes that are leaving, with the peers that they saw up when they began. */
+    private final Map<ObservedProcess, List<ObservedProcess>> leaving = new LinkedHashMap<>();
+
+    ResultCheck(final SwarmRun run, final Map<NodeId, ObservedProcess> processes, final Consumer<String> violations) {
+        this.run = run;
+        this.processes = processes;
+        this.violations = violations;
+    }
+
+    /** Registers the handler of requests on a new process, and watches its join. {@code previous} is null for a member's first one. */
+    void onStarted(final ObservedProcess process, final ObservedProcess previous) {
+        starting.add(process);
+        process.machine.messenger().answer(ECHO, asked -> {
+            if (!handled.add(asked.value()) || reportedAsNotRun.contains(asked.value())) {
+                violations.accept(process.id() + " ran request " + asked.value() + " again, or after it was refused");
+            }
+            asked.answer(process.id() + "/" + asked.value());
+        });
+        // A restarted process could receive a delayed packet that a seed sent to its predecessor.
+        if (previous == null) {
+            join(process);
+        }
+    }
+
+    private void join(final ObservedProcess process) {
+        final List<ObservedProcess> seeds = processes.values().stream().limit(2).toList();
+        final List<ObservedProcess> dead =
+                seeds.stream().filter(seed -> !seed.isRunning()).toList();
+        watch(
+                process,
+                process.machine
+                        .gossiper()
+                        .joinAsync(seeds.stream()
+                                .map(seed -> seed.machine.address())
+                                .toList())
+                        .thenAccept(result -> dead.stream()
+                                .filter(seed -> processes.get(seed.id()) == seed
+                                        && result.contacted().contains(seed.machine.address()))
+                                .forEach(seed -> violations.accept(
+                                        process.id() + " reports an answer of " + seed.id() + ", which has ended"))));
+    }
+
+    private void watch(final ObservedProcess caller, final CompletableFuture<?> result) {
+        open.put(result, caller);
+    }
+
+    void ask(final ObservedProcess caller, final ObservedProcess target, final long number) {
+        final String request = Long.toString(number);
+        final CompletableFuture<String> reply = caller.machine.messenger().ask(target.id(), ECHO, request, TIMEOUT);
+        watch(caller, reply.whenComplete((answer, failure) -> {
+            if (failure instanceof NoAnswerException none && !none.reason().mayHaveRun()) {
+                reportedAsNotRun.add(request);
+                if (handled.contains(request) && !run.unordered.contains(target.id())) {
+                    violations.accept("request " + request + " ran, but failed with " + none.reason());
+                }
+            } else if (failure == null && !answer.equals(target.id() + "/" + request)) {
+                violations.accept("request " + request + " to " + target.id() + " got the answer " + answer);
+            }
+        }));
+    }
+
+    void spread(final ObservedProcess writer) {
+        final long marker = writer.marker;
+        final List<ObservedProcess> asked = peersSeenUp(writer);
+        final Spread spread = writer.machine.messenger().spread(TIMEOUT);
+        watch(writer, spread.reached(1).thenAccept(isReached -> {
+            if (isReached) {
+                checkConfirmed("spread", writer, asked, marker);
+            }
+        }));
+    }
+
+    private List<ObservedProcess> peersSeenUp(final ObservedProcess process) {
+        return processes.values().stream()
+                .filter(peer -> peer != process && process.seesUp(peer))
+                .toList();
+    }
+
+    /** Each peer that the writer does not suspect must have the marker. For a spread, so must one that only seems to have failed. */
+    private void checkConfirmed(
+            final String call, final ObservedProcess writer, final List<ObservedProcess> peers, final long marker) {
+        for (final ObservedProcess peer : peers) {
+            final ClusterView.Member entry = writer.entryOrNull(peer);
+            final boolean counts = entry != null
+                    && (entry.status().countsAsUp()
+                            ? !entry.suspected()
+                            : call.equals("spread") && writer.machine.isFailureUnconfirmed(peer.id()));
+            if (counts && isComparable(writer, peer) && lacks(peer, writer, marker)) {
+                violations.accept(
+                        call + " of " + writer.id() + " is true, but " + peer.id() + " lacks write " + marker);
+            }
+        }
+    }
+
+    private boolean isComparable(final ObservedProcess one, final ObservedProcess other) {
+        return other.isRunning()
+                && !run.leaving.contains(other.id())
+                && !run.unordered.contains(one.id())
+                && !run.unordered.contains(other.id());
+    }
+
+    /** A reader that has removed the writer, or shows a later generation, hides the record. */
+    private static boolean lacks(final ObservedProcess reader, final ObservedProcess writer, final long marker) {
+        return reader.entryOrNull(writer) != null
+                && reader.node.store().value(writer.id(), MARKER).orElse(0L) < marker;
+    }
+
+    /** Starts to watch a process that is leaving, and returns false if it is watched already. */
+    boolean tryWatchLeave(final ObservedProcess process) {
+        final boolean isNew = watched.add(process);
+        if (isNew) {
+            leaving.put(process, peersSeenUp(process));
+        }
+        return isNew;
+    }
+
+    /** Checks the leaves that have ended. */
+    void checkLeaves() {
+        if (leaving.isEmpty()) {
+            return;
+        }
+        for (final ObservedProcess process : List.copyOf(leaving.keySet())) {
+            if (!process.isRunning()) {
+                final List<ObservedProcess> peers = leaving.remove(process);
+                if (process.node.isLeaveConfirmed()) {
+                    checkLeave(process, peers);
+                }
+            }
+        }
+    }
+
+    private void checkLeave(final ObservedProcess process, final List<ObservedProcess> peers) {
+        checkConfirmed("the leave", process, peers, process.marker);
+        for (final ObservedProcess peer : peers) {
+            final boolean counts =
+                    process.seesUp(peer) && !process.entryOrNull(peer).suspected();
+            if (counts && isComparable(process, peer) && (peer.seesUp(process) || peer.lacksEventOf(process.id()))) {
+                violations.accept("the leave of " + process.id() + " is true, but " + peer.id()
+                        + (peer.seesUp(process) ? " shows it as up" : " lacks an event"));
+            }
+        }
+    }
+
+    /** Checks the processes that report their first records for the first time. */
+    void checkFirstRecords() {
+        starting.removeIf(process -> {
+            final boolean haveArrived =
+                    process.isRunning() && process.machine.gossiper().awaitRecords(Duration.ZERO);
+            for (final ObservedProcess peer : haveArrived ? peersSeenUp(process) : List.<ObservedProcess>of()) {
+                if (isComparable(process, peer) && lacks(process, peer, 1)) {
+                    violations.accept(process.id() + " reports its first records without that of " + peer.id());
+                }
+            }
+            return haveArrived || !process.isRunning();
+        });
+    }
+
+    /** Returns what has not finished on a repaired member. */
+    Optional<String> pending() {
+        open.entrySet()
+                .removeIf(call -> call.getKey().isDone() || !call.getValue().isRunning());
+        return open.values().stream()
+                .filter(caller -> run.repaired().contains(caller.machine))
+                .findFirst()
+                .map(caller -> "a call on " + caller.id() + " has not finished");
+    }
+}
