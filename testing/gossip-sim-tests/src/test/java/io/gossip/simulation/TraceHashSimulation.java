@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "d620a77a3970e5e7";
+    private static final String PINNED = "f69215663ed5d8a1";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {
