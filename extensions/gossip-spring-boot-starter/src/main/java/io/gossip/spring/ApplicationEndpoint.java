@@ -90,8 +90,7 @@ final class ApplicationEndpoint {
      */
     private Optional<String> boundHost(final String property) {
         final String value = environment.getProperty(property, "").strip();
-        final String nodeBind = environment.getProperty("gossip.bind", "");
-        if (value.isEmpty() || nodeBind.startsWith(value + ":") || nodeBind.startsWith("[" + value + "]:")) {
+        if (value.isEmpty() || isNodeBoundTo(value)) {
             return Optional.empty();
         }
         try {
@@ -100,5 +99,14 @@ final class ApplicationEndpoint {
         } catch (final UnknownHostException e) {
             throw new InvalidValueException("unknown host: change the property, " + property + "='" + value + "'", e);
         }
+    }
+
+    /** Asks the node, because {@code gossip.bind} may lack a port, or name an interface or a network. */
+    private boolean isNodeBoundTo(final String address) {
+        if (environment.getProperty("gossip.bind", "").isBlank()) {
+            return false;
+        }
+        final String host = node.configuration().bind().host();
+        return address.equals(host) || address.equals("[" + host + "]");
     }
 }

@@ -8,6 +8,7 @@ import io.gossip.services.Services;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 
@@ -52,6 +53,19 @@ class ApplicationEndpointTest {
             assertEquals(uri, offered.uri().toString());
             assertEquals(Map.of(), offered.metadata(), "there is no separate management server");
             assertEquals(offered.uri(), new GossipRegistration(application, node.nodeId(), "").getUri());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "[127.0.0.1]", "127.0.0.1/32:0"})
+    void shouldRecognizeTheBindAddressOfTheNodeInEachForm(final String bind) {
+        final StandardEnvironment environment = new StandardEnvironment();
+        environment
+                .getPropertySources()
+                .addFirst(new MapPropertySource("test", Map.of("gossip.bind", bind, "server.address", "127.0.0.1")));
+        try (Gossiper node =
+                Gossiper.node("a").bind(bind).advertise("127.0.0.9:7946").build()) {
+            assertEquals("127.0.0.9", new ApplicationEndpoint(node, environment).host());
         }
     }
 }
