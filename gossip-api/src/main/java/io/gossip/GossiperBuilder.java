@@ -72,9 +72,7 @@ public final class GossiperBuilder {
     private String[] memberNames = {};
     private String[] voterNames = {};
     private boolean areKeysRequired;
-    /** Null until it is set. */
-    private NodeId nodeId;
-
+    private NodeId nodeIdOrNull;
     private boolean isConfigured;
     private boolean isOpenToAll;
     private boolean doSeedsGiveWay;
@@ -121,7 +119,7 @@ public final class GossiperBuilder {
         doSeedsGiveWay = true;
         settings.apply(this);
         doSeedsGiveWay = true;
-        if (nodeId == null) {
+        if (nodeIdOrNull == null) {
             nodeId(HostName.of(environment));
         }
         if (bind.isEmpty()) {
@@ -140,10 +138,10 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder nodeId(final NodeId value) {
         node.nodeId(value);
-        if (!value.equals(nodeId)) {
+        if (!value.equals(nodeIdOrNull)) {
             checkId("nodeId", value.value());
         }
-        nodeId = value;
+        nodeIdOrNull = value;
         return this;
     }
 
@@ -234,10 +232,7 @@ public final class GossiperBuilder {
     public GossiperBuilder seeds(final String... specifications) {
         final List<SeedSource> sources = new ArrayList<>();
         for (final String specification : Arguments.notNull(specifications, "seeds")) {
-            for (final String seed : SeedParser.split(specification)) {
-                sources.add(SeedParser.open(seed));
-                warnIf("seed", seed, AddressText.warningOrNull(seed));
-            }
+            sources.addAll(SeedParser.open(specification));
         }
         return addSeeds(sources);
     }
@@ -775,7 +770,7 @@ public final class GossiperBuilder {
     }
 
     GossiperConfiguration configuration() {
-        if (nodeId == null) {
+        if (nodeIdOrNull == null) {
             throw new InvalidValueException(
                     "no node id: call nodeId(…), or configured(), which takes the host name, nodeId=null");
         }

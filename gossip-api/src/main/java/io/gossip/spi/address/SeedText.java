@@ -5,52 +5,18 @@ import io.gossip.NodeAddress;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.file.RangePattern;
 import io.gossip.spi.file.SettingLog;
-import io.gossip.spi.file.TextFile;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Set;
 
-/** Parses lists of seeds, and the seeds that are addresses. */
+/** Parses the seeds that are addresses. */
 public final class SeedText {
     private static final int MAX_PER_PATTERN = 1_000;
 
-    /** A scheme other than those for DNS. Its argument, such as the path of a file, may contain commas. */
-    private static final Pattern OPAQUE = Pattern.compile("(?i)(?!dns(srv)?[:+])[^:+,\\[]+[:+].*", Pattern.DOTALL);
+    /** A longer seed is not expanded, because each range costs a level of recursion and a copy of the text. */
+    private static final int MAX_PATTERN_LENGTH = 2 * NodeAddress.MAX_HOST_LENGTH;
 
     private SeedText() {}
-
-    /**
-     * Splits a comma-separated list. A seed with a scheme such as {@code file:} extends to the end of the text.
-     *
-     * @return the seeds, or the text itself if it holds none, so that the caller reports it as malformed
-     */
-    public static List<String> split(final String list) {
-        final List<String> seeds = new ArrayList<>();
-        String rest = Arguments.notNull(list, "seed");
-        for (int comma = rest.indexOf(','); comma >= 0; comma = rest.indexOf(',')) {
-            final String seed = TextFile.strip(rest.substring(0, comma));
-            if (OPAQUE.matcher(seed).matches() && !isAddress(seed)) {
-                break;
-            }
-            if (!seed.isEmpty()) {
-                seeds.add(seed);
-            }
-            rest = rest.substring(comma + 1);
-        }
-        if (!TextFile.strip(rest).isEmpty()) {
-            seeds.add(rest);
-        }
-        return seeds.isEmpty() ? List.of(list) : seeds;
-    }
-
-    private static boolean isAddress(final String seed) {
-        try {
-            addresses(seed);
-            return true;
-        } catch (final InvalidValueException e) {
-            return false;
-        }
-    }
 
     /**
      * Parses a host with an optional port. It may contain ranges, as {@code shop-[0-2].gossip} does.
@@ -60,7 +26,10 @@ public final class SeedText {
      */
     public static List<NodeAddress> addresses(final String seed) {
         final List<NodeAddress> addresses = new ArrayList<>();
-        for (final String text : RangePattern.expand(seed, MAX_PER_PATTERN, "seed")) {
+        final Set<String> texts = Arguments.notNull(seed, "seed").length() > MAX_PATTERN_LENGTH
+                ? Set.of(seed)
+                : RangePattern.expand(seed, MAX_PER_PATTERN, "seed");
+        for (final String text : texts) {
             final AddressText address = AddressText.parse(text);
             if (address.host().isEmpty() || address.isNetwork()) {
                 throw new InvalidValueException(

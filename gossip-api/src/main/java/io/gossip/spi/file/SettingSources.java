@@ -26,6 +26,9 @@ public final class SettingSources {
 
     private static final String FILE_PROPERTY = "gossip.config";
 
+    /** The name under which {@link #withFileText} adds the text of the file. It lacks the prefix of settings. */
+    private static final String FILE_TEXT = "text of gossip.config";
+
     /** The variables that Kubernetes injects for services whose names begin with {@code gossip}. */
     private static final Pattern KUBERNETES_SERVICE_VARIABLE = Pattern.compile(
             "GOSSIP_(.*_)?(SERVICE_HOST|SERVICE_PORT(_.*)?" + "|PORT_[0-9]+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?)");
@@ -67,17 +70,38 @@ public final class SettingSources {
      * @throws InvalidValueException if the file cannot be read
      */
     public SettingSources(final Map<String, String> environment, final Map<String, String> properties) {
-        Arguments.notNull(environment, "environment");
-        final String file = Arguments.notNull(properties, "properties")
-                .getOrDefault(FILE_PROPERTY, environment.getOrDefault(FILE_VARIABLE, ""));
-        if (!file.isBlank()) {
-            readFile(file.strip());
+        final String file = fileName(environment, properties);
+        if (!file.isEmpty()) {
+            readFile(file, properties);
         }
         for (final Entry entry : ofProcess(environment, properties)) {
             if (!entry.sets(FILE_PROPERTY)) {
                 entries.add(entry);
             }
         }
+    }
+
+    /**
+     * Reads the settings file, if there is one, and returns the properties with its text added. Sources that are created from the result do
+     * not read the file again, so they agree even if it has changed or is a pipe.
+     *
+     * @throws InvalidValueException if the file cannot be read
+     */
+    public static Map<String, String> withFileText(
+            final Map<String, String> environment, final Map<String, String> properties) {
+        final String file = fileName(environment, properties);
+        final Map<String, String> result = new TreeMap<>(properties);
+        if (!file.isEmpty()) {
+            result.put(FILE_TEXT, text(file));
+        }
+        return result;
+    }
+
+    private static String fileName(final Map<String, String> environment, final Map<String, String> properties) {
+        final String variable = Arguments.notNull(environment, "environment").getOrDefault(FILE_VARIABLE, "");
+        return Arguments.notNull(properties, "properties")
+                .getOrDefault(FILE_PROPERTY, variable)
+                .strip();
     }
 
     /** Returns the variables and system properties that are meant for a node, including the name of the file. Reads no file. */
@@ -141,14 +165,28 @@ public final class SettingSources {
         return isAddress || KUBERNETES_SERVICE_VARIABLE.matcher(name).matches();
     }
 
-    private void readFile(final String name) {
+    private static String text(final String file) {
+        try {
+            return TextFile.read(Path.of(file));
+        } catch (final IOException | IllegalArgumentException e) {
+            throw unreadable(file, e);
+        }
+    }
+
+    private static InvalidValueException unreadable(final String file, final Exception cause) {
+        return new InvalidValueException(
+                "the settings cannot be read, " + FILE_VARIABLE + "='" + PlainText.of(file) + "' cause=" + cause,
+                cause);
+    }
+
+    private void readFile(final String name, final Map<String, String> properties) {
+        final String text = properties.containsKey(FILE_TEXT) ? properties.get(FILE_TEXT) : text(name);
         final List<PropertyEntry> all;
         try {
-            all = PropertyEntry.readAll(TextFile.read(Path.of(name)));
+            all = PropertyEntry.readAll(text);
         } catch (final IOException | IllegalArgumentException e) {
-            // The path or a Unicode escape is malformed.
-            throw new InvalidValueException(
-                    "the settings cannot be read, " + FILE_VARIABLE + "='" + PlainText.of(name) + "' cause=" + e, e);
+            // A Unicode escape is malformed.
+            throw unreadable(name, e);
         }
         final Map<String, PropertyEntry> last = new TreeMap<>();
         for (final PropertyEntry entry : all) {

@@ -1,7 +1,11 @@
 package io.gossip.spi.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gossip.InvalidValueException;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -26,6 +30,11 @@ class SeedTextTest {
                         SeedText.addresses(seed).stream().map(Object::toString).toList()));
     }
 
+    @Test
+    void shouldRefuseALongChainOfRangesWithoutExpandingIt() {
+        assertThrows(InvalidValueException.class, () -> SeedText.addresses("h" + "[1-1]".repeat(10_000)));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         a,b                    | a b
@@ -33,8 +42,11 @@ class SeedTextTest {
         dns+a,dnssrv+_a._b.c,d | dns+a dnssrv+_a._b.c d
         file:/etc/a,b          | file:/etc/a,b
         a,own:x=1,y=2          | a own:x=1,y=2
+        own:1,2                | own:1,2
+        a:1,own:1,2            | a:1 own:1,2
+        own+a:2379,b:2379      | own+a:2379,b:2379
         """)
     void shouldSplitAListButNotTheArgumentOfAScheme(final String list, final String expected) {
-        assertEquals(expected, String.join(" ", SeedText.split(list)));
+        assertEquals(expected, String.join(" ", SeedSchemes.split(list, Set.of("dns", "dnssrv", "file", "own"))));
     }
 }

@@ -12,6 +12,7 @@ import io.gossip.cli.agent.HookSettings;
 import io.gossip.cli.agent.Preset;
 import io.gossip.spi.address.AddressText;
 import io.gossip.spi.address.HostName;
+import io.gossip.spi.address.SeedSchemes;
 import io.gossip.spi.address.SeedText;
 import io.gossip.spi.file.SettingLog;
 import io.gossip.spi.file.SettingSources;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -144,8 +146,9 @@ final class NodeOptions {
         if (isConfigured) {
             // With an id, the builder need not look up the host name.
             node.ifPresent(builder::nodeId);
-            builder.configured(environment, properties);
-            final SettingSources sources = new SettingSources(environment, properties);
+            final Map<String, String> withFile = SettingSources.withFileText(environment, properties);
+            builder.configured(environment, withFile);
+            final SettingSources sources = new SettingSources(environment, withFile);
             id = node.or(() -> sources.value("gossip.node-id").map(NodeId::of));
             leaveTimeout =
                     sources.value("gossip.leave-timeout").map(TimeText::parse).orElse(leaveTimeout);
@@ -205,9 +208,10 @@ final class NodeOptions {
     private List<NodeAddress> applySeeds(final GossiperBuilder builder) {
         final List<NodeAddress> addresses = new ArrayList<>();
         final List<String> sources = new ArrayList<>();
+        final Set<String> schemes = SeedSchemes.providers().keySet();
         for (final String list : join) {
-            for (final String seed : SeedText.split(list)) {
-                if (!tryAddAddresses(seed, addresses)) {
+            for (final String seed : SeedSchemes.split(list, schemes)) {
+                if (SeedSchemes.schemeOrNull(seed, schemes) != null || !tryAddAddresses(seed, addresses)) {
                     sources.add(seed);
                 }
             }
@@ -224,14 +228,11 @@ final class NodeOptions {
         return addresses;
     }
 
-    /** Returns false if the seed is no address but may have a scheme. */
+    /** Returns false if the seed is malformed. The builder then reports it, and lists the known schemes. */
     private static boolean tryAddAddresses(final String seed, final List<NodeAddress> addresses) {
         try {
             addresses.addAll(SeedText.addresses(seed));
         } catch (final InvalidValueException e) {
-            if (seed.indexOf(':') < 0 && seed.indexOf('+') < 0) {
-                throw e;
-            }
             return false;
         }
         final String reason = AddressText.warningOrNull(seed);

@@ -33,7 +33,11 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** How {@code gossip agent} combines its options with the external settings. */
@@ -144,6 +148,27 @@ class NodeOptionsTest {
                         .toString());
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("seed='fd00::5:7946'"), warnings::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file:7946,7947", "file:[1-2]", "file+a,b", "dns+gossip:7946"})
+    void shouldPassASeedWithASchemeWholeToItsProvider(final String seed) {
+        assertEquals(List.of(), settings("agent --expect 2 --join " + seed).join());
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a named pipe")
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldReadTheSettingsFileOnceSoThatItMayBeAPipe() throws IOException, InterruptedException {
+        final String pipe = folder.resolve("settings").toString();
+        assertEquals(0, new ProcessBuilder("mkfifo", pipe).start().waitFor());
+        environment.put("GOSSIP_CONFIG", pipe);
+        final Process writer = new ProcessBuilder("sh", "-c", "echo gossip.node-id=piped > \"$0\"", pipe).start();
+        try {
+            assertEquals(NodeId.of("piped"), settings("agent --configured").node());
+        } finally {
+            writer.destroy();
+        }
     }
 
     @Test

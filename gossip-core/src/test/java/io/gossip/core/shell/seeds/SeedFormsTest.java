@@ -55,6 +55,7 @@ class SeedFormsTest {
         "',', host:port",
         "http://gossip:80, host:port",
         "gossip 7946, host:port",
+        "consul+gossip:8500, 'begin with one of [dns, dnssrv, file]'",
         "dns+gossip:, address='gossip:'",
         "dnssrv+gossip.shop, _gossip._udp",
         "dnssrv+_gossip._udp, fully qualified name",
