@@ -50,6 +50,8 @@ class LeaseTrafficSimulation {
             messenger(voter).answer(WORK, asked -> {});
             for (int i = 0; i < 600; i++) {
                 final Object unused = messenger("n3").ask(NodeId.of(voter), WORK, "", HOUR);
+                // Requests that overtake each other by hundreds would be refused instead.
+                lab.cluster.run(Duration.ofNanos(50_000));
             }
         }
         lab.run(5);

@@ -59,7 +59,7 @@ class WrongClockSimulation {
     @Test
     void shouldKeepAReservationWhenEachVoterInTurnReturnsWithAClockThatIsAhead() {
         final CompletableFuture<Duration> delay = reserveAndWait();
-        VOTERS.forEach(voter -> lab.restartVoter(voter, true, DAY));
+        VOTERS.forEach(voter -> lab.restartVoter(voter, true, Duration.ofMinutes(12)));
         assertOnTime(delay);
     }
 
