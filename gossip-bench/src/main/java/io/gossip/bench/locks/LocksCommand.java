@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -40,6 +41,8 @@ public final class LocksCommand implements Callable<Integer> {
     private static final int MAX_ROUNDS = 1_000;
     private static final int MAX_SECONDS = 3_600;
     private static final long WARM_UP_STEP_MS = 500;
+    /** The compiler can be idle for seconds before a method that runs once for each lock is hot enough to be optimized. */
+    private static final long WARM_UP_LOCKS = 30_000;
 
     @Spec
     private CommandSpec spec;
@@ -79,9 +82,9 @@ public final class LocksCommand implements Callable<Integer> {
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
-            description = "The longest warm-up of a library in each mode. It ends sooner when the JIT compiler has"
-                    + " settled (default: ${DEFAULT-VALUE}).")
-    private int warmUpSeconds = 60;
+            description = "The longest warm-up of a library in each mode. It ends sooner if the JIT compiler has"
+                    + " settled after 30,000 locks (default: ${DEFAULT-VALUE}).")
+    private int warmUpSeconds = 90;
 
     @Option(
             names = "--jars",
@@ -189,13 +192,19 @@ public final class LocksCommand implements Callable<Integer> {
     }
 
     private void warmUp(final LockProcess process) {
-        JitWarmUp.run(
-                () -> {
-                    process.run(new LockLoad(0, 1, WARM_UP_STEP_MS));
-                    process.run(new LockLoad(0, contenders, WARM_UP_STEP_MS));
-                },
-                process::compilationMs,
-                Duration.ofSeconds(warmUpSeconds));
+        final long startNs = System.nanoTime();
+        final Supplier<Duration> remaining =
+                () -> Duration.ofSeconds(warmUpSeconds).minusNanos(System.nanoTime() - startNs);
+        long locks = 0;
+        while (locks < WARM_UP_LOCKS && !remaining.get().isNegative()) {
+            locks += runBothLoads(process);
+        }
+        JitWarmUp.run(() -> runBothLoads(process), process::compilationMs, remaining.get());
+    }
+
+    private long runBothLoads(final LockProcess process) {
+        return process.run(new LockLoad(0, 1, WARM_UP_STEP_MS)).locks()
+                + process.run(new LockLoad(0, contenders, WARM_UP_STEP_MS)).locks();
     }
 
     /** The single client changes with each round, because Curator is faster on ZooKeeper's leader than on a follower. */
