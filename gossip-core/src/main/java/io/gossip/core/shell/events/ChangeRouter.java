@@ -192,7 +192,7 @@ final class ChangeRouter implements LifePredicate {
         if (known != null) {
             return known;
         }
-        final RoutedOwner added = new RoutedOwner(id);
+        final RoutedOwner added = new RoutedOwner(id, resetCount);
         owners.put(id, added);
         return added;
     }
@@ -300,12 +300,11 @@ final class ChangeRouter implements LifePredicate {
         if (!subscription.isRouted) {
             return true;
         }
-        final boolean isKnown = owners.containsKey(id);
         final RoutedOwner owner = owner(id);
         if (owner.followers.add(subscription)) {
             subscription.followedCount++;
         }
-        return isKnown && owner.lastReset <= resetsBeforeRead;
+        return owner.lastReset <= resetsBeforeRead;
     }
 
     synchronized void unfollow(final StoreSubscription subscription, final NodeId id) {

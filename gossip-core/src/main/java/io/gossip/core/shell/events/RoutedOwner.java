@@ -18,7 +18,7 @@ final class RoutedOwner {
     /** The version up to which the entries have been routed; 0 while the record is not shown. */
     long version;
 
-    /** The router's count of resets at the last reset of this owner. */
+    /** The router's count of resets at the last reset of this owner, or at its creation, because the owner may have been dropped before. */
     long lastReset;
 
     boolean needsReset;
@@ -27,8 +27,9 @@ final class RoutedOwner {
     boolean isQueued;
     RoutedOwner nextQueued;
 
-    RoutedOwner(final NodeId id) {
+    RoutedOwner(final NodeId id, final long resetCount) {
         this.id = id;
+        this.lastReset = resetCount;
     }
 
     boolean isLiveIn(final long counter, final long nonce) {

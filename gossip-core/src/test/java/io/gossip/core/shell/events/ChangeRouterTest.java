@@ -1,6 +1,7 @@
 package io.gossip.core.shell.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.KeyPrefix;
@@ -164,6 +165,19 @@ class ChangeRouterTest extends ListenerFixture {
         node.watch(StoreKey.of("key", failing), watched::set);
         drain();
         assertEquals(Map.of(), watched.get());
+    }
+
+    /** The router forgets an owner whose record is gone, and the first subscription that follows it makes it known again. */
+    @Test
+    void shouldRefuseEveryFollowerThatReadARecordBeforeItWasDropped() {
+        final List<Mirror> mirrors = mirrors(2);
+        final ChangeRouter router = mirrors.get(0).subscription.router;
+        final long resetsBeforeRead = router.resetCount();
+        router.onChanged(PEER, true);
+        router.routeChanges(false);
+        for (final Mirror mirror : mirrors) {
+            assertFalse(router.tryFollow(mirror.subscription, PEER, resetsBeforeRead), mirror.prefix.text());
+        }
     }
 
     @ParameterizedTest
