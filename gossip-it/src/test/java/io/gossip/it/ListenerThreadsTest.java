@@ -33,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -250,6 +251,108 @@ class ListenerThreadsTest {
             assertEquals(-1, instances.get());
             tasks.remove().run();
             assertEquals(0, instances.get());
+        }
+    }
+
+    /** A pool starts its tasks in order, so in a shared one the lease query would complete after the whole backlog. */
+    @Test
+    void shouldNotQueueALeaseQueryBehindTheApplicationsFutures() throws InterruptedException {
+        final Question<String, String> lease = Question.utf8("gossip.duty");
+        final int backlog = 500;
+        final CountDownLatch asked = new CountDownLatch(backlog);
+        final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
+        final AtomicInteger started = new AtomicInteger();
+        final CompletableFuture<Void> overtaken = new CompletableFuture<>();
+        try (Gossiper node = builder("a").listenerExecutor(Runnable::run).build()) {
+            start(node);
+            node.messenger().answer(lease, query -> query.answer(""));
+            node.messenger().answer(ECHO, query -> {
+                answers.add(() -> query.answer(""));
+                asked.countDown();
+            });
+            for (int i = 0; i < backlog; i++) {
+                final Object unused = node.messenger()
+                        .ask(node.nodeId(), ECHO, "", TIMEOUT)
+                        .thenRun(() -> {
+                            started.incrementAndGet();
+                            // Some call returns every few milliseconds, so the pool grows slowly.
+                            synchronized (overtaken) {
+                                LockSupport.parkNanos(overtaken.isDone() ? 0 : 10_000_000);
+                            }
+                        });
+            }
+            asked.await();
+            answers.forEach(Runnable::run);
+            node.messenger().ask(node.nodeId(), lease, "", TIMEOUT).join();
+            final int before = started.get();
+            overtaken.complete(null);
+            assertTrue(before < backlog - 1, "the lease query has waited for " + before + " callbacks");
+        }
+    }
+
+    /** Returns a factory that makes only so many threads. */
+    private ThreadFactory limitedTo(final int limit) {
+        final AtomicInteger count = new AtomicInteger();
+        return task -> count.incrementAndGet() <= limit ? newThread(task) : null;
+    }
+
+    @Test
+    void shouldRunModulesOnTheListenerExecutorWhenTheFactoryMakesOnlyTheProtocolThread() throws InterruptedException {
+        final ExecutorService executor = Executors.newSingleThreadExecutor();
+        try (Gossiper node = builder("a")
+                        .dutyTime(Duration.ofSeconds(2))
+                        .threadFactory(limitedTo(1))
+                        .listenerExecutor(executor)
+                        .build();
+                Duties duties = Duties.of(node, "a")) {
+            start(node);
+            assertTrue(duties.election("leader").awaitLeadership(Duration.ofSeconds(30)));
+        } finally {
+            executor.shutdown();
+        }
+    }
+
+    /** The factory makes the protocol thread and three more. The pool of the watches has taken two of them, which are idle. */
+    @Test
+    void shouldLendIdleThreadsToAnotherPoolWhenTheFactoryMakesNoMore() throws InterruptedException {
+        final CountDownLatch watching = new CountDownLatch(2);
+        final CompletableFuture<Void> watched = new CompletableFuture<>();
+        final CountDownLatch listening = new CountDownLatch(3);
+        try (Gossiper node = builder("a").threadFactory(limitedTo(4)).build()) {
+            start(node);
+            for (final StoreKey<Long> key : keys(2)) {
+                node.watch(key, values -> {
+                    watching.countDown();
+                    watched.join();
+                });
+            }
+            watching.await();
+            watched.complete(null);
+            for (int i = 0; i < 3; i++) {
+                node.subscribe(event -> {
+                    listening.countDown();
+                    release.join();
+                });
+            }
+            assertTrue(listening.await(30, TimeUnit.SECONDS), listening.getCount() + " listeners have no thread");
+        }
+    }
+
+    @Test
+    void shouldKeepNoThreadWhenTheApplicationRunsTheNodeAndItsListeners() {
+        try (Gossiper node = builder("a")
+                .agentMode(AgentMode.INVOKER)
+                .listenerExecutor(Runnable::run)
+                .threadFactory(this::newThread)
+                .build()) {
+            node.subscribe(event -> {});
+            start(node);
+            final CompletableFuture<String> answer =
+                    node.messenger().ask(node.nodeId(), ECHO, "", Duration.ofMillis(1));
+            await().atMost(Duration.ofSeconds(40)).until(() -> {
+                node.doWork();
+                return answer.isDone() && made.stream().noneMatch(Thread::isAlive);
+            });
         }
     }
 

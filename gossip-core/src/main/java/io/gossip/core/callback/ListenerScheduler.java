@@ -37,6 +37,7 @@ public final class ListenerScheduler {
     private volatile FailureLog log;
     private volatile Timer timer;
     private volatile NanoClock clock;
+    private volatile Executor application;
     private volatile Executor requeues;
     private volatile Predicate<Executor> isShutDown;
     private volatile boolean hasEndedSubscriptions;
@@ -83,8 +84,9 @@ public final class ListenerScheduler {
         groups.get(kind).executor = listeners;
     }
 
-    /** Sets the executor of the application's listeners, but not that of the modules. */
+    /** Sets the executor of the application's listeners. The modules use it only if their own executor has no thread for them. */
     public void runApplicationOn(final Executor listeners) {
+        application = listeners;
         runOn(ListenerKind.STORE, listeners);
         runOn(ListenerKind.EVENT, listeners);
     }
@@ -119,8 +121,20 @@ public final class ListenerScheduler {
         return executor.equals(executor(kind));
     }
 
-    Executor executor(final ListenerKind kind) {
+    private Executor executor(final ListenerKind kind) {
         return groups.get(kind).executor;
+    }
+
+    void submit(final ListenerKind kind, final Runnable drain) {
+        try {
+            executor(kind).execute(drain);
+        } catch (final RuntimeException | Error e) {
+            final Executor fallback = application;
+            if (kind != ListenerKind.MODULE || fallback == null) {
+                throw e;
+            }
+            fallback.execute(drain);
+        }
     }
 
     void requeue(final ListenerKind kind, final Runnable drain) {

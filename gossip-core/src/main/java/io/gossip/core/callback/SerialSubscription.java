@@ -102,7 +102,7 @@ public abstract class SerialSubscription implements Subscription {
     private final class Drain implements Executor, SerialExecutor.Work, SerialExecutor.Supervisor {
         @Override
         public void execute(final Runnable task) {
-            scheduler.executor(kind).execute(task);
+            scheduler.submit(kind, task);
         }
 
         @Override

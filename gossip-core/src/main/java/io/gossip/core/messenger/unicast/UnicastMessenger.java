@@ -45,6 +45,7 @@ public final class UnicastMessenger {
     private final SenderTable leaseSenders = new SenderTable();
     private volatile MessageLimits limits = MessageLimits.defaults();
     private volatile Executor futures;
+    private volatile Executor leaseFutures;
 
     /** The view of the cluster that this messenger needs. */
     public interface Members {
@@ -75,6 +76,7 @@ public final class UnicastMessenger {
         this.members = members;
         this.listeners = listeners;
         this.futures = new DirectExecutor(listeners.counters());
+        this.leaseFutures = futures;
         this.commands = new CommandQueue(wake, "the node is not running, or its failure domain is inactive");
         this.answerers = new AnswererRegistry(listeners, commands, clock);
         this.numbers = new SequenceNumbers(record);
@@ -103,9 +105,10 @@ public final class UnicastMessenger {
         return protocol;
     }
 
-    /** Sets the executor that completes futures. By default they complete on the calling thread. */
-    public void completeOn(final Executor executor) {
-        futures = executor;
+    /** Sets the executors that complete the futures of the application and of leases. By default they complete on the calling thread. */
+    public void completeOn(final Executor application, final Executor leases) {
+        futures = application;
+        leaseFutures = leases;
     }
 
     /** See {@link io.gossip.Messenger#tell}. */
@@ -128,13 +131,14 @@ public final class UnicastMessenger {
             final NodeId node, final Question<Q, A> question, final Q value, final Duration limit) {
         Arguments.notNull(node, "node");
         final byte[] bytes = check(question, value, limit);
-        final SingleResponse<A> answer = new SingleResponse<>(newFutures(), commands, node, question);
+        final byte[] name = question.topic().toUtf8();
+        final Executor completions = newFutures(TrafficClass.of(name) == TrafficClass.LEASE ? leaseFutures : futures);
+        final SingleResponse<A> answer = new SingleResponse<>(completions, commands, node, question);
         if (!members.isShown(node)) {
             answer.onUnknown();
             return answer.future;
         }
-        final Request request =
-                new Request(LetterKind.ASKED, List.of(node), question.topic().toUtf8(), bytes, limit.toNanos(), answer);
+        final Request request = new Request(LetterKind.ASKED, List.of(node), name, bytes, limit.toNanos(), answer);
         final String cause = commands.putOrGetCause(request, 0);
         if (cause != null) {
             answer.onAbort(cause);
@@ -154,7 +158,7 @@ public final class UnicastMessenger {
         final Set<NodeId> distinct = new TreeSet<>(Arguments.copyOf(nodes, "nodes"));
         final byte[] bytes = check(question, value, limit);
         final ResponseCollector<A> collector =
-                new ResponseCollector<>(newFutures(), commands, listeners.counters(), question, distinct);
+                new ResponseCollector<>(newFutures(futures), commands, listeners.counters(), question, distinct);
         final List<NodeId> asked = List.copyOf(distinct);
         commands.put(
                 new Request(LetterKind.ASKED, asked, question.topic().toUtf8(), bytes, limit.toNanos(), collector), 0);
@@ -177,7 +181,7 @@ public final class UnicastMessenger {
     public Spread spread(final Duration limit) {
         Arguments.inRange(limit, MIN_LIMIT, MAX_LIMIT, "limit");
         final List<NodeId> others = members.present();
-        final ReplicationProgress progress = new ReplicationProgress(newFutures(), others);
+        final ReplicationProgress progress = new ReplicationProgress(newFutures(futures), others);
         commands.put(
                 ReplicationQuery.request(record.version(), record.generation(), others, limit.toNanos(), progress), 0);
         return progress;
@@ -196,7 +200,7 @@ public final class UnicastMessenger {
         return Encoding.encode(codec, value, limits.maxLength(), what);
     }
 
-    private Executor newFutures() {
-        return new CompletionQueue(futures, listeners::onCallbackFailure);
+    private Executor newFutures(final Executor executor) {
+        return new CompletionQueue(executor, listeners::onCallbackFailure);
     }
 }

@@ -50,7 +50,7 @@ final class CallbackPool implements Executor {
         }
     }
 
-    /** Creates a pool that retains an idle thread for each subscription of a kind, up to {@value #MAX_RETAINED}. */
+    /** Creates a pool that retains an idle thread for each subscription of a kind, up to {@value #MAX_RETAINED}, or one for futures. */
     CallbackPool(final ThreadStarter starter, final ListenerScheduler listeners, final ListenerKind kind) {
         this.starter = starter;
         this.lock = starter.lock;
@@ -79,21 +79,38 @@ final class CallbackPool implements Executor {
         }
         if (chosen != null) {
             LockSupport.unpark(chosen);
-        } else if (needsOnlyWorker) {
-            startWorker(task);
-        } else {
-            submitWithNewStarter(new Waiting(task));
+            return;
         }
+        try {
+            if (needsOnlyWorker) {
+                startWorker(task);
+            } else {
+                submitWithNewStarter(new Waiting(task));
+            }
+        } catch (final RuntimeException | Error e) {
+            synchronized (lock) {
+                if (!starter.tryAnyIdleThread(task)) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** Gives a task to an idle thread, and returns false if there is none. The pool must not be closed. */
+    boolean tryHandOver(final Runnable task) {
+        final boolean hasIdle = idle != null;
+        if (hasIdle) {
+            LockSupport.unpark(handOver(task));
+        }
+        return hasIdle;
     }
 
     private void submitWithNewStarter(final Waiting waiting) {
         final ThreadStarter.Agent agent = starter.launch();
         synchronized (lock) {
             starter.admit(agent);
-            if (idle == null || starter.isClosed()) {
+            if (starter.isClosed() || !tryHandOver(waiting.task)) {
                 enqueue(waiting);
-            } else {
-                LockSupport.unpark(handOver(waiting.task));
             }
         }
     }
@@ -117,8 +134,12 @@ final class CallbackPool implements Executor {
         last = waiting;
     }
 
-    private Runnable dequeue() {
+    /** Removes and returns the oldest waiting task, or returns null. */
+    Runnable pollOrNull() {
         final Waiting head = first;
+        if (head == null) {
+            return null;
+        }
         first = head.next;
         if (first == null) {
             last = null;
@@ -135,7 +156,7 @@ final class CallbackPool implements Executor {
     Runnable takeForNewThread(final long nowNs) {
         policy.onGrowth(nowNs);
         threadCount++;
-        return dequeue();
+        return pollOrNull();
     }
 
     /** Starts a thread that is already counted. The caller must not hold the lock, because the factory is application code. */
@@ -158,15 +179,16 @@ final class CallbackPool implements Executor {
         final int retained = retainedCount(false);
         if (idleCount > retained) {
             wakeIdle();
-        } else if (first == null && idleCount == 0 && threadCount < retained) {
+        } else if (first == null && idleCount == 0 && threadCount < retained && kind != ListenerKind.FUTURE) {
             enqueue(new Waiting(nothing));
         }
     }
 
     private int retainedCount(final boolean isDaemon) {
-        return starter.mayRetain(isDaemon) && listeners.runsOn(kind, this)
-                ? Math.min(MAX_RETAINED, listeners.subscriptionCount(kind))
-                : 0;
+        if (!starter.mayRetain(isDaemon) || !listeners.runsOn(kind, this)) {
+            return 0;
+        }
+        return kind == ListenerKind.FUTURE ? 1 : Math.min(MAX_RETAINED, listeners.subscriptionCount(kind));
     }
 
     /** Makes the idle threads decide again whether to stay. */
@@ -222,8 +244,8 @@ final class CallbackPool implements Executor {
             boolean isRetained;
             synchronized (lock) {
                 policy.onTaskFinished(idleSinceNs);
-                if (first != null) {
-                    task = dequeue();
+                task = first != null || starter.isPresent() ? pollOrNull() : starter.pollAnyOrNull();
+                if (task != null) {
                     return true;
                 }
                 nextIdle = idle;

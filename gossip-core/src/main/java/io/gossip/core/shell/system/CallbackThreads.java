@@ -16,17 +16,18 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The threads on which a node runs code that may block. Each {@link ListenerKind} has a pool of its own. As an executor, this class
- * uses the pool of the modules, which also completes futures, writes the log and looks up seeds. Application code therefore runs on the
+ * uses the pool of the modules, which also writes the log and looks up seeds. Application code therefore runs on the
  * protocol thread only if the application's own executor runs it there. Thread-safe.
  */
 public final class CallbackThreads implements Executor, ListenerScheduler.Timer {
     private final ThreadStarter starter;
     private final CallbackPool pool;
+    private final ListenerScheduler listeners;
 
     /**
      * Creates the pools without any threads, and makes a scheduler use them.
      *
-     * @param isNodeActive tests whether the node is running; must not block
+     * @param isNodeActive tests whether the node is running and keeps idle threads; must not block
      * @param application the application's executor, which replaces the pools of its listeners
      */
     public CallbackThreads(
@@ -35,6 +36,7 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer 
             final ListenerScheduler listeners,
             final Optional<Executor> application) {
         this.starter = new ThreadStarter(threads, isNodeActive, listeners);
+        this.listeners = listeners;
         this.pool = starter.pool(ListenerKind.MODULE);
         for (final ListenerKind kind : ListenerKind.values()) {
             listeners.runOn(kind, starter.pool(kind));
@@ -49,22 +51,28 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer 
 
     /** Returns a factory for the protocol thread that calls {@link #onStart} after that thread is created, and before it runs. */
     public ThreadFactory startingWith(final ThreadFactory protocolThreads) {
-        return new ProtocolThreads(protocolThreads, starter);
+        return new ProtocolThreads(protocolThreads, this);
     }
 
-    private record ProtocolThreads(ThreadFactory threads, ThreadStarter starter) implements ThreadFactory {
+    private record ProtocolThreads(ThreadFactory threads, CallbackThreads callbacks) implements ThreadFactory {
         @Override
         public Thread newThread(final Runnable task) {
             final Thread thread = threads.newThread(task);
             if (thread != null) {
-                starter.onStart();
+                callbacks.onStart();
             }
             return thread;
         }
     }
 
+    /** Runs the modules' listeners on an executor until the first start, so that they take no thread before the protocol does. */
+    public void runModulesUntilStartOn(final Executor executor) {
+        listeners.runOn(ListenerKind.MODULE, executor);
+    }
+
     /** Launches the thread that starts the other threads while the node is running. Idempotent. */
     public void onStart() {
+        listeners.runOn(ListenerKind.MODULE, pool);
         starter.onStart();
     }
 
@@ -91,9 +99,23 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer 
         pool.execute(task);
     }
 
-    /** Returns a future that completes like the source, but on one of these threads. After a close it completes on the source's thread. */
+    /** Returns the pool that completes the application's futures. */
+    public Executor futures() {
+        return starter.pool(ListenerKind.FUTURE);
+    }
+
+    /** Returns a future that completes like the source, but in the pool of futures. After a close it completes on the source's thread. */
     public <T> CompletableFuture<T> handOver(final CompletableFuture<T> source) {
-        final HandOver<T> handOver = new HandOver<>(this);
+        return handOver(source, futures());
+    }
+
+    /** Does the same as {@link #handOver(CompletableFuture)} in the pool of the modules. */
+    public <T> CompletableFuture<T> handOverToModules(final CompletableFuture<T> source) {
+        return handOver(source, pool);
+    }
+
+    private static <T> CompletableFuture<T> handOver(final CompletableFuture<T> source, final Executor threads) {
+        final HandOver<T> handOver = new HandOver<>(threads);
         final Object unused = source.whenComplete(handOver);
         return handOver.copy;
     }

@@ -14,8 +14,9 @@ import java.util.function.BooleanSupplier;
  * Starts the threads of a node's callback pools on a thread of its own, so that the protocol thread starts none. That thread exists
  * while the node is running, and otherwise only while tasks wait.
  *
- * <p>If no thread can be started, the starter runs the task itself. Meanwhile it counts as absent, so a caller that finds no idle thread
- * tries to launch another starter, and its task is rejected if that fails too.
+ * <p>If no thread can be started, the task goes to an idle thread of any pool, or else the starter runs it. Meanwhile the starter counts
+ * as absent: threads that finish take the waiting tasks of all pools, and a caller that finds no idle thread tries to launch another
+ * starter. If that fails too, its task is rejected.
  *
  * <p>Thread-safe. The lock is never held while a thread is created.
  */
@@ -58,7 +59,11 @@ final class ThreadStarter {
     void onStart() {
         synchronized (lock) {
             hasNodeStarted = true;
-            if (current != null || isClosed) {
+            if (current != null) {
+                return;
+            }
+            if (!isNodeActive()) {
+                wakeAll(); // threads that were retained before the start
                 return;
             }
         }
@@ -143,6 +148,25 @@ final class ThreadStarter {
         }
         agent.isAdmitted = true;
         LockSupport.unpark(agent.thread);
+    }
+
+    /** Gives a task to an idle thread of any pool, and returns false if there is none. */
+    boolean tryAnyIdleThread(final Runnable task) {
+        for (final CallbackPool pool : pools) {
+            if (!isClosed && pool.tryHandOver(task)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Removes and returns a waiting task of any pool, or returns null. */
+    Runnable pollAnyOrNull() {
+        Runnable task = null;
+        for (int i = pools.length - 1; i >= 0 && task == null; i--) {
+            task = pools[i].pollOrNull();
+        }
+        return task;
     }
 
     boolean isPresent() {
@@ -250,9 +274,24 @@ final class ThreadStarter {
                 }
             }
             synchronized (lock) {
+                if (tryAnyIdleThread(task)) {
+                    return;
+                }
                 current = null;
             }
+            // A listener may wait for a future, so the queued futures must not wait for that listener.
+            if (pool.kind != ListenerKind.FUTURE) {
+                for (Runnable future = pollFutureOrNull(); future != null; future = pollFutureOrNull()) {
+                    future.run();
+                }
+            }
             task.run();
+        }
+
+        private Runnable pollFutureOrNull() {
+            synchronized (lock) {
+                return current == null ? pool(ListenerKind.FUTURE).pollOrNull() : null;
+            }
         }
 
         private void park(final long delayNs) {

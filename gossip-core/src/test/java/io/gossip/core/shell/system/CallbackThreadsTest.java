@@ -173,6 +173,24 @@ class CallbackThreadsTest {
     }
 
     @Test
+    void shouldCompleteAQueuedFutureBeforeTheStarterRunsATaskThatWaitsForIt() {
+        final CallbackThreads threads = start(task -> {
+            if (made.isEmpty()) {
+                return newThread(task);
+            }
+            release.join();
+            return null;
+        });
+        final CompletableFuture<String> source = new CompletableFuture<>();
+        final CompletableFuture<String> copy = threads.handOver(source);
+        final CompletableFuture<String> waited = CompletableFuture.supplyAsync(copy::join, threads);
+        source.complete("answer");
+        release.complete(null);
+        assertEquals("answer", waited.join());
+        threads.close();
+    }
+
+    @Test
     void shouldRunEachTaskOnceWhileTheNodeStartsAndStops() throws InterruptedException {
         final CallbackThreads threads = open(this::newThread);
         final AtomicInteger runs = new AtomicInteger();
