@@ -27,7 +27,7 @@ final class GracefulLeave implements TimedTask {
     private static final int LINGER_TICKS = 3;
 
     /** A node that has just joined waits this long for the member table, because all its members must confirm. */
-    private static final int TABLE_TICKS = 2;
+    private static final int TABLE_TICKS = 10;
 
     /** Members of the first release cannot confirm, so the announcement waits this long for the broadcasts that it could overtake. */
     private static final long MAX_ACK_WAIT_NS = 20_000_000;

@@ -323,6 +323,10 @@ final class PacketReceiver implements MessageHandler {
             case REFUSED -> parts.outbox.counters().incrementRelease(NodeCounter.CLAIMS_REFUSED);
             default -> {}
         }
+        final Member member = parts.joinProgress.hasTable() ? null : parts.table.find(claim.idHash());
+        if (member != null && !member.isPresent()) {
+            parts.boundaryClient.onDeparted(member, from.lane() == Lane.RELIABLE, nowNs);
+        }
     }
 
     /** Verifies the member's address, unless this node has just started and fetches the sender's whole table instead. */

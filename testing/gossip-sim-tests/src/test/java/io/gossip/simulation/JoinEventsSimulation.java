@@ -113,6 +113,25 @@ class JoinEventsSimulation {
     }
 
     @Test
+    void shouldDeliverWhatFollowsTheJoinWhenTheRequestToThePublisherIsDelayed() {
+        start(3, LinkModel.fixed(Duration.ofMillis(1)), 1);
+        publish("n2", "before");
+        cluster.run(Duration.ofSeconds(2));
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.await("the join", () -> seesUp("joiner", "n0"), LIMIT);
+        assertFalse(seesUp("n2", "joiner"));
+        publish("n2", "after");
+        cluster.run(Duration.ofNanos(100_000));
+
+        cluster.pause("n2");
+        cluster.run(Duration.ofMillis(200));
+        cluster.resume("n2");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("after"), log.lines);
+    }
+
+    @Test
     void shouldDeliverWhatTheFirstPeerOfALoneNodePublishesAfterItsJoin() {
         start(1, LinkModel.lan(), 1);
         final Log log = subscribe(cluster.node("n0"));

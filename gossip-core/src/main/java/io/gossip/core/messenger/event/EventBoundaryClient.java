@@ -38,7 +38,7 @@ public final class EventBoundaryClient implements TimedTask {
     private final long tickNs;
     private final InitialSyncTracker initialSync;
 
-    /** The members that were up during the initial synchronisation, until their first record arrives. */
+    /** The members that may have been up during the initial synchronisation, until their first record arrives. */
     private LongHashSet present = new LongHashSet();
 
     /** The members that had already failed or left when this node joined, until their first record arrives. */
@@ -64,6 +64,9 @@ public final class EventBoundaryClient implements TimedTask {
         final long endNs;
         long nextNs = Long.MIN_VALUE;
         int attempts;
+        /** How far before the join the next request places the boundary. */
+        long marginNs;
+
         boolean isDecided;
         /** Whether the events have been skipped already, so that they can only be reported as missed. */
         boolean isSkipped;
@@ -91,10 +94,19 @@ public final class EventBoundaryClient implements TimedTask {
         this.initialSync = new InitialSyncTracker(tickNs);
     }
 
-    /** Notes a member that the first member table lists as failed or left. All its events precede the join. */
-    public void onDepartedBefore(final Member member, final long nowNs) {
-        if (!initialSync.isOver(nowNs)) {
+    /**
+     * Notes a member that is reported as failed or left before the first member table is complete. If a table that follows the join
+     * closely says so, all its events precede the join. Otherwise it may have come and gone since.
+     */
+    public void onDeparted(final Member member, final boolean isInTable, final long nowNs) {
+        if (member.hasBeenUp() || initialSync.isOver(nowNs)) {
+            return;
+        }
+        if (isInTable && (joinedNs == NEVER || nowNs - joinedNs <= MAX_JOIN_TICKS * tickNs)) {
+            present.remove(member.hash());
             departed.add(member.hash());
+        } else if (joinedNs != NEVER && !departed.contains(member.hash())) {
+            present.add(member.hash());
         }
     }
 
@@ -190,10 +202,22 @@ public final class EventBoundaryClient implements TimedTask {
         if (query == null || query.isDecided || reply.way().number() != requestNumber()) {
             return;
         }
-        final long[] runAndNumber = Handshakes.decodeOrNull(reply, 2);
-        final boolean isKnown = runAndNumber != null && runAndNumber[0] == query.retained.run() && runAndNumber[1] >= 0;
-        query.decide(isKnown ? OptionalLong.of(runAndNumber[1]) : OptionalLong.empty());
+        final long[] fields = Handshakes.decodeOrNull(reply, 3);
         dueNs = nowNs;
+        if (fields == null || fields[0] != query.retained.run() || (fields[1] | fields[2]) < 0) {
+            query.decide(OptionalLong.empty());
+            return;
+        }
+        // A request that was delayed gets an event that may have followed the join. The next one then reaches further
+        // back.
+        final long excessNs = nowNs - joinedNs - fields[2];
+        if (fields[1] == 0 || excessNs <= 0 || reply.way().source() == firstPeer) {
+            query.decide(OptionalLong.of(fields[1]));
+        } else {
+            query.marginNs = Math.min(TIMEOUT_TICKS * tickNs, query.marginNs + Math.max(excessNs, query.marginNs));
+            query.attempts = 0;
+            query.nextNs = Math.min(query.nextNs, nowNs + Handshakes.RETRY_NS);
+        }
     }
 
     /** Distinguishes the replies to this generation from late ones to its predecessor. */
@@ -240,7 +264,7 @@ public final class EventBoundaryClient implements TimedTask {
      */
     private void ask(final Member member, final Query query, final long nowNs) {
         final Generation own = parts.self().incarnation().generation();
-        final long ageNs = nowNs - (member.hash() == firstPeer ? joinedNs : requestedNs);
+        final long ageNs = nowNs - (member.hash() == firstPeer ? joinedNs : requestedNs) + query.marginNs;
         final byte[] value = Handshakes.encode(own.counter(), own.nonce(), ageNs);
         query.nextNs = nowNs
                 + (handshakes.tryRequest(member, LetterKind.JOINED, requestNumber(), value, query.attempts)

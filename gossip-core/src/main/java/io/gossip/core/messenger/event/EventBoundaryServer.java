@@ -85,8 +85,26 @@ public final class EventBoundaryServer {
         final boolean wasUp = source.hasBeenUp() && known.counter() == fields[0] && known.nonce() == fields[1];
         final long lastAtJoin = lastBefore(fields[2], nowNs);
         final long last = wasUp ? Math.min(lastAtJoin, lastWhenUp.get(source.hash())) : lastAtJoin;
-        final byte[] value = last == UNKNOWN ? Handshakes.encode() : Handshakes.encode(events.run(), last);
+        final byte[] value = last == UNKNOWN
+                ? Handshakes.encode()
+                : Handshakes.encode(events.run(), last, nowNs - sentNs(last, nowNs));
         handshakes.reply(request, neighbor, LetterKind.EARLIER, value);
+    }
+
+    /** Returns a time by which an event had been published. */
+    private long sentNs(final long number, final long nowNs) {
+        if (number <= lastAtStart) {
+            return startNs;
+        }
+        long timeNs = nowNs;
+        for (long batch = batchCount - 1; batch >= Math.max(0, batchCount - HISTORY_LENGTH); batch--) {
+            final int index = (int) (batch % HISTORY_LENGTH);
+            if (numbers[index] < number) {
+                break;
+            }
+            timeNs = timesNs[index];
+        }
+        return timeNs;
     }
 
     /** Returns the last event that is at least so old, or {@link #UNKNOWN} if the history does not reach back that far. */
