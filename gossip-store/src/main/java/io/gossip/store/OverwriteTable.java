@@ -470,7 +470,7 @@ final class OverwriteTable {
 
     /** Makes the next overwrite of a key ask the admission. Returns whether the key has a cell. The table must be closed. */
     boolean disable(final StoreKey<?> key) {
-        final int cell = index.find(key);
+        final int cell = nextCell.get() == firstCell() ? CellIndex.ABSENT : index.find(key); // saves a cache miss
         if (cell == CellIndex.ABSENT) {
             return false;
         }
