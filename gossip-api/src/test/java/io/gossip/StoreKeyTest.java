@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.spi.NioBuffer;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,6 +17,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreKeyTest {
+    @Test
+    void shouldReturnEightBytesOfTheNameOnlyWhereItHasThem() {
+        final StoreKey<Long> key = StoreKey.int64("partition");
+        assertEquals(ByteBuffer.wrap(key.toUtf8()).order(ByteOrder.nativeOrder()).getLong(1), key.longAt(1));
+        assertThrows(InvalidValueException.class, () -> key.longAt(2));
+        assertThrows(InvalidValueException.class, () -> key.longAt(-1));
+    }
+
     @Test
     void shouldShowItsBytesWhenRead() {
         final StoreKey<String> key = StoreKey.utf8("schlüssel");

@@ -312,10 +312,6 @@ final class OverwriteTable {
         return bank == 0 ? evenDirty : oddDirty;
     }
 
-    private int cellLimit() {
-        return Math.min(nextCell.get(), capacity);
-    }
-
     private int node(final long word) {
         return (int) ((word & nodeMask) >>> NODE_SHIFT);
     }
@@ -374,21 +370,16 @@ final class OverwriteTable {
 
     /** Adds the last overwrite of each key between two versions. Returns false if a later write or a fold interfered. */
     boolean tryReadAll(final long versionExclusive, final long toVersion, final OverwriteList into) {
-        final int limit = cellLimit();
-        for (int word = nextDirtyWord(0, limit); word != DirtyCells.NONE; word = nextDirtyWord(word + 1, limit)) {
-            for (long bits = evenDirty.bits(word) | oddDirty.bits(word); bits != 0; bits &= bits - 1) {
-                if (read(DirtyCells.firstOf(word, bits), versionExclusive, into) && into.maxVersion() > toVersion) {
-                    return false;
-                }
+        for (int cell = nextDirty(0); cell != DirtyCells.NONE; cell = nextDirty(cell + 1)) {
+            if (read(cell, versionExclusive, into) && into.maxVersion() > toVersion) {
+                return false;
             }
         }
         return foldedVersion() <= versionExclusive;
     }
 
-    private int nextDirtyWord(final int from, final int limit) {
-        final int even = evenDirty.nextWord(from, limit);
-        final int odd = oddDirty.nextWord(from, limit);
-        return even == DirtyCells.NONE || odd == DirtyCells.NONE ? Math.max(even, odd) : Math.min(even, odd);
+    private int nextDirty(final int from) {
+        return Math.min(evenDirty.next(from), oddDirty.next(from));
     }
 
     boolean isClosed() {
@@ -404,14 +395,10 @@ final class OverwriteTable {
         }
         final int bank = bank(frozenHead);
         final DirtyCells dirty = dirty(bank);
-        final int limit = cellLimit();
-        for (int word = dirty.nextWord(0, limit); word != DirtyCells.NONE; word = dirty.nextWord(word + 1, limit)) {
-            for (long bits = dirty.bits(word); bits != 0; bits &= bits - 1) {
-                final int cell = DirtyCells.firstOf(word, bits);
-                final long written = bankWord(cell, bank);
-                if (versionOf(written) > logVersion) {
-                    tryAdd(cell, written, into); // succeeds, because the bank is frozen
-                }
+        for (int cell = dirty.next(0); cell != DirtyCells.NONE; cell = dirty.next(cell + 1)) {
+            final long written = bankWord(cell, bank);
+            if (versionOf(written) > logVersion) {
+                tryAdd(cell, written, into); // succeeds, because the bank is frozen
             }
         }
     }
@@ -419,7 +406,7 @@ final class OverwriteTable {
     /** Records that the log has the writes of the frozen bank. */
     void endFold() {
         WORDS.setRelease(words, FOLDED_VERSION, versionOf(frozenHead));
-        dirty(bank(frozenHead)).clear(cellLimit());
+        dirty(bank(frozenHead)).clear();
     }
 
     private long toggle(final long flag) {
@@ -512,7 +499,7 @@ final class OverwriteTable {
     OverwriteTable successor(final long version, final int keyCount) {
         final OverwriteTable next =
                 new OverwriteTable(admission, version, keyCount, needsMoreSpares() ? 2 * spareCount : spareCount);
-        for (int cell = firstCell(); cell < cellLimit(); cell++) {
+        for (int cell = firstCell(); cell < Math.min(nextCell.get(), capacity); cell++) {
             if (pages.banksOf(cell) != null && isAdmitted(latest(cell))) {
                 final int carried = next.addCell(FIRST_SPARE, index.key(cell));
                 if (CellPages.isWide(node(latest(cell)))) {

@@ -14,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Suspends a writer in the middle of an overwrite, which is possible while it asks for admission. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -127,18 +129,18 @@ final class OverwriteTableTest {
         assertEquals(table.maxVersion() + 2, next.version());
     }
 
-    @Test
-    void shouldSearchOnlyTheWordsThatHaveDirtyCells() {
-        final int cells = 100_000;
+    @ParameterizedTest
+    @ValueSource(ints = {63, 64, 4_032, 4_096, 1_000_000})
+    void shouldListTheDirtyCellsWhateverTheNumberOfLevels(final int cells) {
         final DirtyCells dirty = new DirtyCells(cells);
-        dirty.add(70);
-        dirty.add(cells - 1);
-        assertEquals(1, dirty.nextWord(0, cells));
-        final int last = dirty.nextWord(2, cells);
-        assertEquals(cells - 1, DirtyCells.firstOf(last, dirty.bits(last)));
-        assertEquals(DirtyCells.NONE, dirty.nextWord(last + 1, cells));
-        dirty.clear(cells);
-        assertEquals(DirtyCells.NONE, dirty.nextWord(0, cells));
-        assertEquals(0, dirty.bits(last));
+        for (int round = 0; round < 2; round++) {
+            dirty.add(cells / 2 + round);
+            dirty.add(cells - 1);
+            assertEquals(cells / 2 + round, dirty.next(0));
+            assertEquals(cells - 1, dirty.next(cells / 2 + round + 1));
+            assertEquals(DirtyCells.NONE, dirty.next(cells));
+            dirty.clear();
+            assertEquals(DirtyCells.NONE, dirty.next(0));
+        }
     }
 }

@@ -2,16 +2,19 @@ package io.gossip.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Generation;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Transfers of a record that take several chunks. */
+/** Transfers of a record that take several chunks, and what the peer reads afterwards. */
 final class TransferTest {
     private static final NodeId OWNER = NodeId.of("owner");
     private static final KeyedHash HASH = KeyedHash.of("transfer", "1");
@@ -55,6 +58,29 @@ final class TransferTest {
     private void removeAndPurge(final StoreKey<?> key) {
         assertTrue(owner.self().remove(key));
         assertTrue(owner.self().tryPurge(owner.self().version()));
+    }
+
+    @Test
+    void shouldReadOnlyCurrentLongsOfThePeerInOneAttempt() {
+        final LifePredicate any = (id, counter, nonce) -> true;
+        final List<StoreKey<Long>> keys = IntStream.of(1, 7, 8, 9, 16, 17, 255)
+                .mapToObj(length -> StoreKey.int64("n".repeat(length)))
+                .toList();
+        assertNull(peer.reader().tryReadLong(OWNER, keys.get(0), any));
+        for (long round = 0; round < 3; round++) {
+            for (final StoreKey<Long> key : keys) {
+                owner.self().putLong(key, round - key.length());
+            }
+            pullUntilPublished();
+            for (final StoreKey<Long> key : keys) {
+                assertEquals(round - key.length(), peer.reader().tryReadLong(OWNER, key, any));
+            }
+        }
+        owner.self().remove(keys.get(0));
+        pullUntilPublished();
+        assertNull(peer.reader().tryReadLong(OWNER, keys.get(0), any), "removed");
+        assertNull(peer.reader().tryReadLong(OWNER, key(0), any), "another length");
+        assertNull(peer.reader().tryReadLong(OWNER, keys.get(1), (id, counter, nonce) -> false));
     }
 
     /** A listener that took the reload for a delta would keep the key whose tombstone it never saw. */
