@@ -20,7 +20,8 @@ class StoreKeyTest {
     @Test
     void shouldReturnEightBytesOfTheNameOnlyWhereItHasThem() {
         final StoreKey<Long> key = StoreKey.int64("partition");
-        assertEquals(ByteBuffer.wrap(key.toUtf8()).order(ByteOrder.nativeOrder()).getLong(1), key.longAt(1));
+        assertEquals(
+                ByteBuffer.wrap(key.toUtf8()).order(ByteOrder.nativeOrder()).getLong(1), key.longAt(1));
         assertThrows(InvalidValueException.class, () -> key.longAt(2));
         assertThrows(InvalidValueException.class, () -> key.longAt(-1));
     }

@@ -19,7 +19,7 @@ final class OwnKeys {
     }
 
     /** Returns the length of a {@link #text}, or {@link Rounds#TORN} if the bytes are not one. */
-    static int textLength(final DirectBuffer buffer, final int offset, final int length) {
+    static int lengthIfWhole(final DirectBuffer buffer, final int offset, final int length) {
         for (int i = 0; i < length; i++) {
             if (buffer.getByte(offset + i) != ' ' + length) {
                 return Rounds.TORN;
@@ -36,7 +36,7 @@ final class OwnKeys {
                         Rounds.SELF,
                         TEXT,
                         (counter, nonce, version, buffer, offset, length) ->
-                                seen[0] = textLength(buffer, offset, length));
+                                seen[0] = lengthIfWhole(buffer, offset, length));
         return seen[0];
     }
 

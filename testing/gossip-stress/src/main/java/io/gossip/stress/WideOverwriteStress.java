@@ -48,12 +48,12 @@ public class WideOverwriteStress {
     public void readAndFold(final III_Result result) {
         final ValueCursor cursor = store.reader().cursor(Rounds.SELF, OwnKeys.TEXT);
         final EntryVisitor check = (version, kind, buffer, key, keyLength, value, length) ->
-                count(OwnKeys.textLength(buffer, value, length), result);
+                count(OwnKeys.lengthIfWhole(buffer, value, length), result);
         meeting.arrive();
         for (int i = 1; i <= 16; i++) {
             count(OwnKeys.textLength(store), result);
             cursor.refresh();
-            count(OwnKeys.textLength(cursor.buffer(), cursor.offset(), cursor.length()), result);
+            count(OwnKeys.lengthIfWhole(cursor.buffer(), cursor.offset(), cursor.length()), result);
             store.reader().forEachEntry(Rounds.SELF, check);
             store.self().put(OwnKeys.TEXT, TEXTS.get(4 * i));
             if (i % 4 == 0) {

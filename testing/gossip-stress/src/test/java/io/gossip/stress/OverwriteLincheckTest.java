@@ -51,6 +51,13 @@ public class OverwriteLincheckTest {
                 .addGuarantee(ManagedStrategyGuaranteeKt.forClasses("io.gossip.StoreKey", "io.gossip.store.CellPages")
                         .methods("longAt", "wordAt")
                         .ignore())
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses("io.gossip.store.ViewAppender")
+                        .methods("copy")
+                        .ignore())
+                // Lincheck would take this loop over the reader's private copy for a spin lock.
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(OwnKeys.class.getName())
+                        .methods("lengthIfWhole")
+                        .ignore())
                 .sequentialSpecification(Model.class);
     }
 
