@@ -1,5 +1,6 @@
 package io.gossip.store;
 
+import io.gossip.LimitExceededException;
 import io.gossip.StoreKey;
 import io.gossip.store.memory.Segment;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.List;
  *
  * <ol>
  *   <li>All versions between the log's and the table's are overwrites in that table.
- *   <li>The table stays closed if the log is refused memory for a fold, because an overwrite cannot be refused later.
+ *   <li>The table is closed while the reserve or a fold is refused memory, because an overwrite cannot be refused later.
  *   <li>A table is replaced or dropped only while it is closed and folded, and never spans two generations.
  * </ol>
  */
@@ -30,6 +31,7 @@ final class Overwrites implements OverwriteTable.Admission {
     // Null until a small value is written, and after an error has interrupted an update.
     private volatile OverwriteTable table;
     private boolean mayBeOutdated;
+    private boolean isFoldRefused;
 
     Overwrites(final SelfRecord record, final SelfLog log, final Writes writes, final Expiries expiries) {
         this.record = record;
@@ -74,10 +76,15 @@ final class Overwrites implements OverwriteTable.Admission {
                     log.publishOverwrites(folded);
                 }
                 current.endFold();
+            } catch (final LimitExceededException e) {
+                current.close();
+                isFoldRefused = true;
+                throw e;
             } finally {
                 writes.letGo();
             }
         }
+        isFoldRefused = false;
     }
 
     /**
@@ -177,7 +184,7 @@ final class Overwrites implements OverwriteTable.Admission {
 
     /** Accepts overwrites again, if there is memory to fold them. */
     void reopen() {
-        if (table != null && !table.isClosed()) {
+        if (table != null && (isFoldRefused || !table.isClosed())) {
             return;
         }
         dropIfOutdated();

@@ -96,6 +96,22 @@ final class OverwriteTest {
         assertEquals(List.of(4L, 1L, 2L), List.of(self.foldedVersion(), value(KEY), value(other)));
     }
 
+    @Test
+    void shouldAcceptNoOverwriteWhileAFoldIsRefusedMemory() {
+        self.putLong(KEY, 0);
+        self.putLong(KEY, 1);
+        beforePublish = () -> {
+            throw new LimitExceededException("no memory");
+        };
+        assertFalse(self.tryFold());
+        assertThrows(LimitExceededException.class, () -> self.putLong(KEY, 2));
+        assertEquals(1, value(KEY));
+        beforePublish = () -> {};
+        assertTrue(self.tryFold());
+        assertEquals(2, self.foldedVersion());
+        assertLockFree(KEY);
+    }
+
     /** With "BB" all names have one hash code. */
     @ParameterizedTest
     @ValueSource(strings = {"Cx", "BB"})
