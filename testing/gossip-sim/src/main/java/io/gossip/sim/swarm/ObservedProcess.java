@@ -34,6 +34,9 @@ final class ObservedProcess implements MessageListener<Long> {
     private final Map<NodeId, NavigableSet<Long>> owed = new HashMap<>();
     private final Map<NodeId, Long> lastReceived = new HashMap<>();
 
+    /** The publishers whose last leave this process has confirmed, so that their events must arrive although they have ended. */
+    private final Set<NodeId> confirmed = new HashSet<>();
+
     /** The publishers for which {@code onMissed} was called after their last event. */
     private final Set<NodeId> warned = new HashSet<>();
 
@@ -77,9 +80,20 @@ final class ObservedProcess implements MessageListener<Long> {
         owedBy(publisher).add(number);
     }
 
-    /** Gives up the events of a process that has ended, which may have reached no member. */
+    /** Notes that this process has confirmed the leave of a publisher. Its listener may still be behind. */
+    void onLeaveConfirmed(final NodeId publisher) {
+        confirmed.add(publisher);
+    }
+
+    /** Gives up the events of a process that has ended, which may have reached no member unless its leave was confirmed. */
     void forgive(final NodeId publisher) {
-        owed.remove(publisher);
+        if (!confirmed.remove(publisher)) {
+            owed.remove(publisher);
+        }
+    }
+
+    boolean hasConfirmedLeaveOf(final NodeId publisher) {
+        return confirmed.contains(publisher);
     }
 
     /** Returns whether an event of the publisher has been neither delivered nor reported as missed. */

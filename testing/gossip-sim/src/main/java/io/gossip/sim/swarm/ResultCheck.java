@@ -170,9 +170,12 @@ final class ResultCheck {
         for (final ObservedProcess peer : peers) {
             final boolean counts =
                     process.seesUp(peer) && !process.entryOrNull(peer).suspected();
-            if (counts && isComparable(process, peer) && (peer.seesUp(process) || peer.lacksEventOf(process.id()))) {
-                violations.accept("the leave of " + process.id() + " is true, but " + peer.id()
-                        + (peer.seesUp(process) ? " shows it as up" : " lacks an event"));
+            if (counts && isComparable(process, peer)) {
+                peer.onLeaveConfirmed(process.id());
+                if (peer.seesUp(process)) {
+                    violations.accept(
+                            "the leave of " + process.id() + " is true, but " + peer.id() + " shows it as up");
+                }
             }
         }
     }

@@ -163,8 +163,11 @@ public final class TransitionWorkload implements Workload {
     @Override
     public Optional<String> pending() {
         for (final VirtualNode subscriber : run.repaired()) {
-            for (final VirtualNode publisher : run.repaired()) {
-                if (processes.get(subscriber.id()).lacksEventOf(publisher.id())) {
+            final ObservedProcess process = processes.get(subscriber.id());
+            for (final ObservedProcess publisher : processes.values()) {
+                final boolean isDue =
+                        run.repaired().contains(publisher.machine) || process.hasConfirmedLeaveOf(publisher.id());
+                if (isDue && process.lacksEventOf(publisher.id())) {
                     return Optional.of(
                             subscriber.id() + " has neither an event of " + publisher.id() + " nor onMissed");
                 }
