@@ -58,6 +58,8 @@ final class GracefulLeave implements TimedTask {
         int attempts;
         /** When a member that has not replied is checked by the failure detector. */
         long checkNs;
+        /** Whether the member has replied since the last request, so that the next one starts the time until a check again. */
+        boolean hasReplied;
 
         long repliedNs = Long.MIN_VALUE;
 
@@ -181,6 +183,7 @@ final class GracefulLeave implements TimedTask {
             peer.state |= state == null ? 0 : state[0];
         }
         peer.checkNs = NEVER;
+        peer.hasReplied = true;
         peer.repliedNs = nowNs;
         hasWitness |= !needsReply(peer);
         dueNs = Math.min(dueNs, nowNs);
@@ -271,6 +274,10 @@ final class GracefulLeave implements TimedTask {
             return;
         }
         if (nowNs >= peer.nextNs) {
+            if (peer.hasReplied) {
+                peer.hasReplied = false;
+                peer.checkNs = nowNs + Math.max(intervals.probeTimeoutFloorNs(), parts.handshakes.timeoutNs(member, 0));
+            }
             peer.nextNs = nowNs
                     + (trySend(peer)
                             ? Math.min(intervals.tickNs(), parts.handshakes.timeoutNs(member, peer.attempts++))
@@ -390,7 +397,14 @@ final class GracefulLeave implements TimedTask {
                 return false;
             }
         }
-        return areOlderMembersTold();
+        return areOlderMembersTold() && !seemsCutOff();
+    }
+
+    /** Members that seemed to fail before the leave began were not asked, but may be up. */
+    private boolean seemsCutOff() {
+        return !hasWitness
+                && parts.table.all().stream()
+                        .anyMatch(member -> member.snapshot().isFailureUnconfirmed());
     }
 
     /** Announces a leave that is cut short, so that the members do not take it for a failure. */

@@ -218,6 +218,7 @@ final class PacketReceiver implements MessageHandler {
         parts.store.replica().heard(member.id(), life.counter(), life.nonce(), version);
         parts.antiEntropy.onOwnWord(member, life.counter(), life.nonce(), version, nowNs);
         parts.lags.onOwnVersion(member.hash(), life.counter(), life.nonce(), version, nowNs);
+        parts.keptRecords.onOwnVersion(member, life.counter(), life.nonce(), version);
         parts.shortages.onOwnerVersion(member.hash(), life.counter(), life.nonce(), version, nowNs);
         if (parts.membership.isForgery(member, life.counter())) {
             parts.reaper.forget(member);

@@ -152,6 +152,24 @@ class AwaitRecordsTest {
     }
 
     @Test
+    void shouldHaveWhatWasWrittenMeanwhileWhenTheNodeReturnsToItsCluster() {
+        final Gossiper seed = startCluster();
+        final Gossiper joiner = build(node("joiner").awaitRecords(LIMIT).joinTime(LIMIT));
+        for (int run = 0; run < 3; run++) {
+            for (int i = 0; i < 200; i++) {
+                seed.updateSelf(StoreKey.utf8("key-" + i), Integer.toString(run).repeat(3_000));
+            }
+            seed.updateSelf(ENDPOINT, "run " + run);
+
+            joiner.start(seed.address());
+
+            assertEquals("run " + run, joiner.values(ENDPOINT).get(seed.nodeId()));
+            assertTrue(joiner.health().ready(), joiner.health().summary());
+            joiner.stop();
+        }
+    }
+
+    @Test
     void shouldRefuseANegativeTimeout() {
         final String message = assertThrows(
                         InvalidValueException.class, () -> node("a").awaitRecords(Duration.ofSeconds(-1)))

@@ -142,6 +142,42 @@ class LeaveSimulation {
         assertFalse(stop(TIMEOUT));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 5})
+    void shouldReturnFalseWhenThePeersAreDownAlreadyBecauseThisNodeIsCutOff(final int size) {
+        start(nodes(size));
+        cluster.partition("n0");
+        cluster.run(Duration.ofSeconds(40));
+        assertEquals(1, cluster.node("n0").store().view().up().size());
+        cluster.write("n0", KEY, "last");
+
+        assertFalse(stop(TIMEOUT));
+
+        assertUsualTime();
+    }
+
+    @Test
+    void shouldReturnTrueWhenTheOnlyPeerIsKnownToHaveCrashed() {
+        start(nodes(2));
+        cluster.crash("n1");
+        cluster.run(TIMEOUT);
+
+        assertTrue(stop(TIMEOUT));
+    }
+
+    @Test
+    void shouldNotWaitForTheTimeoutWhenAPeerFreezesAfterConfirmingTheWrites() {
+        start(nodes(30));
+        cluster.write("n0", KEY, "last");
+        // The check of n2 keeps the leave in its first step until n1 has frozen too.
+        cluster.pause("n2");
+        cluster.node("n3").runAfter(Duration.ofMillis(100), () -> cluster.pause("n1"));
+
+        assertTrue(stop(TIMEOUT));
+
+        assertTrue(took.compareTo(USUAL_TIME.multipliedBy(2)) <= 0, took.toString());
+    }
+
     @Test
     void shouldNotConfirmASpreadWhenAllMembersFailBecauseThisNodeIsCutOff() {
         start(nodes(2));
