@@ -197,11 +197,12 @@ public interface Gossiper extends GossipStore, AutoCloseable {
 
     /**
      * Declares a DOWN node gone for good. The quorum no longer counts it, here at return and elsewhere as the news spreads, and it is not
-     * contacted. If it is alive after all it comes back by itself, in a new generation, and counts again.
+     * contacted. If it is alive after all it comes back by itself, in a new generation, and counts again. This requires {@link
+     * MembershipMode#OPEN}. In managed membership, leave the node out of {@link #updateCluster} instead.
      *
      * @param node the one that is gone
      * @return whether it was known
-     * @throws InvalidValueException when it is null, this node, or not DOWN
+     * @throws InvalidValueException when it is null, this node, or not DOWN, or when the membership is managed
      * @throws LifecycleException when this node does not run, or on the thread that drives it
      */
     default boolean forget(final NodeId node) {
