@@ -6,6 +6,7 @@ import io.gossip.NodeId;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
+import io.gossip.core.membership.Member;
 import io.gossip.store.OwnerDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -147,13 +148,20 @@ public final class LagTracker {
         if (!isRefused.test(ownerHash)
                 && !firstRecords.tryAdd(ownerHash, nowNs)
                 && nowNs - lag.oldestNs >= INTERVAL_NS
-                && nowNs - lag.newestNs < PULL_WITHIN_NS) {
+                && nowNs - lag.newestNs < PULL_WITHIN_NS
+                && mayAsk(parts.table().find(ownerHash))) {
             // The broadcast is lost, and comparisons with other regions are too rare to be relied on.
             pulls.want(ownerHash, nowNs);
             pulls.flush(parts.table().find(ownerHash));
         }
         onMissing(ownerHash, Math.min(lag.oldestNs, nowNs - lag.previousLagNs));
         return true;
+    }
+
+    /** Over a congested path, one member of this region asks on average. The others get the write from it. */
+    private boolean mayAsk(final Member owner) {
+        return !parts.outbox().isCongested(owner)
+                || parts.sampler().isOneOf(parts.table().countHere());
     }
 
     void onMissing(final long ownerHash, final long sinceNs) {

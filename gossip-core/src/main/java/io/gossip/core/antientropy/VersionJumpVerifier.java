@@ -54,6 +54,15 @@ public final class VersionJumpVerifier implements TimedTask {
         this.tickNs = tickNs;
     }
 
+    /**
+     * Accepts the version of a doubted chunk if the owner itself has sent it, in its known generation. That is as credible as the version
+     * in its ack, which a fast writer would have outrun again by the next chunk. Returns whether the chunk can now be merged.
+     */
+    public boolean tryTrustOwner(final ChunkSource chunk, final long senderHash) {
+        final Member owner = senderHash == chunk.ownerHash() ? parts.table().findPresent(senderHash) : null;
+        return owner != null && parts.replica().isDoubted(chunk) && tryAcceptVersion(owner, chunk);
+    }
+
     /** Handles a member's chunk that the replica has refused. Returns true if it is being verified or was merged after all. */
     public boolean tryClear(final ChunkSource chunk, final long nowNs) {
         final Member owner = parts.replica().isDoubted(chunk) ? parts.table().find(chunk.ownerHash()) : null;
@@ -83,11 +92,18 @@ public final class VersionJumpVerifier implements TimedTask {
      * a forged generation counter would affect the owner when it returns.
      */
     private boolean tryTrust(final Member owner, final ChunkSource chunk) {
+        final boolean isTrusted = tryAcceptVersion(owner, chunk);
+        if (isTrusted) {
+            parts.replica().merge(chunk);
+        }
+        return isTrusted;
+    }
+
+    private boolean tryAcceptVersion(final Member owner, final ChunkSource chunk) {
         final boolean isLastGeneration = owner.incarnation().generation().counter() == chunk.counter()
                 && owner.incarnation().generation().nonce() == chunk.nonce();
         if (isLastGeneration) {
             parts.replica().heard(owner.id(), chunk.counter(), chunk.nonce(), chunk.targetVersion());
-            parts.replica().merge(chunk);
         }
         return isLastGeneration;
     }
@@ -161,7 +177,7 @@ public final class VersionJumpVerifier implements TimedTask {
             for (final ChunkBuffer chunk : chunks) {
                 final MergeOutcome outcome = parts.replica().merge(chunk);
                 isDisproved |= outcome == MergeOutcome.REFUSED;
-                isMissing |= outcome == MergeOutcome.PULL;
+                isMissing |= outcome == MergeOutcome.PULL || outcome == MergeOutcome.STAGED;
             }
             if (isMissing && parts.table().find(ownerHash) != null) {
                 pulls.onNews(ownerHash, sinceNs);

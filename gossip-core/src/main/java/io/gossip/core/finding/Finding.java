@@ -39,6 +39,7 @@ public record Finding(FindingCode code, String subject, String fact, String reme
                     MEMBERS_DIFFER,
                     ONLOOKER_COUNTS,
                     VALUES_REFUSED,
+                    PARTIAL_PARTITION,
                     DATAGRAMS_LOST,
                     SLOW_LINK,
                     OTHER_CLUSTER,

@@ -94,6 +94,10 @@ public enum FindingCode {
             "falling-behind",
             "for ten seconds, the write rate has exceeded the rate at which this node may send",
             "write less, or raise maxByteBudget on all nodes; if only byteBudget is set, raise that instead"),
+    PARTIAL_PARTITION(
+            "partial-partition",
+            "some members are alive, but this node reaches them only through other members",
+            "repair the routes or firewall rules between this node and them; their values and messages are late or missing meanwhile"),
     DATAGRAMS_LOST(
             "datagrams-lost",
             "UDP packets to some members are lost, while TCP works",

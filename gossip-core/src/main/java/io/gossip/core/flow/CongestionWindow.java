@@ -6,7 +6,7 @@ import io.gossip.core.membership.LinkTracker;
  * Limits the unacknowledged bytes of bulk transfers, after LEDBAT (RFC 6817). The window doubles per round trip while
  * messages arrive without delay, and shrinks when their delay exceeds a target. On a local path that target is half the delay at
  * which the {@link CongestionController} reacts, so bulk transfers use the spare capacity of a link and yield first. On a long path it
- * is higher, but stays below the delay at which remote peers are paced. Not thread-safe.
+ * is higher, but stays below the delay at which a {@link SendWindow} shrinks. Not thread-safe.
  */
 public final class CongestionWindow {
     /** The window of an idle node, in bytes. */

@@ -25,6 +25,9 @@ public final class RoundTripEstimator {
     private long peakNs;
     private LinkTracker peakLink;
 
+    /** When that delay last rose to the level of congestion. */
+    private long congestedSinceNs;
+
     RoundTripEstimator() {}
 
     /** Adds a sample to the estimate for the peer, and to that of the queue between regions. */
@@ -33,6 +36,7 @@ public final class RoundTripEstimator {
         // Until the base round trip of a peer is known, all of the sample may be queueing.
         final long delayNs = link.isFar() ? roundTripNs - link.baseRoundTripNs() : roundTripNs;
         if (!link.isNear() && delayNs > decayedPeakNs(nowNs)) {
+            congestedSinceNs = decayedPeakNs(nowNs) < LinkTracker.LATE_NS ? nowNs : congestedSinceNs;
             peakDelayNs = delayNs;
             peakNs = nowNs;
             peakLink = link;
@@ -69,6 +73,21 @@ public final class RoundTripEstimator {
     /** {@return whether the peer may be behind a congested link between regions} */
     public boolean isCongested(final LinkTracker link, final long nowNs) {
         return !link.isNear() && queueingDelayNs(nowNs) >= LinkTracker.LATE_NS;
+    }
+
+    /** {@return whether the peer may be behind a congested link, and has not shown by a timely reply since then that it is not} */
+    public boolean isBehindQueue(final LinkTracker link, final long nowNs) {
+        return isCongested(link, nowNs) && !(link.isFar() && link.isOnTimeSince(congestedSinceNs));
+    }
+
+    /**
+     * {@return how long to wait before a write or a request is repeated} Unlike {@link #timeoutNs}, this ignores the queues of other
+     * paths, because repeating too early only costs a packet.
+     */
+    public long repeatAfterNs(final LinkTracker link, final long localTimeoutNs, final long nowNs) {
+        return isCongested(link, nowNs) && !isBehindQueue(link, nowNs)
+                ? Math.max(localTimeoutNs, link.longestNs())
+                : timeoutNs(link, localTimeoutNs, nowNs);
     }
 
     /** {@return whether the peer is remote, or is not known to be local while remote peers are delayed} */

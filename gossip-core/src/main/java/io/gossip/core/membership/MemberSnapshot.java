@@ -160,8 +160,9 @@ public final class MemberSnapshot {
         return standing.isFailureUnconfirmed();
     }
 
-    MemberSnapshot withUnconfirmedFailure() {
-        return standing(Standing.of(state(), reportedStatus(), schemaVersion(), standing.isWrittenOff(), true, link()));
+    MemberSnapshot withUnconfirmedFailure(final boolean isUnconfirmed) {
+        return standing(Standing.of(
+                state(), reportedStatus(), schemaVersion(), standing.isWrittenOff(), isUnconfirmed, link()));
     }
 
     /** @return when it was heard of last, in epoch milliseconds, for display */

@@ -264,8 +264,12 @@ public final class MemberTable {
 
     /** @return whether a member is far away, or may be, since it is in another zone */
     public boolean isAway(final Member member) {
-        return member.link().isFar()
-                || (isZoned() && member.zone() != ownZone && !member.link().isNear());
+        return member.link().isFar() || isInRemoteZone(member);
+    }
+
+    /** @return whether a member is in another zone, and is not known to be near */
+    public boolean isInRemoteZone(final Member member) {
+        return isZoned() && member.zone() != ownZone && !member.link().isNear();
     }
 
     /** @return members that are not, this node included */

@@ -4,7 +4,9 @@ import io.gossip.NodeConfig;
 import io.gossip.core.wire.NodeIdCache;
 import io.gossip.core.wire.PacketRoom;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.NioBuffer;
 import io.gossip.store.KeyedHash;
+import java.util.function.IntFunction;
 
 /**
  * What nodes of one cluster that run on one thread, as in a simulation, need once only: ids, addresses and incarnations that
@@ -30,7 +32,14 @@ public final class Commons {
 
     /** {@return those of many nodes of the cluster that a node so configured belongs to} */
     public static Commons shared(final NodeConfig config) {
-        return new Commons(Arguments.notNull(config, "config"), PacketRoom.shared());
+        return shared(config, NioBuffer::allocateDirect);
+    }
+
+    /** {@return the same, with the given source of direct memory for long packets} */
+    public static Commons shared(final NodeConfig config, final IntFunction<NioBuffer> directMemory) {
+        return new Commons(
+                Arguments.notNull(config, "config"),
+                PacketRoom.shared(Arguments.notNull(directMemory, "directMemory")));
     }
 
     boolean isOf(final KeyedHash hash) {

@@ -121,7 +121,10 @@ final class WriteReceiver {
                 && !parts.pulls.downloads().tryAdmit(chunk, senderHash, bulkLength, nowNs)) {
             return MergeOutcome.IGNORED;
         }
-        final MergeOutcome outcome = parts.store.replica().merge(chunk);
+        MergeOutcome outcome = parts.store.replica().merge(chunk);
+        if (outcome == MergeOutcome.REFUSED && parts.versionJumps.tryTrustOwner(chunk, senderHash)) {
+            outcome = parts.store.replica().merge(chunk);
+        }
         merged.add(chunk.ownerHash(), outcome);
         return outcome;
     }

@@ -18,6 +18,7 @@ public final class CheckPinger {
     private final ProbeParts parts;
     private final RandomGenerator random;
     private final SentPings sent = new SentPings();
+    private final SentPings relayed = new SentPings();
     private int nextSequence;
 
     CheckPinger(final ProbeParts parts, final RandomGenerator random) {
@@ -42,6 +43,32 @@ public final class CheckPinger {
         }
         parts.ownWord().tryPing(packet, sequence, member.hash());
         parts.outbox().sendCheck(member);
+    }
+
+    /** Pings the member by datagram and on the reliable lane, either of which may be blocked. */
+    void pingOnBothLanes(final Member member) {
+        ping(member);
+        if (member.lane() == Lane.BEST_EFFORT) {
+            parts.ownWord().tryPing(parts.outbox().bulk(), PingKind.CHECK.number(nextSequence++), member.hash());
+            parts.outbox().sendCheck(Lane.RELIABLE, member.address());
+        }
+    }
+
+    /** Asks a relay to ping the target. The relay passes on a suspicion, and returns the refutation with its ack. */
+    void pingThrough(final Member relay, final Member target, final long timeoutNs) {
+        final PacketEncoder packet = parts.outbox().packet();
+        if (target.state() == MemberState.SUSPECT) {
+            packet.tryMember(target.toClaim(false));
+        }
+        final int sequence = PingKind.CHECK.number(nextSequence++);
+        relayed.add(sequence, target.hash(), parts.outbox().nowNs());
+        packet.tryPingRequest(sequence, target.hash(), timeoutNs / 1_000);
+        parts.outbox().sendCheck(Lane.BEST_EFFORT, relay.address());
+    }
+
+    /** Returns the present member for which a relay has sent the ack with this sequence number, or null if the ack is a direct one. */
+    Member takeRelayedOrNull(final int sequence) {
+        return parts.table().findPresent(relayed.takeTarget(sequence));
     }
 
     /** Sends a control ping to a random member. */

@@ -29,6 +29,7 @@ public final class ConnectionMonitor implements SignHandler {
     private final Successors successors;
     private final CheckTable checks;
     private final PortTracker ports;
+    private final FailureConfirmer confirmer;
     private final boolean isEnabled;
     private final long intervalNs;
     private final long stepNs;
@@ -53,7 +54,9 @@ public final class ConnectionMonitor implements SignHandler {
             final Successors successors,
             final CheckTable checks,
             final PortTracker ports,
+            final FailureConfirmer confirmer,
             final boolean isEnabled) {
+        this.confirmer = confirmer;
         this.parts = parts;
         this.successors = successors;
         this.checks = checks;
@@ -152,6 +155,7 @@ public final class ConnectionMonitor implements SignHandler {
     @Override
     public void onRefused(final NodeAddress address) {
         ports.onRefused(address);
+        confirmer.onRefused(address);
         for (int i = 0; i < checks.size(); i++) {
             if (checks.get(i).member.address().equals(address)) {
                 checks.get(i).onRefused(parts.outbox().nowNs());

@@ -20,13 +20,17 @@ import java.util.random.RandomGenerator;
  * @param pinger sends the pings of those checks
  * @param connections receives connection events from the transport
  * @param ports knows whose ports accept connections
+ * @param relays reaches members through others when the direct path is cut
+ * @param confirmer checks unconfirmed failures again
  */
 public record FailureDetector(
         Prober prober,
         SuspicionVerifier verifier,
         CheckPinger pinger,
         ConnectionMonitor connections,
-        PortTracker ports) {
+        PortTracker ports,
+        RelayTracker relays,
+        FailureConfirmer confirmer) {
     /** Successors on the hash ring that each node monitors. Of three, one may fail with the node and another be slow. */
     private static final int SUCCESSORS = 3;
 
@@ -51,16 +55,20 @@ public record FailureDetector(
         final Successors successors = new Successors(parts.table(), parts.self().hash(), SUCCESSORS);
         final ProbeOrder order = new ProbeOrder(parts.table(), random, hasChecks ? successors : null);
         final long firstProbeNs = nowNs + random.nextLong(intervals.probeIntervalNs());
-        final Prober prober = new Prober(intervals, parts, isBuddy, order, random, firstProbeNs);
         final CheckPinger pinger = new CheckPinger(parts, random);
+        final RelayTracker relays = new RelayTracker(intervals, parts, pinger);
+        final Prober prober = new Prober(intervals, parts, isBuddy, order, random, firstProbeNs);
         final CheckTable checks = new CheckTable(intervals, pinger);
-        final PortTracker ports = new PortTracker(intervals, parts, hasChecks);
-        final SuspicionVerifier verifier = new SuspicionVerifier(intervals, parts, checks, ports, random, hasChecks);
+        final PortTracker ports = new PortTracker(intervals, parts, pinger, hasChecks);
+        final SuspicionVerifier verifier =
+                new SuspicionVerifier(intervals, parts, checks, ports, relays, random, hasChecks);
         if (hasChecks) {
             prober.listener(verifier);
         }
+        final FailureConfirmer confirmer =
+                new FailureConfirmer(parts, intervals.probeIntervalNs(), MemberCheck.stepNs(intervals));
         final ConnectionMonitor connections =
-                new ConnectionMonitor(intervals, parts, successors, checks, ports, hasChecks);
-        return new FailureDetector(prober, verifier, pinger, connections, ports);
+                new ConnectionMonitor(intervals, parts, successors, checks, ports, confirmer, hasChecks);
+        return new FailureDetector(prober, verifier, pinger, connections, ports, relays, confirmer);
     }
 }

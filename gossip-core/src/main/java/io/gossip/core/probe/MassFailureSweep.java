@@ -14,7 +14,7 @@ import java.util.List;
  * one late ack in a small cluster, start checks of a sample. Run by the {@link SuspicionVerifier}, on the protocol thread only.
  */
 final class MassFailureSweep implements TimedTask {
-    private static final int MIN_FAILURES = 3;
+    static final int MIN_FAILURES = 3;
     private static final int SAMPLE_SIZE = 16;
     /** Failures within this many probe intervals are assumed to have a common cause. */
     private static final int WINDOW_INTERVALS = 20;

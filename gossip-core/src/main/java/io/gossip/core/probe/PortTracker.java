@@ -18,6 +18,7 @@ public final class PortTracker {
     private static final int RING_SIZE = Long.SIZE;
 
     private final ProbeParts parts;
+    private final CheckPinger pinger;
     private final boolean isEnabled;
     private final long intervalNs;
     private final long stepNs;
@@ -26,12 +27,16 @@ public final class PortTracker {
     /** Recently accepted connections. One may belong to a node that becomes a member only afterwards. */
     private final Accept[] accepts = new Accept[RING_SIZE];
 
+    /** For each refused entry of {@code newMembers}, the sequence number of the first check ping after the refusal. */
+    private final int[] firstSequences = new int[RING_SIZE];
+
     private int probedCount;
     private int newMemberCount;
     private int acceptCount;
     /** One bit for each entry of {@code newMembers} whose port has refused a connection. */
     private long refusedBits;
 
+    private long nextPingNs = Long.MIN_VALUE;
     private long nextStepNs = Long.MIN_VALUE;
     private int scanIndex;
     /** The member table's change count at the start of the current scan. */
@@ -49,7 +54,12 @@ public final class PortTracker {
 
     private record Accept(NodeAddress address, long roundTripNs) {}
 
-    PortTracker(final GossipIntervals intervals, final ProbeParts parts, final boolean isEnabled) {
+    PortTracker(
+            final GossipIntervals intervals,
+            final ProbeParts parts,
+            final CheckPinger pinger,
+            final boolean isEnabled) {
+        this.pinger = pinger;
         this.parts = parts;
         this.isEnabled = isEnabled;
         intervalNs = intervals.probeIntervalNs();
@@ -130,20 +140,44 @@ public final class PortTracker {
 
     void onRefused(final NodeAddress address) {
         for (int i = 0; i < RING_SIZE; i++) {
-            if (newMembers[i] != null && newMembers[i].member().address().equals(address)) {
+            if (newMembers[i] != null
+                    && !isRefused(i)
+                    && newMembers[i].member().address().equals(address)) {
+                firstSequences[i] = pinger.nextSequence();
                 refusedBits |= 1L << i;
             }
         }
     }
 
+    private boolean isRefused(final int slot) {
+        return (refusedBits & 1L << slot) != 0;
+    }
+
     /**
-     * Notes that a member is alive. If its port has refused a connection, a firewall did that, and later refusals mean nothing.
+     * Pings a new member whose port has refused a connection. The refusal may come from a firewall, or the packet may be the last one
+     * of a process that has exited since.
      *
      * @param sender the member from which a packet was received
      */
     public void onPacketFrom(final Member sender) {
+        final long nowNs = parts.outbox().nowNs();
         for (int i = 0; refusedBits != 0 && i < RING_SIZE; i++) {
-            if ((refusedBits & 1L << i) != 0 && newMembers[i].member() == sender) {
+            if (isRefused(i)
+                    && newMembers[i].member() == sender
+                    && nowNs >= nextPingNs
+                    && nowNs < newMembers[i].untilNs()) {
+                nextPingNs = nowNs + stepNs;
+                pinger.ping(sender);
+            }
+        }
+    }
+
+    /** A member that answers a ping sent after its port refused a connection is behind a firewall, so later refusals mean nothing. */
+    void onCheckAck(final long sender, final int sequence) {
+        for (int i = 0; refusedBits != 0 && i < RING_SIZE; i++) {
+            if (isRefused(i)
+                    && newMembers[i].member().hash() == sender
+                    && PingKind.CHECK.isSince(sequence, firstSequences[i])) {
                 newMembers[i] = null;
                 refusedBits &= ~(1L << i);
             }

@@ -23,6 +23,9 @@ final class Probe {
     /** When to start the indirect probe if no ack has arrived. */
     long indirectAtNs;
 
+    /** The hash of the target or relay that sent the first ack. */
+    long answeredBy;
+
     boolean isAnswered;
     boolean isDatagramAnswered;
     boolean isReliableSent;
@@ -91,6 +94,15 @@ final class Probe {
         isIndirect = true;
         indirectEndNs = untilNs;
         isPostponed = false;
+    }
+
+    boolean hasRelay(final long relay) {
+        for (int i = 0; i < relayCount; i++) {
+            if (relays[i] == relay) {
+                return true;
+            }
+        }
+        return false;
     }
 
     void onNack(final long relay) {

@@ -5,6 +5,7 @@ import io.gossip.NodeAddress;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.core.wire.PacketOrigin;
 import io.gossip.spi.Lane;
@@ -20,7 +21,7 @@ import java.util.function.LongPredicate;
 public final class Responder implements TimedTask {
     private static final int MAX_RELAYS = 256;
 
-    private record Relay(int ownSequence, int requesterSequence, NodeAddress requester, long deadlineNs) {}
+    private record Relay(int ownSequence, int requesterSequence, NodeAddress requester, long target, long deadlineNs) {}
 
     private final ProbeParts parts;
     private final LongFunction<NodeAddress> claimed;
@@ -131,10 +132,15 @@ public final class Responder implements TimedTask {
             relays.removeFirst();
         }
         final int own = PingKind.RELAY.number(nextSequence++);
-        relays.addLast(new Relay(own, sequence, from.source(), nowNs + budgetUs * 1_000));
+        relays.addLast(new Relay(own, sequence, from.source(), target, nowNs + budgetUs * 1_000));
         // What datagrams of this node do not reach, they do not reach for others either.
         final Lane lane = member.link().isReliableOnly() ? Lane.RELIABLE : Lane.BEST_EFFORT;
-        parts.ownWord().tryPing(parts.outbox().begin(lane), own, target);
+        final PacketEncoder ping = parts.outbox().begin(lane);
+        if (PingKind.of(sequence) == PingKind.CHECK && member.state() == MemberState.SUSPECT) {
+            // The suspicion precedes the ping, so the ack already carries the refutation.
+            ping.tryMember(member.toClaim(false));
+        }
+        parts.ownWord().tryPing(ping, own, target);
         parts.outbox().send(lane, member.address());
     }
 
@@ -143,7 +149,13 @@ public final class Responder implements TimedTask {
         for (final Relay relay : relays) {
             if (relay.ownSequence() == sequence) {
                 relays.remove(relay);
-                parts.ownWord().tryAck(parts.outbox().packet(), relay.requesterSequence());
+                final PacketEncoder ack = parts.outbox().packet();
+                parts.ownWord().tryAck(ack, relay.requesterSequence());
+                final Member target = parts.table().findPresent(relay.target());
+                if (PingKind.of(relay.requesterSequence()) == PingKind.CHECK && target != null) {
+                    // The requester may have no other way to learn of a refutation in time.
+                    ack.tryMember(target.toClaim(false));
+                }
                 parts.outbox().send(Lane.BEST_EFFORT, relay.requester());
                 return;
             }

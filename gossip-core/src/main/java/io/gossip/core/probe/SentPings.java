@@ -18,6 +18,14 @@ final class SentPings {
         sentNs[slot] = nowNs;
     }
 
+    /** Removes a ping and returns its target, or {@link Probe#NOBODY} if it is not in the table. */
+    long takeTarget(final int number) {
+        final int slot = number & CAPACITY - 1;
+        final long target = numbers[slot] == number ? targets[slot] : Probe.NOBODY;
+        takeRoundTripNs(number, target, 0);
+        return target;
+    }
+
     /** Removes a ping and returns its round-trip time, or {@link #UNKNOWN} if it is not in the table. */
     long takeRoundTripNs(final int number, final long target, final long nowNs) {
         final int slot = number & CAPACITY - 1;

@@ -23,6 +23,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
     private final CheckTable checks;
     private final CheckPinger pinger;
     private final PortTracker ports;
+    private final RelayTracker relays;
     private final MassFailureSweep sweep;
     private final ConnectRateLimiter connectLimiter = new ConnectRateLimiter();
     private final RandomGenerator random;
@@ -34,11 +35,13 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
             final ProbeParts parts,
             final CheckTable checks,
             final PortTracker ports,
+            final RelayTracker relays,
             final RandomGenerator random,
             final boolean isEnabled) {
         this.parts = parts;
         this.checks = checks;
         this.ports = ports;
+        this.relays = relays;
         this.random = random;
         this.isEnabled = isEnabled;
         pinger = checks.pinger;
@@ -59,6 +62,16 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         if (check != null && member.suspicion() == null) {
             checks.remove(check);
         }
+    }
+
+    @Override
+    public Member knownRelayOrNull(final Member target) {
+        return relays.relayOrNull(target);
+    }
+
+    @Override
+    public void onRelayed(final Member target, final long relay, final long nowNs) {
+        relays.onRelayed(target, relay, nowNs);
     }
 
     /** A dead relay says nothing about this node's health, so the relay is checked before its missing nack is counted. */
@@ -192,6 +205,9 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         if (check.needsPing() && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
             check.onPingSent();
             pinger.ping(check.member);
+            if (check.hasRetransmitted() || check.member.link().isRelayed()) {
+                relays.ask(check.member);
+            }
         }
         if (check.needsConnect(nowNs) && connectLimiter.tryAcquire(nowNs)) {
             check.onConnectSent(nowNs);
@@ -207,6 +223,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         checks.finish(check);
         if (evidence == Evidence.SILENT) {
             check.scheduleFollowUp(Math.max(nowNs + stepNs, finalPingsNs(check.member)));
+            relays.onSilent(nowNs);
         }
     }
 
@@ -231,11 +248,12 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         check.scheduleFollowUp(hasEvidence ? nextNs : Math.min(nextNs, nowNs + check.ageNs(nowNs)));
         if ((!hasEvidence || finalNs <= nowNs) && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
             pinger.ping(check.member);
+            relays.ask(check.member);
         }
     }
 
     /**
-     * Handles the ack of a {@link PingKind#CHECK} ping. It clears its sender, and is a control ack for all other checks.
+     * Handles the ack of a {@link PingKind#CHECK} ping. It clears its sender and the member that it was relayed for, and is a control ack for all other checks.
      *
      * @param sender hash of the member that sent the ack
      * @param sequence sequence number of the ping
@@ -244,6 +262,10 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
     public void onAck(final long sender, final int sequence, final long nowNs) {
         pinger.measureRoundTrip(sender, sequence, nowNs);
         final Member member = parts.table().find(sender);
+        ports.onCheckAck(sender, sequence);
+        if (member != null) {
+            member.link().forgetRelay();
+        }
         MemberCheck answered = null;
         for (int i = 0; i < checks.size(); i++) {
             final MemberCheck check = checks.get(i);
@@ -255,6 +277,19 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         }
         if (answered != null) {
             clear(answered);
+        }
+        final Member relayed = pinger.takeRelayedOrNull(sequence);
+        if (relayed != null && member != null) {
+            onRelayedAck(relayed, sender, sequence, nowNs);
+        }
+    }
+
+    private void onRelayedAck(final Member target, final long relay, final int sequence, final long nowNs) {
+        final MemberCheck check = checks.findOrNull(target);
+        if (check != null && check.covers(sequence)) {
+            checks.remove(check);
+            parts.membership().acquit(target);
+            relays.onRelayed(target, relay, nowNs);
         }
     }
 

@@ -101,6 +101,13 @@ final class BroadcastEncoder {
         return cut(owner, packet, packet.chunkSink()) == CutOutcome.COMPLETE ? packet.position() : 0;
     }
 
+    /** Returns the length of a packet with only this broadcast. */
+    int length(final UnackedBroadcast broadcast) {
+        final PacketEncoder packet = outbox.packet();
+        add(broadcast);
+        return packet.position();
+    }
+
     /** Begins a packet with the writes for a member that must not forward them, and returns whether there are any. */
     boolean tryTell(final long owner) {
         final PacketEncoder packet = outbox.packet();

@@ -46,8 +46,6 @@ final class RelayPolicy implements Predicate<Member> {
     }
 
     private int cost(final Member member) {
-        // A remote member that loses packets paces its own sends, and would acknowledge a write that it hardly
-        // forwards.
         if (isOverloaded(member, choiceNs)
                 || flows.isThrottled(member.link(), choiceNs)
                 || member.link().isLate()) {

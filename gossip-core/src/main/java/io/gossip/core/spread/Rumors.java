@@ -147,15 +147,18 @@ public final class Rumors implements TimedTask {
         boolean isAllowed = news.isLargeCrowd() && outbox.flow().allows(TrafficClass.GOSSIP);
         for (int i = 0; i < MAX_CROWD_PACKETS && isAllowed; i++) {
             final List<Member> others = draw();
-            news.fill(outbox.packet(), others.size());
-            outbox.sendPacket(others);
+            if (!others.isEmpty()) {
+                news.fill(outbox.packet(), others.size());
+                outbox.sendPacket(others);
+            }
             isAllowed = news.isLargeCrowd() && outbox.flow().hasPlenty();
         }
     }
 
     /** @return peers for one round; all of them in a small cluster */
     private List<Member> draw() {
-        return sampler.draw(sampler.size() < SEND_TO_ALL_BELOW - 1 ? sampler.size() : intervals.fanOut());
+        return outbox.withoutCongested(
+                sampler.draw(sampler.size() < SEND_TO_ALL_BELOW - 1 ? sampler.size() : intervals.fanOut()));
     }
 
     private void spread(final List<Member> peers, final TrafficClass round) {

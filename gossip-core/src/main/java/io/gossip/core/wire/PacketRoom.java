@@ -1,53 +1,69 @@
 package io.gossip.core.wire;
 
 import io.gossip.spi.NioBuffer;
+import java.util.function.IntFunction;
 
 /**
- * Memory that packets are made in, one at a time. It grows with the longest. One thread; encoders of several nodes that run on one
- * may share it, since a packet is sent before anybody begins the next.
+ * The buffer in which packets are encoded, one at a time. It grows with the longest packet, and moves to the heap while direct memory
+ * is short. Not thread-safe. Nodes that run on one thread may share it, because a packet is sent before the next one is begun.
  */
 public final class PacketRoom {
-    /** Memory at first, in bytes: that of a packet of the best-effort lane. Thousands of nodes may share a process. */
+    /** Holds a usual datagram. It is small because thousands of nodes may share a process. */
     private static final int FIRST_CAPACITY = 1_536;
 
-    /** The same object for good; the memory behind it grows with the packets. */
+    /** Always the same object; the memory behind it is replaced. */
     final NioBuffer buffer = NioBuffer.allocateDirect(FIRST_CAPACITY);
 
-    private final boolean isShared;
+    /** The allocator of a shared buffer, or null if one encoder owns the buffer. */
+    private final IntFunction<NioBuffer> sharedMemory;
 
-    private PacketRoom(final boolean isShared) {
-        this.isShared = isShared;
+    /** The JVM blocks for half a second before it refuses direct memory, so it is not asked again until the buffer shrinks. */
+    private boolean isOnHeap;
+
+    private PacketRoom(final IntFunction<NioBuffer> sharedMemory) {
+        this.sharedMemory = sharedMemory;
     }
 
-    /** @return room for one encoder */
+    /** {@return a buffer for one encoder} */
     public static PacketRoom own() {
-        return new PacketRoom(false);
-    }
-
-    /** @return room for the encoders of many nodes: there is always one that needs it, so it never shrinks */
-    public static PacketRoom shared() {
-        return new PacketRoom(true);
+        return new PacketRoom(null);
     }
 
     /**
-     * Makes sure that there is memory.
+     * {@return a buffer for the encoders of many nodes, which never shrinks}
      *
-     * @param end how many bytes are needed
-     * @param most how many there can ever be, at least as many
+     * @param directMemory allocates like {@link NioBuffer#allocateDirect}
      */
+    public static PacketRoom shared(final IntFunction<NioBuffer> directMemory) {
+        return new PacketRoom(directMemory);
+    }
+
+    /** Grows the buffer to at least {@code end} bytes. It need never hold more than {@code most}. */
     void reserve(final int end, final int most) {
         if (end > buffer.capacity()) {
             final int doubled = (int) Math.min(most, 2L * buffer.capacity());
-            final NioBuffer larger = NioBuffer.allocateDirect(Math.max(end, doubled));
+            final NioBuffer larger = allocate(Math.max(end, doubled));
             buffer.getBytes(0, larger, 0, buffer.capacity());
             buffer.wrap(larger);
         }
     }
 
-    /** Gives back what packets longer than the usual took, if nobody else needs it. */
+    /** Releases the memory that long packets needed, unless the buffer is shared. */
     void shrink() {
-        if (!isShared && buffer.capacity() > FIRST_CAPACITY) {
-            buffer.wrap(NioBuffer.allocateDirect(FIRST_CAPACITY));
+        if (sharedMemory == null && buffer.capacity() > FIRST_CAPACITY) {
+            isOnHeap = false;
+            buffer.wrap(allocate(FIRST_CAPACITY));
         }
+    }
+
+    private NioBuffer allocate(final int capacity) {
+        if (!isOnHeap) {
+            try {
+                return sharedMemory == null ? NioBuffer.allocateDirect(capacity) : sharedMemory.apply(capacity);
+            } catch (final OutOfMemoryError e) {
+                isOnHeap = true;
+            }
+        }
+        return NioBuffer.allocate(capacity);
     }
 }

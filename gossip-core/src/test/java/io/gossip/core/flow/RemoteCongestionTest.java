@@ -9,17 +9,12 @@ import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.membership.LinkTracker;
 import io.gossip.core.membership.Member;
-import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Time is below 0: monotonic clocks begin anywhere. */
 class RemoteCongestionTest {
     private static final long BEGIN_NS = -1_000_000 * Cluster.MS;
     private static final long RATE = 64_000;
-    private static final int LENGTH = 320;
 
     private final FlowControl flow =
             new FlowControl(new SendLimits(RATE, 200 * Cluster.MS), 1_400, 1_400, () -> true, new NodeCounters());
@@ -148,19 +143,6 @@ class RemoteCongestionTest {
         assertFalse(flow.roundTrips().isCongested(far, nowNs));
     }
 
-    private int sentInASecond(final LinkTracker link) {
-        int sent = 0;
-        for (int ms = 0; ms < 1_000; ms++) {
-            nowNs += Cluster.MS;
-            sent += flow.tryPace(link, LENGTH, false, nowNs) ? 1 : 0;
-        }
-        return sent;
-    }
-
-    private void beLate() {
-        beLate(4);
-    }
-
     private void beLate(final int answers) {
         for (int i = 0; i < answers; i++) {
             answer(far, 880);
@@ -168,54 +150,23 @@ class RemoteCongestionTest {
         }
     }
 
-    /** A ping or two get lost at rest, and the next write shall not wait for that. */
     @Test
-    void shouldNotTakeTwoLateAnswersForAFullLink() {
+    void shouldThrottleOnlyTheRemotePeerThatStaysLate() {
         beginFar();
-        nowNs += 60_000 * Cluster.MS;
-        answer(far, 80);
-        beLate(2);
-        nowNs += 2_000 * Cluster.MS;
-        assertFalse(flow.isPacingRemotePeers());
-        beLate(1);
-        assertTrue(flow.isPacingRemotePeers());
-    }
+        for (int second = 0; second < 60; second++) {
+            beLate(2);
+            answer(alsoFar, 80);
 
-    @Test
-    void shouldSendFarMembersLessAndLessWhileAnswersAreLate() {
-        beginFar();
-        assertEquals(1_000, sentInASecond(far));
-        beLate();
-        assertTrue(flow.isPacingRemotePeers());
-        final int first = sentInASecond(far);
-        answer(far, 880);
-        final int second = sentInASecond(far);
-        flow.onBroadcastTimeout(far, nowNs);
-        final int third = sentInASecond(far);
-        assertTrue(
-                first < 200 && second <= first / 2 + 1 && third <= second / 2 + 1, first + " " + second + " " + third);
-        assertEquals(1_000, sentInASecond(near));
-
-        for (int i = 0; i < 12; i++) {
-            assertTrue(sentInASecond(far) > 0);
-            answer(far, 80);
+            assertTrue(flow.isCongested(far, nowNs));
+            assertFalse(flow.isCongested(alsoFar, nowNs));
+            assertFalse(flow.isCongested(near, nowNs));
+            assertEquals(100 * Cluster.MS, flow.roundTrips().repeatAfterNs(alsoFar, 0, nowNs));
+            assertEquals(RATE, flow.rate());
         }
-        assertFalse(flow.isPacingRemotePeers());
-        assertEquals(1_000, sentInASecond(far));
     }
 
     @Test
-    void shouldNotHoldWritesUpBehindOtherPackets() {
-        beginFar();
-        beLate();
-        assertTrue(flow.tryPace(far, LENGTH, false, nowNs));
-        assertFalse(flow.tryPace(far, LENGTH, false, nowNs));
-        assertTrue(flow.tryPace(far, LENGTH, true, nowNs));
-        assertFalse(flow.tryPace(far, LENGTH, true, nowNs));
-    }
-
-    @Test
-    void shouldTakeALostAnswerForNothingAmongThoseInTime() {
+    void shouldNotThrottleWhenALostAnswerIsAmongTimelyOnes() {
         beginFar();
         for (int i = 0; i < 100; i++) {
             nowNs += 100 * Cluster.MS;
@@ -224,63 +175,8 @@ class RemoteCongestionTest {
             } else {
                 answer(far, 80);
             }
-            assertFalse(flow.isPacingRemotePeers());
+            assertFalse(flow.isCongested(far, nowNs));
         }
-    }
-
-    /** The successor on the ring gets every other probe, so its late acks are as many as all the timely ones. */
-    @Test
-    void shouldNotPaceAllRemotePeersWhenOnlyOneStaysLate() {
-        beginFar();
-        for (int second = 0; second < 60; second++) {
-            beLate(second == 0 ? 1 : 3);
-            flow.onBroadcastTimeout(far, nowNs);
-            answer(alsoFar, 80);
-            assertFalse(flow.isPacingRemotePeers(), "second " + second);
-        }
-    }
-
-    @Test
-    void shouldPaceRemotePeersWhenTheOthersBecomeLateToo() {
-        shouldNotPaceAllRemotePeersWhenOnlyOneStaysLate();
-        for (int second = 0; second < 4; second++) {
-            beLate(2);
-            answer(alsoFar, 880);
-        }
-        assertTrue(flow.isPacingRemotePeers());
-    }
-
-    @Test
-    void shouldEndThePacingWhenOnlyOnePeerStaysLate() {
-        beginFar();
-        beLate(12);
-        assertTrue(flow.isPacingRemotePeers());
-        for (int second = 0; second < 10; second++) {
-            answer(alsoFar, 80);
-            beLate(2);
-        }
-        assertFalse(flow.isPacingRemotePeers());
-    }
-
-    /** Half of the remote peers are a region behind a narrow link. The sample of peers holds 32. */
-    @ParameterizedTest
-    @CsvSource({"20, 4, false", "20, 10, true", "200, 20, false", "200, 100, true"})
-    void shouldPaceRemotePeersOnlyWhenManyOfThemAreLate(final int peers, final int late, final boolean isPaced) {
-        final List<LinkTracker> links =
-                Stream.generate(LinkTracker::new).limit(peers).toList();
-        for (int round = 0; round < 3; round++) {
-            links.forEach(link -> answer(link, 80));
-            nowNs += 1_000 * Cluster.MS;
-        }
-        for (int i = 0; i < 10 * peers; i++) {
-            final boolean isLate = i % (peers / late) == 0;
-            // Retransmissions make a late peer contribute many samples.
-            for (int sample = 0; sample < (isLate ? 20 : 1); sample++) {
-                answer(links.get(i % peers), isLate ? 880 : 80);
-            }
-            nowNs += 100 * Cluster.MS;
-        }
-        assertEquals(isPaced, flow.isPacingRemotePeers());
     }
 
     /** A cable has broken, and packets go round the other half of the world. */
@@ -291,11 +187,11 @@ class RemoteCongestionTest {
             answer(far, 480);
             nowNs += 1_000 * Cluster.MS;
         }
-        assertTrue(flow.isPacingRemotePeers());
+        assertTrue(flow.isCongested(far, nowNs));
         for (int second = 0; second < 600; second++) {
             answer(far, 480);
             nowNs += 1_000 * Cluster.MS;
         }
-        assertFalse(flow.isPacingRemotePeers());
+        assertFalse(flow.isCongested(far, nowNs));
     }
 }

@@ -170,6 +170,14 @@ class ProberTest {
         final List<Member> doubted = new ArrayList<>();
         prober.listener(new Prober.Listener() {
             @Override
+            public Member knownRelayOrNull(final Member member) {
+                return null;
+            }
+
+            @Override
+            public void onRelayed(final Member member, final long relay, final long nowNs) {}
+
+            @Override
             public void onUnanswered(final Member target, final long nowNs) {
                 doubted.add(target);
             }

@@ -58,7 +58,9 @@ class SuspicionVerifierTest extends FailureDetectorCase {
             for (final Sent packet : parts.transport.take()) {
                 final boolean isFar =
                         packet.destination().equals(parts.member(2).address());
-                if (!packet.destination().equals(suspect.address()) && (isWayOpen || !isFar)) {
+                final boolean isPing =
+                        !Packets.all(List.of(packet), Heard.Ping.class).isEmpty();
+                if (isPing && !packet.destination().equals(suspect.address()) && (isWayOpen || !isFar)) {
                     underWay.put(packet, nowMs + (isFar ? 80 : 0));
                 }
             }

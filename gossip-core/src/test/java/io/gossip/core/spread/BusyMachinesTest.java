@@ -46,18 +46,17 @@ class BusyMachinesTest extends BroadcastFixture {
 
     @ParameterizedTest(name = "a near one answers in {0} ms")
     @CsvSource({"1, true", "80, false"})
-    void shouldTakeSilenceForAFullLinkOnlyWhileNearOnesAreQuick(final long nearMs, final boolean isFull) {
+    void shouldTakeDelayForAFullLinkOnlyWhileNearOnesAreQuick(final long nearMs, final boolean isFull) {
         final LinkTracker far = beginWithOneNear();
         for (int i = 1; i <= 3; i++) {
             far.onAnswered(LATE_NS, i * SECOND_NS);
         }
         for (long nowNs = 4 * SECOND_NS; nowNs < 8 * SECOND_NS; nowNs += SECOND_NS) {
-            answer(write("v" + nowNs, nowNs), 1, nowNs + nearMs * Cluster.MS);
-            parts.outbox.at(nowNs + SECOND_NS / 2);
-            broadcaster.run(nowNs + SECOND_NS / 2);
-            answer(parts.transport.take(), 2, nowNs + SECOND_NS / 2);
+            final List<Sent> sent = write("v" + nowNs, nowNs);
+            answer(sent, 1, nowNs + nearMs * Cluster.MS);
+            answer(sent, 2, nowNs + SECOND_NS / 2);
         }
-        assertEquals(isFull, parts.outbox.flow().isPacingRemotePeers());
+        assertEquals(isFull, parts.outbox.flow().peers().isThrottled(far, 8 * SECOND_NS));
     }
 
     /** The budget has room for five full packets, and for all these shares. */

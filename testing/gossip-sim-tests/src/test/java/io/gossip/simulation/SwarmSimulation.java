@@ -17,15 +17,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
 class SwarmSimulation {
     private static final String STALL = "has not advanced";
-    private static final String PACING =
-            "slow remote peers lower the send rate that a healthy remote member shares with them";
-    private static final String TRANSFER =
-            "a 2 MB record that changes every second reaches one of 27 readers too late, also without pacing";
+    private static final String TRANSFER = "a 2 MB record that changes every second reaches one of 27 readers too late";
 
     private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none();
-    private static final KnownFailures OF_28_MEMBERS =
-            KnownFailures.none().with(8, STALL, PACING).with(9, STALL, TRANSFER);
-    private static final KnownFailures OF_36_MEMBERS = KnownFailures.none().with(1, STALL, PACING);
+    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none().with(9, STALL, TRANSFER);
+    private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static long[] seeds() {
         return Seeds.few(Boolean.getBoolean("long") ? 20 : 12);

@@ -24,6 +24,7 @@ import io.gossip.sim.time.VirtualTime;
 import io.gossip.sim.trace.TraceKind;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.Lane;
+import io.gossip.spi.NioBuffer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -55,6 +56,8 @@ public final class VirtualCluster {
     private final ClusterViews views = new ClusterViews(nodes.all());
     /** By cluster id and gossip version, which tests may give each node differently. */
     private final Map<List<String>, Commons> commons = new HashMap<>();
+
+    private BooleanSupplier isMemoryShort = () -> false;
 
     private final Map<SealKey, KeyCipher> ciphers = new HashMap<>();
     /** Duty cycles that are under way: one, or more where code of a listener's changes another node. */
@@ -361,6 +364,11 @@ public final class VirtualCluster {
         faults().bandwidth(addressOf(id), value);
     }
 
+    /** Makes an allocation of direct memory for the nodes' long packets throw an {@link OutOfMemoryError} whenever the condition holds. */
+    public void failDirectMemory(final BooleanSupplier condition) {
+        isMemoryShort = Arguments.notNull(condition, "condition");
+    }
+
     /** Changes how many packets the socket buffer of a node holds; one more is dropped. */
     public void socketBuffer(final String id, final int packets) {
         faults().socketBuffer(addressOf(id), packets);
@@ -422,7 +430,15 @@ public final class VirtualCluster {
     /** All nodes run on one thread. */
     Commons commons(final NodeConfig config) {
         return commons.computeIfAbsent(
-                List.of(config.clusterId(), config.gossipVersion()), cluster -> Commons.shared(config));
+                List.of(config.clusterId(), config.gossipVersion()),
+                cluster -> Commons.shared(config, this::allocateDirect));
+    }
+
+    private NioBuffer allocateDirect(final int capacity) {
+        if (isMemoryShort.getAsBoolean()) {
+            throw new OutOfMemoryError("simulated shortage of direct memory, capacity=" + capacity);
+        }
+        return NioBuffer.allocateDirect(capacity);
     }
 
     /** The same for all nodes that have the key. */

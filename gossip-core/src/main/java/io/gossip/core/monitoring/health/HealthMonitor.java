@@ -55,6 +55,7 @@ public final class HealthMonitor {
     private final AbbreviatedList hidden = new AbbreviatedList();
     private final AbbreviatedList onlookers = new AbbreviatedList();
     private final AbbreviatedList reliableOnly = new AbbreviatedList();
+    private final AbbreviatedList unreachable = new AbbreviatedList();
     private final SlowLinkCheck slowLinks = new SlowLinkCheck();
     private final SeedSummary contacts;
     private final BiConsumer<NodeAddress, ContactState> toContacts;
@@ -127,11 +128,18 @@ public final class HealthMonitor {
                     "datagrams between this node and ",
                     " are lost, while the reliable lane works",
                     nowNs);
+            report(
+                    unreachable,
+                    FindingCode.PARTIAL_PARTITION,
+                    "this node reaches ",
+                    " only through other members",
+                    nowNs);
             slowLinks.report(findings, nowNs);
             cursor = 0;
             hidden.clear();
             onlookers.clear();
             reliableOnly.clear();
+            unreachable.clear();
         }
     }
 
@@ -143,6 +151,9 @@ public final class HealthMonitor {
         // Until a packet of the node arrives, it is unknown whether it is an onlooker.
         if (member.isSchemaKnown() && !member.isOnlooker() && !isCounted) {
             hidden.add(member);
+        }
+        if (member.link().isUnreachable()) {
+            unreachable.add(member);
         }
         if (member.link().isReliableOnly()) {
             reliableOnly.add(member);

@@ -22,12 +22,22 @@ final class Links {
     private final boolean areUnequal;
     private final Map<NodeId, Link> healthy = new HashMap<>();
     private final Map<NodeId, Link> degraded = new HashMap<>();
+    private RegionLayout regions = RegionLayout.SINGLE;
     private LinkModel base = LinkModel.lan();
 
     Links(final VirtualCluster cluster, final RandomGenerator random) {
         this.cluster = cluster;
         this.random = random;
         this.areUnequal = random.nextInt(4) > 0;
+    }
+
+    RegionLayout regions() {
+        return regions;
+    }
+
+    /** Adds the latency between regions to the paths, from the next {@link #apply} on. */
+    void regions(final RegionLayout layout) {
+        regions = layout;
     }
 
     /** Returns the link that the member has in the absence of faults. */
@@ -79,7 +89,10 @@ final class Links {
                     from.id().value(), Bandwidth.ofKilobits(current(from).kilobits()));
             for (final VirtualNode to : cluster.nodes()) {
                 if (!from.equals(to)) {
-                    cluster.link(from.id().value(), to.id().value(), path(current(from), current(to)));
+                    cluster.link(
+                            from.id().value(),
+                            to.id().value(),
+                            path(current(from), current(to), regions.latencyMillis(from, to)));
                 }
             }
         }
@@ -89,8 +102,8 @@ final class Links {
         return degraded.getOrDefault(node.id(), healthy(node));
     }
 
-    private LinkModel path(final Link from, final Link to) {
-        final Duration latency = Duration.ofMillis((long) from.latencyMillis() + to.latencyMillis());
+    private LinkModel path(final Link from, final Link to, final int distanceMillis) {
+        final Duration latency = Duration.ofMillis((long) from.latencyMillis() + to.latencyMillis() + distanceMillis);
         return base.withLatency(
                         latency.plusNanos(base.minLatencyNs()),
                         latency.plus(latency.dividedBy(10)).plusNanos(base.maxLatencyNs()))

@@ -4,6 +4,7 @@ import io.gossip.ClusterView;
 import io.gossip.Retention;
 import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Checks one process's replica of one record: it shows only published states, in order, and either advances or reports its lag. */
@@ -13,6 +14,12 @@ final class ReplicaCheck {
 
     /** A node that has received nothing for this long loses its quorum. In a large cluster it still shows most members as UP. */
     private static final long ISOLATION_MILLIS = 2_500;
+
+    /** The 10 s, and a margin for the node's periodic evaluation. */
+    private static final long REPORT_AFTER_CONTACT_MILLIS = 12_000;
+
+    /** A ping that arrives earlier in a stall may have been sent before the write. */
+    private static final long CONTACT_AFTER_MILLIS = 1_000;
 
     final VirtualNode reader;
     private final SwarmRun run;
@@ -24,6 +31,9 @@ final class ReplicaCheck {
     private long receivedBytes;
     private long receivedMillis;
     private long isolatedMillis;
+    private Instant lastContact;
+    private boolean hasHeard;
+    private long unawareMillis;
 
     ReplicaCheck(final SwarmRun run, final RecordWriter writer, final VirtualNode reader) {
         this.run = run;
@@ -64,12 +74,33 @@ final class ReplicaCheck {
         if (reportsIsolation(nowMillis)) {
             isolatedMillis = nowMillis;
         }
+        if (isUnaware(stalledMillis)) {
+            unawareMillis = nowMillis;
+        }
         if (Math.min(stalledMillis, nowMillis - isolatedMillis) > REPORT_TIMEOUT_MILLIS
+                && nowMillis - unawareMillis > REPORT_AFTER_CONTACT_MILLIS
                 && owner.isLive()
                 && !reportsLag()
                 && reader.gossiper().health().ready()) {
             run.fail(this + " has been behind for " + stalledMillis + " ms without reporting it");
         }
+    }
+
+    /**
+     * Returns whether no ping or ack of the owner has reached the reader during a long stall. Only those are certain to tell it of
+     * the write, and it cannot report a write that it does not know of.
+     */
+    private boolean isUnaware(final long stalledMillis) {
+        if (stalledMillis < CONTACT_AFTER_MILLIS) {
+            lastContact = null;
+            hasHeard = false;
+        } else if (!hasHeard) {
+            final Instant contact = reader.store().localNodeInfo(owner.id()).lastUpdate();
+            hasHeard = lastContact != null && !contact.equals(lastContact);
+            lastContact = contact;
+            return !hasHeard;
+        }
+        return false;
     }
 
     /** An isolated node cannot learn of writes, so the time to report a lag begins when it is connected again. */

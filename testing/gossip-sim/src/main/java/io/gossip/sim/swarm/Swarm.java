@@ -26,6 +26,8 @@ public final class Swarm {
     public static Swarm standard() {
         return new Swarm(
                 List.of(
+                        RegionFaults::new,
+                        MemoryFaults::new,
                         MembershipCheck::new,
                         RecordWorkload::new,
                         EventWorkload::new,

@@ -166,6 +166,7 @@ final class SwarmDriver {
     /** Returns a settled cluster with the same settings, members and links, which has had neither writes nor faults. */
     private VirtualCluster undisturbedCluster() {
         final SwarmRun twin = new SwarmRun(run.seed, OptionalInt.of(run.settings.nodes()));
+        twin.links.regions(run.links.regions());
         twin.links.apply();
         while (twin.cluster().nodes().size() < cluster.nodes().size()) {
             twin.cluster().add("n" + twin.cluster().nodes().size());

@@ -100,8 +100,9 @@ public final class SwarmRun {
                 Math.min(budget, 125L * from.kilobits()) / (cluster.nodes().size() - 1));
         final long roundTrips =
                 STARTUP_ROUND_TRIPS + dataLength / settings.network().maxReliableLength();
-        final long transferMillis =
-                1_000 * dataLength / bytesPerSecond + roundTrips * 2 * (from.latencyMillis() + to.latencyMillis());
+        final int latencyMillis =
+                from.latencyMillis() + to.latencyMillis() + links.regions().latencyMillis(owner, reader);
+        final long transferMillis = 1_000 * dataLength / bytesPerSecond + roundTrips * 2 * latencyMillis;
         return Duration.ofSeconds(5).plusMillis(3 * transferMillis);
     }
 

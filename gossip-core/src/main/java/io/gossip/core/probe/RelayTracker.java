@@ -1,0 +1,188 @@
+package io.gossip.core.probe;
+
+import io.gossip.GossipIntervals;
+import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.membership.Evidence;
+import io.gossip.core.membership.LinkTracker;
+import io.gossip.core.membership.Member;
+import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.MemberState;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps members alive that this node reaches only through a relay, as in a partial partition, where few members can relay and a random
+ * draw mostly misses them.
+ *
+ * <ul>
+ *   <li>It remembers the relay that has worked, which probes and checks then ask too, also about other silent members.
+ *   <li>While several suspects are silent, or a member that has refuted this node before, it asks all other members in turn.
+ *   <li>It pings a relayed member directly until that answers or counts as {@linkplain LinkTracker#isUnreachable unreachable}.
+ * </ul>
+ *
+ * <p>Protocol thread only.
+ */
+public final class RelayTracker implements TimedTask {
+    private final ProbeParts parts;
+    private final CheckPinger pinger;
+    private final long intervalNs;
+    private final long stepNs;
+
+    /** The relayed members whose direct path may only have lost a few packets. */
+    private final List<Member> undecided = new ArrayList<>();
+
+    /** The hash of the member that answered through a relay most recently. */
+    private long lastRelayed = Probe.NOBODY;
+
+    private long nextPingNs = NEVER;
+    private long nextSearchNs = NEVER;
+    private int searches;
+    private int nextCandidate;
+
+    RelayTracker(final GossipIntervals intervals, final ProbeParts parts, final CheckPinger pinger) {
+        this.parts = parts;
+        this.pinger = pinger;
+        intervalNs = intervals.probeIntervalNs();
+        stepNs = MemberCheck.stepNs(intervals);
+        // Nodes start at different members, so that their searches together cover the cluster.
+        nextCandidate = (int) parts.self().hash();
+    }
+
+    /** Returns the relay that has reached the member, or else one that has reached another member that is cut off, or null. */
+    Member relayOrNull(final Member target) {
+        if (isBehindQueue(target) && !target.link().isUnreachable()) {
+            return null;
+        }
+        final Member own = usableRelayOrNull(target, target);
+        return own != null ? own : usableRelayOrNull(parts.table().findPresent(lastRelayed), target);
+    }
+
+    private Member usableRelayOrNull(final Member relayedOrNull, final Member target) {
+        final Member relay = relayedOrNull == null || !relayedOrNull.link().isRelayed()
+                ? null
+                : parts.table().findPresent(relayedOrNull.link().relay());
+        return relay != null && relay != target && !relay.link().isRelayed() && !MemberCheck.hasEvidence(relay)
+                ? relay
+                : null;
+    }
+
+    /**
+     * Asks the known relay to ping the member, or the next candidate if the member has refuted this node before. This does not wait for
+     * tokens, because the direct pings of the checks would take them all.
+     */
+    void ask(final Member target) {
+        Member relay = relayOrNull(target);
+        if (relay == null
+                && !isBehindQueue(target)
+                && target.link().refutedLately(parts.outbox().nowNs()) > 0) {
+            relay = nextCandidateOrNull();
+        }
+        if (relay != null && relay != target) {
+            pinger.pingThrough(relay, target, intervalNs);
+        }
+    }
+
+    /** Notes that the member has answered through the relay, and not directly. */
+    void onRelayed(final Member target, final long relay, final long nowNs) {
+        final Member known = relayOrNull(target);
+        if (!target.link().isRelayed() && !undecided.contains(target)) {
+            undecided.add(target);
+            nextPingNs = Math.min(nextPingNs, nowNs + intervalNs);
+        }
+        target.link().onRelayed(relay);
+        lastRelayed = target.hash();
+        if (known == null) {
+            for (final Member suspect : parts.table().suspects()) {
+                if (isSilent(suspect)) {
+                    ask(suspect);
+                }
+            }
+        }
+    }
+
+    /** Notes that a check has found a member silent, which may start a search for a relay. */
+    void onSilent(final long nowNs) {
+        nextSearchNs = Math.min(nextSearchNs, nowNs + stepNs);
+    }
+
+    /** A full link explains the silence, and the pings of relays would keep it full. */
+    private boolean isBehindQueue(final Member member) {
+        return parts.outbox()
+                .flow()
+                .roundTrips()
+                .isBehindQueue(member.link(), parts.outbox().nowNs());
+    }
+
+    private static boolean isSilent(final Member suspect) {
+        return suspect.suspicion().evidence() == Evidence.SILENT;
+    }
+
+    @Override
+    public long deadlineNs() {
+        return Math.min(nextPingNs, nextSearchNs);
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        if (nowNs >= nextPingNs) {
+            pingUndecided();
+            nextPingNs = undecided.isEmpty() ? NEVER : nowNs + intervalNs;
+        }
+        if (nowNs >= nextSearchNs) {
+            final Member suspect = nextSuspectOrNull();
+            final Member relay = suspect == null ? null : nextCandidateOrNull();
+            if (relay != null) {
+                // One request per step is too little to need tokens, which the checks of so many members have spent.
+                pinger.pingThrough(relay, suspect, intervalNs);
+            }
+            nextSearchNs = relay == null ? NEVER : nowNs + stepNs;
+        }
+    }
+
+    private void pingUndecided() {
+        for (int i = undecided.size() - 1; i >= 0; i--) {
+            final Member member = undecided.get(i);
+            if (parts.table().findPresent(member.hash()) != member) {
+                member.link().forgetRelay();
+            }
+            if (!member.link().isRelayed() || member.link().isUnreachable()) {
+                undecided.remove(i);
+            } else if (!isBehindQueue(member) && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
+                member.link().onDirectPing();
+                pinger.pingOnBothLanes(member);
+            }
+        }
+    }
+
+    /** A single silent suspect has most likely failed, and a search by every node would be wasted. */
+    private Member nextSuspectOrNull() {
+        final List<Member> suspects = parts.table().suspects();
+        Member next = null;
+        int silent = 0;
+        searches++;
+        for (int i = 0; i < suspects.size(); i++) {
+            final Member suspect = suspects.get(Math.floorMod(searches + i, suspects.size()));
+            if (isSilent(suspect) && !isBehindQueue(suspect)) {
+                next = next == null ? suspect : next;
+                if (++silent == MassFailureSweep.MIN_FAILURES) {
+                    return next;
+                }
+            }
+        }
+        return null;
+    }
+
+    private Member nextCandidateOrNull() {
+        final List<Member> all = parts.table().all();
+        for (int left = all.size(); left > 0; left--) {
+            final Member member = all.get(Math.floorMod(nextCandidate++, all.size()));
+            if (member.isPresent()
+                    && !MemberCheck.hasEvidence(member)
+                    && !(member.isDoubted() && member.state() == MemberState.ALIVE) // overdue in a check
+                    && !member.link().isRelayed()) {
+                return member;
+            }
+        }
+        return null;
+    }
+}

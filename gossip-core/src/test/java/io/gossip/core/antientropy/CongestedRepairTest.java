@@ -1,0 +1,106 @@
+package io.gossip.core.antientropy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.StoreKey;
+import io.gossip.core.fixture.Cluster;
+import io.gossip.core.fixture.Parts;
+import io.gossip.core.membership.Member;
+import io.gossip.core.send.Outbox;
+import io.gossip.core.wire.PacketRoom;
+import io.gossip.spi.NioBuffer;
+import io.gossip.store.OwnerDigest;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+
+/** Requests and their answers are sent on a congested path, and an error does not end a transfer. */
+class CongestedRepairTest {
+    private static final long TICK_NS = Exchange.TICK_NS;
+
+    private final Parts parts = new Parts().withMembers(100);
+    private final Pulls pulls = new Pulls(parts.store.replica(), parts.outbox, TICK_NS, 1_000);
+    private final Member peer = parts.member(1);
+    private long nowNs;
+
+    private void congest() {
+        for (int i = 0; i < 13; i++) {
+            nowNs += 1_000 * Cluster.MS;
+            parts.outbox.at(nowNs);
+            parts.outbox.flow().onPingAck(peer.link(), (i < 3 ? 80 : 880) * Cluster.MS, nowNs);
+        }
+        assertTrue(parts.outbox.isCongested(peer));
+    }
+
+    private OwnerDigest nothingOfOwnRecord() {
+        return new OwnerDigest().setNothing(parts.identity.hash());
+    }
+
+    @Test
+    void shouldSendEveryPullAndRepeatItOnlyAfterARoundTrip() {
+        congest();
+        for (int owner = 2; owner <= 100; owner++) {
+            pulls.want(Cluster.hash(owner), nowNs);
+            pulls.flush(peer);
+            assertEquals(1, parts.transport.take().size());
+        }
+
+        pulls.want(Cluster.hash(2), nowNs + 800 * Cluster.MS);
+        pulls.flush(peer);
+        assertEquals(List.of(), parts.transport.take());
+
+        pulls.want(Cluster.hash(2), nowNs + 3_100 * Cluster.MS);
+        pulls.flush(peer);
+        assertEquals(1, parts.transport.take().size());
+    }
+
+    @Test
+    void shouldSendEveryAnswer() {
+        congest();
+        parts.store.self().put(StoreKey.utf8("key"), "value");
+        final DeltaSender sender = new DeltaSender(
+                parts.store.replica(), parts.outbox, Exchange.bulkSenderOf(parts), pulls, PathDoubts.NONE, parts.table);
+        for (int i = 0; i < 100; i++) {
+            sender.begin(peer, nowNs);
+            sender.add(nothingOfOwnRecord());
+            sender.end();
+            assertEquals(1, parts.transport.take().size());
+        }
+    }
+
+    /** The error stands for a full heap, to which the buffer cannot move either. */
+    @Test
+    void shouldResumeATransferWhenAnErrorHasInterruptedAMessage() {
+        final AtomicBoolean fails = new AtomicBoolean(true);
+        final Outbox outbox = new Outbox(
+                Cluster.HASH.clusterHash(),
+                parts.identity.hash(),
+                100_000,
+                PacketRoom.shared(length -> {
+                    if (fails.getAndSet(false)) {
+                        throw new InternalError("no memory");
+                    }
+                    return NioBuffer.allocateDirect(length);
+                }),
+                Parts.PLENTY,
+                () -> false,
+                parts.transport,
+                parts.counters);
+        final BulkSender bulk = new BulkSender(
+                new AntiEntropyParts(parts.store.replica(), Cluster.HASH, parts.table, parts.sampler, outbox),
+                parts.probeParts().ownWord(),
+                member -> TICK_NS,
+                PathDoubts.NONE,
+                TICK_NS);
+        parts.store.self().put(StoreKey.bytes("key"), new byte[20_000]);
+        bulk.request(peer, nothingOfOwnRecord(), 0);
+        assertThrows(InternalError.class, () -> bulk.run(0));
+
+        bulk.request(peer, nothingOfOwnRecord(), TICK_NS);
+        bulk.run(TICK_NS);
+
+        assertTrue(bulk.isSendingTo(peer));
+    }
+}
