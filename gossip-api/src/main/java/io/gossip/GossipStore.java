@@ -19,7 +19,8 @@ import org.agrona.DirectBuffer;
  * <p>Replacing a value of up to 64 encoded bytes by another such value is lock-free, if neither has a time to live. All other writes share a
  * lock: new keys, longer values, times to live, deletions and batches. Overwrites wait while one of those runs. An overwrite also takes the
  * lock if there is no memory for the record's second log, if it is the first small write to a restored record, and in the rare case that the
- * table of overwrites has to be replaced, for example when more than 16 threads first write at once.
+ * table of overwrites has to be replaced, for example when more than 16 threads first write at once. Values of more than 8 bytes are
+ * overwritten without the lock for at most 64 keys for each MiB of the JVM's maximum heap.
  */
 public interface GossipStore {
     /**

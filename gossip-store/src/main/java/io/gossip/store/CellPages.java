@@ -2,6 +2,7 @@ package io.gossip.store;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The memory of the banks and nodes of an {@link OverwriteTable}. It is allocated on first use, for 64 cells at a time, and
@@ -31,12 +32,14 @@ final class CellPages {
     private static final int WIDE_WORDS = 1 + MAX_WIDE_LENGTH / Long.BYTES;
     private static final int FIRST_BANK = POSITIONS * NARROW_WORDS;
 
-    // Even elements are narrow pages. Plain reads suffice: an element is set once, to a page of zeros, and before any
-    // node
-    // or cell in that page is published.
+    // Even elements are narrow pages. Plain reads suffice: an element is set once, to a page of zeros, and before
+    // any node or cell in that page is published.
     private final long[][] pages;
+    // Threads that race for the last page may each get one.
+    private final AtomicInteger widePagesLeft;
 
-    CellPages(final int cellCount) {
+    CellPages(final int cellCount, final int maxWideCells) {
+        widePagesLeft = new AtomicInteger(2 * maxWideCells / POSITIONS + 1);
         pages = new long[2 * (2 * cellCount / POSITIONS + 1)][];
     }
 
@@ -57,20 +60,35 @@ final class CellPages {
         return (node >>> 1 & (POSITIONS - 1)) * (NARROW_WORDS + (node & 1) * (WIDE_WORDS - NARROW_WORDS));
     }
 
-    /** Returns the page of a node, which it allocates if necessary, or null if the heap is full. */
+    /** Returns the page of a node, which it allocates if necessary, or null if there is no heap for it. */
     long[] allocate(final int node) {
         final long[] page = pages[pageOf(node)];
         return page != null ? page : allocatePage(node);
     }
 
     private long[] allocatePage(final int node) {
-        try {
-            final long[] page = new long[isWide(node) ? POSITIONS * WIDE_WORDS : FIRST_BANK + POSITIONS];
-            PAGES.compareAndSet(pages, pageOf(node), (long[]) null, page);
-            return pages[pageOf(node)];
-        } catch (final OutOfMemoryError e) {
+        if (isWide(node) && !hasWidePagesLeft()) {
             return null;
         }
+        try {
+            final long[] page = new long[isWide(node) ? POSITIONS * WIDE_WORDS : FIRST_BANK + POSITIONS];
+            if (PAGES.compareAndSet(pages, pageOf(node), (long[]) null, page) && isWide(node)) {
+                widePagesLeft.decrementAndGet();
+            }
+            return pages[pageOf(node)];
+        } catch (final OutOfMemoryError e) {
+            widePagesLeft.set(0); // each further attempt would cost a full collection
+            return null;
+        }
+    }
+
+    boolean hasWidePagesLeft() {
+        return widePagesLeft.get() > 0;
+    }
+
+    /** Returns whether the wide nodes of a cell exist or may be allocated. */
+    boolean mayWiden(final int cell) {
+        return hasWidePagesLeft() || pages[pageOf(nodeOf(2 * cell, true))] != null;
     }
 
     /** Returns the page with the banks of a cell, which is that of its narrow nodes, or null if it is not allocated. */

@@ -104,6 +104,7 @@ final class OverwriteTable {
     private final long nodeMask;
     private final int spareCount;
     private final int capacity;
+    private final int maxWideCells;
     private final CellIndex index;
     private final CellPages pages;
     private final long[] words;
@@ -119,20 +120,31 @@ final class OverwriteTable {
     private int disabledCount;
     private long frozenHead;
 
-    /** Creates a closed table for a log at that version and with that many values. */
+    /** Creates a closed table for a log at that version and with that many values, all of which may be wide. */
     OverwriteTable(final Admission admission, final long version, final int keyCount) {
-        this(admission, version, keyCount, MIN_SPARES);
+        this(admission, version, keyCount, Integer.MAX_VALUE / 2);
     }
 
-    private OverwriteTable(final Admission admission, final long version, final int keyCount, final int spareCount) {
+    /** Creates a closed table in which about {@code maxWideCells} keys may have values of more than 8 bytes. */
+    OverwriteTable(final Admission admission, final long version, final int keyCount, final int maxWideCells) {
+        this(admission, version, keyCount, maxWideCells, MIN_SPARES);
+    }
+
+    private OverwriteTable(
+            final Admission admission,
+            final long version,
+            final int keyCount,
+            final int maxWideCells,
+            final int spareCount) {
         this.admission = admission;
         this.baseVersion = version;
         this.spareCount = spareCount;
+        this.maxWideCells = maxWideCells;
         this.capacity = reservedCells() + MIN_FREE_CELLS + keyCount + keyCount / 2;
         this.sequenceShift = NODE_SHIFT + Integer.SIZE - Integer.numberOfLeadingZeros(4 * capacity);
         this.nodeMask = (1L << sequenceShift) - (1L << NODE_SHIFT);
         this.index = new CellIndex(capacity);
-        this.pages = new CellPages(capacity);
+        this.pages = new CellPages(capacity, maxWideCells);
         this.words = new long[FIRST_SPARE + spareCount * STRIDE];
         this.evenDirty = new DirtyCells(capacity);
         this.oddDirty = new DirtyCells(capacity);
@@ -149,6 +161,15 @@ final class OverwriteTable {
     /** The cells below this one have no key. Their positions contribute the first nodes of the spares. */
     private int firstCell() {
         return spareCount / 2 + 1;
+    }
+
+    private int endCell() {
+        return Math.min(nextCell.get(), capacity);
+    }
+
+    /** Returns the number of cells that were given out, including those of keys that are gone. */
+    int usedCells() {
+        return endCell() - firstCell();
     }
 
     /** Returns the most cells that are not available to keys. Each spare may hold one that lost a race for the index. */
@@ -169,7 +190,8 @@ final class OverwriteTable {
             if (isClosed()) {
                 return Outcome.CLOSED;
             }
-            if (!admission.admits(key)) {
+            final boolean lacksHeap = length > CellPages.MAX_NARROW_LENGTH && !pages.mayWiden(endCell());
+            if (lacksHeap || !admission.admits(key)) {
                 return Outcome.REFUSED;
             }
         }
@@ -479,11 +501,15 @@ final class OverwriteTable {
         return versionOf(Long.MAX_VALUE);
     }
 
-    /** Returns whether the table is out of sequence numbers or spares, has no cell for each value, or is far too large. */
+    /**
+     * Returns whether the table is out of sequence numbers or spares, has no cell for each value, has spent its wide pages
+     * mostly on keys that are gone, or is far too large.
+     */
     boolean needsSuccessor(final long version, final int keyCount) {
         return version >= maxVersion()
                 || needsMoreSpares()
                 || lacksCells
+                || (2 * disabledCount > usedCells() && !pages.hasWidePagesLeft())
                 || reservedCells() + disabledCount + keyCount > capacity
                 || (capacity - reservedCells() > MIN_SHRUNK_CELLS && keyCount < (capacity - reservedCells()) / 8);
     }
@@ -497,9 +523,9 @@ final class OverwriteTable {
      * were overwritten in this table get their cells at once, so that their next overwrite does not allocate.
      */
     OverwriteTable successor(final long version, final int keyCount) {
-        final OverwriteTable next =
-                new OverwriteTable(admission, version, keyCount, needsMoreSpares() ? 2 * spareCount : spareCount);
-        for (int cell = firstCell(); cell < Math.min(nextCell.get(), capacity); cell++) {
+        final OverwriteTable next = new OverwriteTable(
+                admission, version, keyCount, maxWideCells, needsMoreSpares() ? 2 * spareCount : spareCount);
+        for (int cell = firstCell(); cell < endCell(); cell++) {
             if (pages.banksOf(cell) != null && isAdmitted(latest(cell))) {
                 final int carried = next.addCell(FIRST_SPARE, index.key(cell));
                 if (CellPages.isWide(node(latest(cell)))) {

@@ -27,6 +27,7 @@ final class Overwrites implements OverwriteTable.Admission {
     private final Writes writes;
     private final Expiries expiries;
     private final OverwriteList folded = new OverwriteList();
+    private final CellBudget budget = new CellBudget(Runtime.getRuntime().maxMemory());
 
     // Null until a small value is written, and after an error has interrupted an update.
     private volatile OverwriteTable table;
@@ -130,6 +131,7 @@ final class Overwrites implements OverwriteTable.Admission {
     /** Updates the table after writes that went directly to the log. */
     void onPublished(final List<SelfWrite> batch) {
         final OverwriteTable current = table;
+        budget.onPublished(batch, log.liveCount(), current == null ? 0 : current.usedCells());
         try {
             if (current != null) {
                 update(current, batch);
@@ -137,12 +139,16 @@ final class Overwrites implements OverwriteTable.Admission {
             }
             for (int i = 0; i < batch.size() && table == null; i++) {
                 if (batch.get(i).fitsCell()) {
-                    table = new OverwriteTable(this, record.foldedVersion(), log.liveCount());
+                    table = new OverwriteTable(this, record.foldedVersion(), keyCount(), budget.maxWideCells());
                 }
             }
         } catch (final OutOfMemoryError e) {
             table = null; // the write has succeeded, and the next small one creates a table again
         }
+    }
+
+    private int keyCount() {
+        return budget.keyCount(log.liveCount());
     }
 
     private void update(final OverwriteTable current, final List<SelfWrite> batch) {
@@ -155,8 +161,8 @@ final class Overwrites implements OverwriteTable.Admission {
             }
         }
         final long version = record.foldedVersion();
-        if (current.needsSuccessor(version, log.liveCount())) {
-            table = current.successor(version, log.liveCount());
+        if (current.needsSuccessor(version, keyCount())) {
+            table = current.successor(version, keyCount());
         } else {
             current.advanceTo(version);
         }
@@ -169,14 +175,14 @@ final class Overwrites implements OverwriteTable.Admission {
         table = null;
         // The same table would reopen with the same head, and a writer that had checked the key would not notice.
         table = current != null && current.disable(key)
-                ? current.successor(record.foldedVersion(), log.liveCount())
+                ? current.successor(record.foldedVersion(), keyCount())
                 : current;
     }
 
     /** Publishes the writes as the whole state of a new generation. The table must be closed and folded. */
     void publishGeneration(final long counter, final long nonce, final long version) {
         final OverwriteTable current = table;
-        final OverwriteTable next = current == null ? null : current.successor(version, log.liveCount());
+        final OverwriteTable next = current == null ? null : current.successor(version, keyCount());
         table = null;
         log.publishGeneration(counter, nonce, version);
         table = next;
