@@ -160,7 +160,7 @@ final class Overwrites implements OverwriteTable.Admission {
                 current.disable(write.key());
             }
         }
-        final long version = record.foldedVersion();
+        final long version = log.lockedVersion();
         if (current.needsSuccessor(version, keyCount())) {
             table = current.successor(version, keyCount());
         } else {

@@ -29,6 +29,7 @@ final class SelfLog {
     private final SelfWrite purge = new SelfWrite();
 
     private int liveCount;
+    private long lockedVersion;
 
     SelfLog(final OwnerRecord record, final StoreLimits limits, final SelfRules rules, final Writes writes) {
         this.record = record;
@@ -70,6 +71,7 @@ final class SelfLog {
         } else if (memory.mayWait() || !blocks.trySwap(version, minSpareLength)) {
             blocks.replace(writes.base().counter(), writes.base().nonce(), version, minSpareLength, grows);
         }
+        lockedVersion = version;
         liveCount = change.liveCount();
     }
 
@@ -77,6 +79,11 @@ final class SelfLog {
         appender.append();
         rules.beforePublish();
         appender.commit();
+    }
+
+    /** Returns the version of the last {@link #publish} or locking overwrite, which is cheaper than reading it from the log. */
+    long lockedVersion() {
+        return lockedVersion;
     }
 
     /** Returns the number of values in the log. */
@@ -111,7 +118,12 @@ final class SelfLog {
     boolean tryOverwrite(final SelfWrite value) {
         final View view = writes.base();
         view.wrap(memory, record.address());
-        return tryOverwrite(view, value.encoded(view.version() + 1));
+        final long version = view.version() + 1;
+        if (!tryOverwrite(view, value.encoded(version))) {
+            return false;
+        }
+        lockedVersion = version;
+        return true;
     }
 
     /** Does the same for an encoded entry. Most writes are of this kind, and they need no plan. */
