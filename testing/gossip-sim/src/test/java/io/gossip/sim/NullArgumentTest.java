@@ -37,6 +37,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -73,6 +74,7 @@ class NullArgumentTest {
             entry(Predicate.class, (Predicate<?>) node -> true),
             entry(Function.class, (Function<?, ?>) node -> 1),
             entry(Consumer.class, (Consumer<?>) builder -> {}),
+            entry(BiConsumer.class, (BiConsumer<?, ?>) (first, second) -> {}),
             entry(PacketHandler.class, (PacketHandler) (lane, source, buffer, offset, length) -> {}),
             entry(SignHandler.class, new SignHandler() {}),
             entry(ClusterListener.class, (ClusterListener) (observer, event) -> {}),
