@@ -16,11 +16,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
 class SwarmSimulation {
-    private static final String STALL = "has not advanced";
-    private static final String TRANSFER = "a 2 MB record that changes every second reaches one of 27 readers too late";
-
     private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none();
-    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none().with(9, STALL, TRANSFER);
+    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none();
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static long[] seeds() {
