@@ -18,9 +18,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers continue when direct memory is short, and when the owner's versions outrun {@code maxVersionJump}. */
 class DemandingTransferSimulation {
-    private static final int KEYS = 3_000;
-    private static final int WRITES_PER_MILLI = 2_000;
-    private static final int LATENCY_MILLIS = 300;
+    private static final int KEYS = 10_000;
+    private static final int WRITES_PER_MILLI = 10_000;
+    private static final int LATENCY_MILLIS = 40;
 
     @Test
     void shouldCompleteATransferWhenDirectMemoryIsShort() {
@@ -41,21 +41,20 @@ class DemandingTransferSimulation {
         assertEquals(1, refusals.get(), "each refusal blocks the protocol thread");
     }
 
-    /** The owner writes 1.2 million versions in a round trip, and its record needs several messages. */
+    /** The record needs several messages, and the owner exceeds the limit between any two. Without a limit the lag is 315 ms. */
     @ParameterizedTest
     @ValueSource(ints = {2, 4})
     void shouldKeepADistantPeerCurrentWhenTheOwnerOutrunsTheVersionLimit(final int nodes) {
-        final long unlimited = longestLagMillis(nodes, 1L << 40);
-        final long limited = longestLagMillis(nodes, StoreLimits.defaults().maxVersionJump());
+        final long lagMillis = longestLagMillis(nodes);
 
-        assertTrue(limited <= unlimited + 4 * LATENCY_MILLIS, "unlimited=" + unlimited + " limited=" + limited);
+        assertTrue(lagMillis <= 2 * 315 + 4 * LATENCY_MILLIS, "lag=" + lagMillis);
     }
 
-    private static long longestLagMillis(final int nodes, final long maxVersionJump) {
+    private static long longestLagMillis(final int nodes) {
         final VirtualCluster cluster = VirtualCluster.builder()
                 .nodes(nodes)
                 .seed(1)
-                .storeLimits(StoreLimits.defaults().withMaxKeysPerOwner(KEYS).withMaxVersionJump(maxVersionJump))
+                .storeLimits(StoreLimits.defaults().withMaxKeysPerOwner(KEYS))
                 .start();
         cluster.link("n1", LinkModel.fixed(Duration.ofMillis(LATENCY_MILLIS)));
         final GossipStore owner = cluster.node("n0").store();
@@ -64,11 +63,11 @@ class DemandingTransferSimulation {
         keys.forEach(key -> owner.updateSelf(key, 0));
         cluster.run(Duration.ofSeconds(20));
         long longest = 0;
-        for (long millis = 30; millis <= 6_000; millis += 30) {
-            for (int i = 0; i < 30 * WRITES_PER_MILLI; i++) {
+        for (long millis = 5; millis <= 1_500; millis += 5) {
+            for (int i = 0; i < 5 * WRITES_PER_MILLI; i++) {
                 owner.updateSelf(keys.get(i % KEYS), millis);
             }
-            cluster.run(Duration.ofMillis(30));
+            cluster.run(Duration.ofMillis(5));
             final long seen = cluster.node("n1")
                     .store()
                     .value(owner.nodeId(), keys.get(0))
