@@ -28,6 +28,9 @@ final class ObservedProcess implements MessageListener<Long> {
     /** The first peer that the process saw up, or null. */
     NodeId firstPeer;
 
+    /** How often the process has seen each peer fail while it was in contact with the cluster. */
+    final Map<NodeId, Integer> failureCounts = new HashMap<>();
+
     private final int life;
     private final Set<NodeId> unordered;
     private final Consumer<String> violations;

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -98,10 +99,16 @@ final class ResultCheck {
     void spread(final ObservedProcess writer) {
         final long marker = writer.marker;
         final List<ObservedProcess> asked = peersSeenUp(writer);
+        final Map<NodeId, Integer> failuresAtCall = Map.copyOf(writer.failureCounts);
         final Spread spread = writer.machine.messenger().spread(TIMEOUT);
         watch(writer, spread.reached(1).thenAccept(isReached -> {
             if (isReached) {
-                checkConfirmed("spread", writer, asked, marker);
+                // A spread excludes a member that has failed since the call, even if it has returned.
+                final List<ObservedProcess> counted = asked.stream()
+                        .filter(peer ->
+                                Objects.equals(failuresAtCall.get(peer.id()), writer.failureCounts.get(peer.id())))
+                        .toList();
+                checkConfirmed("spread", writer, counted, marker);
             }
         }));
     }

@@ -67,6 +67,9 @@ public final class TransitionWorkload implements Workload {
     }
 
     private void onEvent(final ObservedProcess process, final GossipEvent event) {
+        if (event instanceof GossipEvent.MemberFailed && !process.machine.isFailureUnconfirmed(event.node())) {
+            process.failureCounts.merge(event.node(), 1, Integer::sum);
+        }
         if (event instanceof GossipEvent.MemberJoined || event instanceof GossipEvent.MemberUpdated) {
             process.firstPeer = process.firstPeer == null ? event.node() : process.firstPeer;
             // In a large cluster, a few members stand for all.
