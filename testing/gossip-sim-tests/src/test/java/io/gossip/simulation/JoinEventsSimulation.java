@@ -2,8 +2,10 @@ package io.gossip.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.Generation;
 import io.gossip.GossipEvent;
 import io.gossip.JoinResult;
 import io.gossip.MembershipMode;
@@ -11,12 +13,14 @@ import io.gossip.Message;
 import io.gossip.MessageListener;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
+import io.gossip.Retention;
 import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -213,6 +217,102 @@ class JoinEventsSimulation {
         cluster.run(Duration.ofMinutes(1));
 
         assertEquals(List.of("missed 1"), log.lines);
+    }
+
+    /** Lets n0 publish as soon as it sees a joiner, and cuts that joiner off before it has received a record. */
+    private Log cutOffJoinerBeforeItsFirstRecord() {
+        // After a short isolation n0 discards its member table, whereas the joiner keeps n0.
+        final Iterator<Retention> retentions = List.of(new Retention(LIMIT, LIMIT, LIMIT), Retention.defaults())
+                .iterator();
+        cluster = VirtualCluster.builder()
+                .nodes(1)
+                .link(LinkModel.fixed(Duration.ofMillis(5)))
+                .checkInterval(Duration.ofNanos(100_000))
+                .membershipMode(MembershipMode.OPEN)
+                .configure(config -> config.retention(retentions.next()))
+                .start();
+        publish("n0", "before");
+        cluster.run(Duration.ofSeconds(1));
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.await("the request", () -> seesUp("n0", "joiner"), LIMIT);
+        publish("n0", "after");
+        cluster.await("the join", () -> seesUp("joiner", "n0"), LIMIT);
+        cluster.partition("joiner");
+        cluster.pause("joiner");
+        return log;
+    }
+
+    private boolean lists(final String observer, final String id) {
+        return cluster.node(observer).store().view().members().containsKey(NodeId.of(id));
+    }
+
+    private void reconnectJoiner() {
+        cluster.heal();
+        cluster.resume("joiner");
+        cluster.run(LIMIT);
+        publish("n0", "last");
+        cluster.run(LIMIT);
+    }
+
+    @Test
+    void shouldDeliverWhatFollowsTheJoinWhenThePublisherHasRemovedTheJoinerMeanwhile() {
+        final Log log = cutOffJoinerBeforeItsFirstRecord();
+        final Generation first = cluster.node("joiner").node().generation();
+        cluster.await("the removal", () -> !lists("n0", "joiner"), Duration.ofSeconds(40));
+
+        reconnectJoiner();
+
+        assertEquals(first, cluster.node("joiner").node().generation());
+        assertEquals(List.of("after", "last"), log.lines);
+    }
+
+    @Test
+    void shouldReportMissedEventsWhenTheJoinerHasTakenANewGenerationMeanwhile() {
+        final Log log = cutOffJoinerBeforeItsFirstRecord();
+        final Generation first = cluster.node("joiner").node().generation();
+        cluster.await("the failure", () -> !seesUp("n0", "joiner"), Duration.ofSeconds(40));
+        assertTrue(cluster.node("n0").gossiper().forget(NodeId.of("joiner")));
+
+        reconnectJoiner();
+
+        assertNotEquals(first, cluster.node("joiner").node().generation());
+        assertEquals(List.of("missed 2", "last"), log.lines);
+    }
+
+    @Test
+    void shouldDeliverTheHeldEventsOfAPublisherThatIsRemovedAndReturns() {
+        final Retention retention = new Retention(Duration.ofMillis(200), Duration.ofMinutes(5), LIMIT);
+        cluster = VirtualCluster.builder()
+                .nodes(3)
+                .seedNodes(1)
+                .membershipMode(MembershipMode.OPEN)
+                .configure(config -> config.retention(retention))
+                .start();
+        cluster.run(LIMIT);
+        publish("n2", "held");
+        cluster.run(Duration.ofSeconds(1));
+        cluster.pause("n2");
+        cluster.await(
+                "the suspicion",
+                () -> cluster.node("n0")
+                        .store()
+                        .view()
+                        .members()
+                        .get(NodeId.of("n2"))
+                        .suspected(),
+                LIMIT);
+        // The suspicion ends in a removal before the joiner stops waiting for the answer.
+        cluster.run(Duration.ofSeconds(1));
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.await("the join", () -> seesUp("joiner", "n2"), LIMIT);
+        cluster.await("the removal", () -> !lists("joiner", "n2"), LIMIT);
+        cluster.run(LIMIT);
+        assertEquals(List.of(), log.lines);
+
+        cluster.resume("n2");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("held"), log.lines);
     }
 
     @Test

@@ -37,6 +37,8 @@ public final class EventBoundaryClient implements TimedTask {
     private final Handshakes handshakes;
     private final long tickNs;
     private final InitialSyncTracker initialSync;
+    private final Generation firstGeneration;
+    private final long startNs;
 
     /** The members that may have been up during the initial synchronisation, until their first record arrives. */
     private LongHashSet present = new LongHashSet();
@@ -71,6 +73,9 @@ public final class EventBoundaryClient implements TimedTask {
         /** Whether the events have been skipped already, so that they can only be reported as missed. */
         boolean isSkipped;
 
+        /** Whether the publisher may have seen this node up before the event that it named as the last earlier one. */
+        boolean isInDoubt;
+
         OptionalLong lastEarlier = OptionalLong.empty();
 
         Query(final NodeId owner, final EventReader.Retained retained, final long endNs) {
@@ -86,12 +91,18 @@ public final class EventBoundaryClient implements TimedTask {
     }
 
     public EventBoundaryClient(
-            final TopicDispatcher dispatcher, final JoinParts parts, final Handshakes handshakes, final long tickNs) {
+            final TopicDispatcher dispatcher,
+            final JoinParts parts,
+            final Handshakes handshakes,
+            final long tickNs,
+            final long nowNs) {
         this.dispatcher = dispatcher;
         this.parts = parts;
         this.handshakes = handshakes;
         this.tickNs = tickNs;
         this.initialSync = new InitialSyncTracker(tickNs);
+        this.firstGeneration = parts.self().incarnation().generation();
+        this.startNs = nowNs;
     }
 
     /**
@@ -213,6 +224,9 @@ public final class EventBoundaryClient implements TimedTask {
         final long excessNs = nowNs - joinedNs - fields[2];
         if (fields[1] == 0 || excessNs <= 0 || reply.way().source() == firstPeer) {
             query.decide(OptionalLong.of(fields[1]));
+            // The publisher cannot tell a new generation from a restart, so it answers only for the current one.
+            query.isInDoubt = fields[2] < nowNs - startNs
+                    && !firstGeneration.equals(parts.self().incarnation().generation());
         } else {
             query.marginNs = Math.min(TIMEOUT_TICKS * tickNs, query.marginNs + Math.max(excessNs, query.marginNs));
             query.attempts = 0;
@@ -283,6 +297,10 @@ public final class EventBoundaryClient implements TimedTask {
     }
 
     private void finish(final Query query) {
+        if (query.isInDoubt) {
+            query.isInDoubt = false;
+            dispatcher.reportUncertain(query.owner, query.retained.upTo(query.lastEarlier.orElse(0)));
+        }
         if (query.isSkipped) {
             dispatcher.reportUncertain(query.owner, query.retained);
         } else {

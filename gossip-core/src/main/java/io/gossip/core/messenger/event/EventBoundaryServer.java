@@ -6,6 +6,9 @@ import io.gossip.core.membership.Member;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.store.EventLog;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.agrona.collections.Long2LongHashMap;
 
 /**
@@ -17,6 +20,9 @@ public final class EventBoundaryServer {
     /** The number of batches of events whose time is remembered. */
     private static final int HISTORY_LENGTH = 1_024;
 
+    /** The number of removed members that are remembered. */
+    private static final int MAX_REMOVED = 1_024;
+
     private static final long UNKNOWN = -1;
 
     private final EventLog events;
@@ -24,6 +30,12 @@ public final class EventBoundaryServer {
 
     /** The last event when each member first came up in its current generation. A member that came up before the first event has no entry. */
     private final Long2LongHashMap lastWhenUp = new Long2LongHashMap(0);
+
+    /** The removed members that had been up, oldest first. One that was only cut off can return and ask. */
+    private final Map<MemberGeneration, Removal> removed = new LinkedHashMap<>();
+
+    /** The last entry that was evicted from {@link #removed}, or null. */
+    private Removal lastEvicted;
 
     // A ring of the last event of each batch and the time at which it was sent. Null until the first event.
     private long[] numbers;
@@ -33,6 +45,10 @@ public final class EventBoundaryServer {
     private final long startNs;
     private final long lastAtStart;
     private long lastSeen;
+
+    private record MemberGeneration(long hash, Generation generation) {}
+
+    private record Removal(long lastWhenUp, long timeNs) {}
 
     public EventBoundaryServer(final EventLog events, final Handshakes handshakes, final long nowNs) {
         this.events = events;
@@ -66,9 +82,18 @@ public final class EventBoundaryServer {
         }
     }
 
-    /** Forgets a member that was removed from the table. */
-    public void onRemoved(final Member member) {
-        lastWhenUp.remove(member.hash());
+    /** Notes that a member was removed from the table. */
+    public void onRemoved(final Member member, final long nowNs) {
+        final long last = lastWhenUp.remove(member.hash());
+        if (member.hasBeenUp()) {
+            removed.putIfAbsent(
+                    new MemberGeneration(member.hash(), member.incarnation().generation()), new Removal(last, nowNs));
+        }
+        if (removed.size() > MAX_REMOVED) {
+            final Iterator<Removal> oldest = removed.values().iterator();
+            lastEvicted = oldest.next();
+            oldest.remove();
+        }
     }
 
     /**
@@ -78,17 +103,33 @@ public final class EventBoundaryServer {
      */
     public void onRequest(final Letter request, final Member source, final Member neighbor, final long nowNs) {
         final long[] fields = Handshakes.decodeOrNull(request, 3);
-        if (fields == null || fields[2] < 0) {
+        if (fields == null || (fields[0] | fields[2]) < 0) {
             return;
         }
-        final Generation known = source.incarnation().generation();
-        final boolean wasUp = source.hasBeenUp() && known.counter() == fields[0] && known.nonce() == fields[1];
-        final long lastAtJoin = lastBefore(fields[2], nowNs);
-        final long last = wasUp ? Math.min(lastAtJoin, lastWhenUp.get(source.hash())) : lastAtJoin;
+        final long last = Math.min(
+                lastBefore(fields[2], nowNs),
+                lastWhenFirstUp(source, new Generation(fields[0], fields[1]), fields[2], nowNs));
         final byte[] value = last == UNKNOWN
                 ? Handshakes.encode()
                 : Handshakes.encode(events.run(), last, nowNs - sentNs(last, nowNs));
         handshakes.reply(request, neighbor, LetterKind.EARLIER, value);
+    }
+
+    /**
+     * Returns the last event when a generation of a member first came up, {@link Long#MAX_VALUE} if it has not been up, or {@link #UNKNOWN}
+     * if that may have been forgotten since its join.
+     */
+    private long lastWhenFirstUp(final Member member, final Generation generation, final long ageNs, final long nowNs) {
+        final Removal removal = removed.get(new MemberGeneration(member.hash(), generation));
+        if (removal != null) {
+            return removal.lastWhenUp();
+        }
+        if (lastEvicted != null && nowNs - lastEvicted.timeNs() <= ageNs) {
+            return UNKNOWN;
+        }
+        final boolean wasUp =
+                member.hasBeenUp() && member.incarnation().generation().equals(generation);
+        return wasUp ? lastWhenUp.get(member.hash()) : Long.MAX_VALUE;
     }
 
     /** Returns a time by which an event had been published. */

@@ -90,7 +90,12 @@ final class EventReader implements EntryVisitor, ViewVisitor {
      * @param last the number of the last event
      * @param count the number of events that have not been cleared
      */
-    record Retained(long run, long last, int count) {}
+    record Retained(long run, long last, int count) {
+        /** Returns the summary of the events up to a number. The oldest events are cleared first. */
+        Retained upTo(final long number) {
+            return new Retained(run, number, (int) Math.max(0, count - Math.max(0, last - number)));
+        }
+    }
 
     EventReader(final OwnerReader reader, final int maxOwners) {
         this.reader = reader;

@@ -205,10 +205,16 @@ public final class TopicDispatcher {
             if (!held.remove(owner) || !isListening()) {
                 return;
             }
+            if (lastEarlier.isEmpty() && !isShown.test(owner)) {
+                // No listener can be told of a gap. A removed owner gets no position, so it counts as new if it
+                // returns.
+                events.next(owner);
+                return;
+            }
             final EventReader.Position start =
                     events.startAfter(owner, retained.run(), lastEarlier.orElse(retained.last()));
             for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
-                if (lastEarlier.isEmpty() && isShown.test(owner)) {
+                if (lastEarlier.isEmpty()) {
                     subscription.onUncertain(owner, retained);
                 }
                 subscription.replay(owner, start);
