@@ -36,6 +36,7 @@ public final class ListenerScheduler {
     private volatile Consumer<Throwable> failures;
     private volatile FailureLog log;
     private volatile Timer timer;
+    private volatile Observer observer;
     private volatile NanoClock clock;
     private volatile Executor application;
     private volatile Executor requeues;
@@ -52,6 +53,12 @@ public final class ListenerScheduler {
     @FunctionalInterface
     public interface Timer {
         void runAfter(Duration delay, Runnable task);
+    }
+
+    /** Is notified of each new subscription, on the thread that opens it. */
+    @FunctionalInterface
+    public interface Observer {
+        void onSubscribed();
     }
 
     /** Logs the exceptions of listeners. */
@@ -109,6 +116,11 @@ public final class ListenerScheduler {
     /** Sets the timer for retries. Without one, a delayed subscription resumes at its next signal or at the next {@link #check}. */
     public void retryOn(final Timer retries) {
         timer = retries;
+    }
+
+    /** Sets the observer of new subscriptions. */
+    public void observeBy(final Observer ofSubscriptions) {
+        observer = ofSubscriptions;
     }
 
     /** Sets the condition under which a rejection ends the subscription instead of being retried. */
@@ -197,6 +209,9 @@ public final class ListenerScheduler {
             snapshot = null;
             subscriptions.add(subscription);
             groups.get(subscription.kind).count.incrementAndGet();
+        }
+        if (observer != null) {
+            observer.onSubscribed();
         }
     }
 

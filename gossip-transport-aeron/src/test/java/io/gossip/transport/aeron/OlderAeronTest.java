@@ -59,7 +59,13 @@ class OlderAeronTest {
     @ParameterizedTest
     @EnumSource
     void shouldRefuseATakenPortAndThenReplicate(final OlderAeron aeron) throws Exception {
-        assertWorks(run(aeron.java(), "embeddedDirectory=" + folder));
+        final String output = run(aeron.java(), "embeddedDirectory=" + folder);
+        if (aeron == OlderAeron.V1_47 && Runtime.version().feature() >= 25) {
+            // Agrona 2.0 calls a method of the JDK's internal Unsafe whose signature has changed in JDK 25.
+            assertTrue(output.contains("refused: ") && output.contains("agrona=2.0.1"), output);
+        } else {
+            assertWorks(output);
+        }
     }
 
     @Test

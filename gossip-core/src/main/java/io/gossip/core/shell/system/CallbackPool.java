@@ -72,7 +72,7 @@ final class CallbackPool implements Executor {
                 return;
             }
             chosen = idle == null ? null : handOver(task);
-            needsOnlyWorker = chosen == null && threadCount == 0 && !starter.isNodeActive();
+            needsOnlyWorker = chosen == null && threadCount == 0 && !starter.isNeeded();
             if (needsOnlyWorker) {
                 threadCount++;
             }
@@ -188,7 +188,12 @@ final class CallbackPool implements Executor {
         if (!starter.mayRetain(isDaemon) || !listeners.runsOn(kind, this)) {
             return 0;
         }
-        return kind == ListenerKind.FUTURE ? 1 : Math.min(MAX_RETAINED, listeners.subscriptionCount(kind));
+        return kind == ListenerKind.FUTURE ? 1 : Math.min(MAX_RETAINED, subscriptionCount());
+    }
+
+    /** Returns the number of open subscriptions that run on this pool. */
+    int subscriptionCount() {
+        return listeners.runsOn(kind, this) ? listeners.subscriptionCount(kind) : 0;
     }
 
     /** Makes the idle threads decide again whether to stay. */

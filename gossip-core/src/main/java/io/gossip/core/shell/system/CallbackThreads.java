@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
  * uses the pool of the modules, which also writes the log and looks up seeds. Application code therefore runs on the
  * protocol thread only if the application's own executor runs it there. Thread-safe.
  */
-public final class CallbackThreads implements Executor, ListenerScheduler.Timer {
+public final class CallbackThreads implements Executor, ListenerScheduler.Timer, ListenerScheduler.Observer {
     private final ThreadStarter starter;
     private final CallbackPool pool;
     private final ListenerScheduler listeners;
@@ -41,6 +41,7 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer 
         for (final ListenerKind kind : ListenerKind.values()) {
             listeners.runOn(kind, starter.pool(kind));
         }
+        listeners.observeBy(this);
         if (application.isPresent()) {
             listeners.runApplicationOn(application.get());
             if (application.get() instanceof ForkJoinPool forkJoin) {
@@ -70,7 +71,12 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer 
         listeners.runOn(ListenerKind.MODULE, executor);
     }
 
-    /** Launches the thread that starts the other threads while the node is running. Idempotent. */
+    @Override
+    public void onSubscribed() {
+        starter.launchIfNeeded();
+    }
+
+    /** Launches the thread that starts the other threads, if the node has subscriptions. Idempotent. */
     public void onStart() {
         listeners.runOn(ListenerKind.MODULE, pool);
         starter.onStart();

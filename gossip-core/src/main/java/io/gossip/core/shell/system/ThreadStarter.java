@@ -12,7 +12,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Starts the threads of a node's callback pools on a thread of its own, so that the protocol thread starts none. That thread exists
- * while the node is running, and otherwise only while tasks wait.
+ * while a running node has subscriptions in these pools, and otherwise only while tasks wait. A node without subscriptions thus needs no
+ * second thread, but its protocol thread may start one to write the log or to complete a future.
  *
  * <p>If no thread can be started, the task goes to an idle thread of any pool, or else the starter runs it. Meanwhile the starter counts
  * as absent: threads that finish take the waiting tasks of all pools, and a caller that finds no idle thread tries to launch another
@@ -55,15 +56,20 @@ final class ThreadStarter {
         return pools[index];
     }
 
-    /** Launches the starter for a run of the node, unless it exists. If that fails, the next task that needs a thread tries again. */
     void onStart() {
         synchronized (lock) {
             hasNodeStarted = true;
-            if (current != null) {
-                return;
-            }
             if (!isNodeActive()) {
                 wakeAll(); // threads that were retained before the start
+            }
+        }
+        launchIfNeeded();
+    }
+
+    /** Launches the starter if subscriptions need it and it is absent. If that fails, the next task that needs a thread tries again. */
+    void launchIfNeeded() {
+        synchronized (lock) {
+            if (current != null || !hasNodeStarted || !isNeeded()) {
                 return;
             }
         }
@@ -177,7 +183,17 @@ final class ThreadStarter {
         return isClosed;
     }
 
-    boolean isNodeActive() {
+    /** Returns whether the starter should exist even while no task waits. */
+    boolean isNeeded() {
+        for (final CallbackPool pool : pools) {
+            if (pool.subscriptionCount() > 0) {
+                return isNodeActive();
+            }
+        }
+        return false;
+    }
+
+    private boolean isNodeActive() {
         return !isClosed && isNodeActive.getAsBoolean();
     }
 
@@ -231,7 +247,7 @@ final class ThreadStarter {
                         due = pool;
                     }
                 }
-                if (due == null && !isNodeActive()) {
+                if (due == null && !isNeeded()) {
                     wakeAll();
                     current = null;
                     return false;

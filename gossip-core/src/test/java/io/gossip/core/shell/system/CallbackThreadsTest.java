@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.counters.NodeCounters;
 import java.lang.ref.WeakReference;
 import java.util.List;
@@ -37,9 +39,29 @@ class CallbackThreadsTest {
     private final CompletableFuture<Void> release = new CompletableFuture<>();
     private volatile boolean isRunning;
 
+    /** Returns the threads of a node that has one subscription. */
     private CallbackThreads open(final ThreadFactory factory) {
-        return new CallbackThreads(
-                factory, () -> isRunning, new ListenerScheduler(new NodeCounters()), Optional.empty());
+        final ListenerScheduler listeners = new ListenerScheduler(new NodeCounters());
+        final CallbackThreads threads = new CallbackThreads(factory, () -> isRunning, listeners, Optional.empty());
+        subscribe(listeners);
+        return threads;
+    }
+
+    private static void subscribe(final ListenerScheduler listeners) {
+        new SerialSubscription(listeners, ListenerKind.STORE) {
+            @Override
+            protected boolean deliverNext() {
+                return false;
+            }
+
+            @Override
+            protected void onClose() {}
+
+            @Override
+            public long droppedCount() {
+                return 0;
+            }
+        }.open();
     }
 
     private CallbackThreads start(final ThreadFactory factory) {
@@ -137,6 +159,18 @@ class CallbackThreadsTest {
         assertEquals(101, made.size());
         assertEquals(List.of(made.get(0)), creators.stream().skip(1).distinct().toList());
         release.complete(null);
+        threads.close();
+    }
+
+    @Test
+    void shouldLaunchTheStarterOnlyWhenARunningNodeGetsASubscription() {
+        final ListenerScheduler listeners = new ListenerScheduler(new NodeCounters());
+        final CallbackThreads threads = new CallbackThreads(this::newThread, () -> true, listeners, Optional.empty());
+        threads.onStart();
+        assertEquals(List.of(), made);
+        subscribe(listeners);
+        subscribe(listeners);
+        assertEquals(List.of(Thread.currentThread()), creators);
         threads.close();
     }
 
