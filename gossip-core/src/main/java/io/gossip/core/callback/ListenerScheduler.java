@@ -176,7 +176,7 @@ public final class ListenerScheduler {
         return counters;
     }
 
-    /** Returns the number of open subscriptions of a kind. */
+    /** Returns the number of open subscriptions of a kind that need a thread to be kept ready. */
     public int subscriptionCount(final ListenerKind kind) {
         return groups.get(kind).count.get();
     }
@@ -208,7 +208,7 @@ public final class ListenerScheduler {
         synchronized (subscriptions) {
             snapshot = null;
             subscriptions.add(subscription);
-            groups.get(subscription.kind).count.incrementAndGet();
+            groups.get(subscription.kind).count.addAndGet(subscription.needsReadyThread() ? 1 : 0);
         }
         if (observer != null) {
             observer.onSubscribed();
@@ -219,7 +219,7 @@ public final class ListenerScheduler {
         synchronized (subscriptions) {
             if (subscriptions.remove(subscription)) {
                 snapshot = null;
-                groups.get(subscription.kind).count.decrementAndGet();
+                groups.get(subscription.kind).count.addAndGet(subscription.needsReadyThread() ? -1 : 0);
             }
         }
     }

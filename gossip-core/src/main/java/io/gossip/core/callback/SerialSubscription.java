@@ -45,6 +45,11 @@ public abstract class SerialSubscription implements Subscription {
     /** Releases the queue and the registration. May be called more than once, and concurrently with a delivery. */
     protected abstract void onClose();
 
+    /** Returns whether a thread should be kept ready for this subscription. The result must not change. */
+    protected boolean needsReadyThread() {
+        return true;
+    }
+
     /** Registers this subscription for retries. Must precede the first signal. */
     public final void open() {
         scheduler.add(this);

@@ -4,11 +4,11 @@ import io.gossip.Answerer;
 import io.gossip.Asked;
 import io.gossip.Gossiper;
 import io.gossip.Question;
+import io.gossip.core.callback.BuiltInListener;
 import io.gossip.core.monitoring.export.PeerViewReport;
-import io.gossip.spi.ModuleListener;
 
 /** Responds to the view queries of other members' status pages. It is a class because a lambda would slow down start-up. Thread-safe. */
-final class PeerViewResponder implements Answerer<String, String>, ModuleListener {
+final class PeerViewResponder implements Answerer<String, String>, BuiltInListener {
     private final Gossiper node;
     private final int maxLength;
 

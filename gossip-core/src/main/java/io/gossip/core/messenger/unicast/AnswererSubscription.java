@@ -3,6 +3,7 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.Answerer;
 import io.gossip.NodeCounter;
 import io.gossip.Question;
+import io.gossip.core.callback.BuiltInListener;
 import io.gossip.core.callback.Encoding;
 import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.ListenerScheduler;
@@ -42,6 +43,11 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
         this.clock = clock;
         this.question = question;
         this.answerer = answerer;
+    }
+
+    @Override
+    protected boolean needsReadyThread() {
+        return !(answerer instanceof BuiltInListener);
     }
 
     /** Queues a query, and returns false if the subscription is closed. */
