@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Keeps a voter's {@link ReservationTable} in its own keys of the store. From there the pages reach its durable directory, if it has one, and
- * the other voters. A header holds readings of the table's clock and the wall clock, and the number of pages. Not thread-safe.
+ * the other voters. A header holds readings of the table's clock and the wall clock, the number of pages, and whether the deadlines are
+ * independent of wall clocks. Not thread-safe.
  */
 final class ReservationStore {
     private static final StoreKey<String> HEADER = StoreKey.utf8("gossip.duties.reservations");
@@ -32,6 +33,11 @@ final class ReservationStore {
     private final Map<NodeId, Peer> peers = new HashMap<>();
 
     private long savedClockMs;
+    /**
+     * Whether no deadline in the table has been derived from a wall clock, here or at a voter from which this one has copied. Such deadlines
+     * cannot be too early, so extending them would only add the age of a peer's clock reading at each restart.
+     */
+    private boolean isMonotonic;
 
     /** What this voter has read of another one. */
     private static final class Peer {
@@ -52,10 +58,11 @@ final class ReservationStore {
          * each comparison can add the age of the reading, and voters that kept comparing would extend each other's deadlines forever. A voter
          * that is about to vote cannot wait for that, and trusts a reading that it does not know to be old.
          */
-        boolean tryUseReading(final long readingMs, final boolean isUp, final long startupWaitNs, final long nowNs) {
+        boolean tryUseReading(
+                final long readingMs, final boolean mayExtend, final long startupWaitNs, final long nowNs) {
             final boolean hasAdvanced = readingMs != clockMs;
             clockMs = readingMs;
-            if (!isUp || hasGivenCurrentReading) {
+            if (!mayExtend || hasGivenCurrentReading) {
                 return false;
             }
             hasGivenCurrentReading = hasAdvanced;
@@ -70,21 +77,31 @@ final class ReservationStore {
         REFUSED
     }
 
-    private record Header(long clockMs, long epochMs, int pages) {
+    private record Header(long clockMs, long epochMs, int pages, boolean isMonotonic) {
         private static final int FIELDS = 3;
+        /** An optional fourth field, which earlier releases neither write nor read. */
+        private static final String MONOTONIC = "m";
+
         private static final long MAX_TIME_MS = Long.MAX_VALUE / 4;
 
         static Optional<Header> parse(final String text) {
-            final String[] words = text.split(" ", FIELDS + 1);
+            final String[] words = text.split(" ", FIELDS + 2);
             try {
                 return words.length < FIELDS
                         ? Optional.empty()
                         : Optional.of(new Header(
-                                        Long.parseLong(words[0]), Long.parseLong(words[1]), Integer.parseInt(words[2])))
+                                        Long.parseLong(words[0]),
+                                        Long.parseLong(words[1]),
+                                        Integer.parseInt(words[2]),
+                                        words.length > FIELDS && words[FIELDS].equals(MONOTONIC)))
                                 .filter(Header::isPlausible);
             } catch (final NumberFormatException e) {
                 return Optional.empty();
             }
+        }
+
+        String toText() {
+            return clockMs + " " + epochMs + ' ' + pages + (isMonotonic ? ' ' + MONOTONIC : "");
         }
 
         private boolean isPlausible() {
@@ -105,6 +122,7 @@ final class ReservationStore {
         this.table = new ReservationTable(
                 header.map(one -> one.clockAt(node.epochMs())).orElse(0L));
         this.savedClockMs = header.map(Header::clockMs).orElse(0L);
+        this.isMonotonic = header.isEmpty();
         for (int page = 0; page < header.map(Header::pages).orElse(0); page++) {
             table.restore(page, read(store.nodeId(), pageKey(page)).orElse(""));
         }
@@ -154,7 +172,8 @@ final class ReservationStore {
     private boolean trySaveHeader(final long nowNs) {
         final long clockMs = table.clockMs(nowNs);
         final boolean isSaved =
-                write(HEADER, clockMs + " " + node.epochMs() + ' ' + table.pageCount()) == WriteResult.WRITTEN;
+                write(HEADER, new Header(clockMs, node.epochMs(), table.pageCount(), isMonotonic).toText())
+                        == WriteResult.WRITTEN;
         savedClockMs = isSaved ? clockMs : savedClockMs;
         return isSaved;
     }
@@ -188,7 +207,9 @@ final class ReservationStore {
                 isUp ? header.get().clockMs() : header.get().clockAt(node.epochMs() - ReservationTable.RETENTION_MS);
         final Peer known =
                 peers.computeIfAbsent(peer, any -> new Peer(header.get().clockMs(), nowNs));
-        final boolean isCurrent = known.tryUseReading(header.get().clockMs(), isUp, startupWaitNs, nowNs);
+        isMonotonic &= header.get().isMonotonic() && clockMs == header.get().clockMs();
+        final boolean shouldExtend =
+                known.tryUseReading(header.get().clockMs(), isUp && !isMonotonic, startupWaitNs, nowNs);
         final boolean isRecovering = startupWaitNs > 0;
         for (int page = 0; page < header.get().pages(); page++) {
             final String text = read(peer, pageKey(page)).orElse("");
@@ -196,7 +217,7 @@ final class ReservationStore {
                 known.pages[page] = text;
                 table.copyFrom(text, clockMs, isRecovering, nowNs);
             }
-            if (isCurrent) {
+            if (shouldExtend) {
                 table.extendFrom(text, clockMs, nowNs);
             }
         }
