@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Short jobs join a cluster, publish and stop at once. Both members receive every event, including one that has just started. */
-class ShortJobsTest {
+class ShortJobsIT {
     private static final Topic<Long> TOPIC = Topic.int64("job");
     private static final int JOBS = 100;
     private static final int EVENTS = 30;
