@@ -23,6 +23,7 @@ import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -85,7 +86,10 @@ class LargeStateSimulation {
         cluster.nodes().forEach(node -> cluster.bandwidth(node.id().value(), link));
     }
 
-    /** The small write follows the large one, so it is visible only when both are. */
+    /**
+     * Under random loss, a few writes lose several packets in a row. The limit then applies to the 95th percentile, and no write may take
+     * more than twice as long, which is still well below the 200 ms in which a stream recovers a lost segment.
+     */
     @ParameterizedTest(name = "{0} bytes at a loss of {1}")
     @CsvSource({
         "1500, 0.02, 25",
@@ -96,17 +100,33 @@ class LargeStateSimulation {
         "64000, 0.02, 50"
     })
     void shouldSpreadALargeValueWithinAFewRoundTrips(final int length, final double loss, final long limitMs) {
-        final VirtualCluster cluster = start(builder(32, length));
+        final long[] tookMs = LongStream.range(length, length + 2)
+                .flatMap(seed -> LongStream.of(millisToSpreadFromEachNode(seed, length, loss)))
+                .sorted()
+                .toArray();
+
+        final int mayBeLate = loss == 0 ? 0 : tookMs.length / 20;
+        assertTrue(tookMs[tookMs.length - 1 - mayBeLate] <= limitMs, Arrays.toString(tookMs));
+        assertTrue(tookMs[tookMs.length - 1] <= 2 * limitMs, Arrays.toString(tookMs));
+    }
+
+    /** The small write follows the large one, so it is visible only when both are. */
+    private long[] millisToSpreadFromEachNode(final long seed, final int length, final double loss) {
+        final long[] tookMs = new long[32];
+        final VirtualCluster cluster = start(builder(tookMs.length, seed));
         cluster.link(LinkModel.lan().withLoss(loss));
-        final long[] tookMs = new long[9];
         for (int i = 0; i < tookMs.length; i++) {
-            writeRecord(cluster, "n" + i, 1, length);
-            tookMs[i] = millisUntilAllHold(cluster, "n" + i, 1);
+            final String owner = "n" + i;
+            writeRecord(cluster, owner, 1, length);
+            cluster.write(owner, SMALL, 1L);
+            // A settled cluster checks an awaited condition only every 20 ms, which is too coarse here.
+            while (!cluster.views().allHold(owner, SMALL, 1L) && tookMs[i] < 1_000) {
+                cluster.run(Duration.ofMillis(1));
+                tookMs[i]++;
+            }
             cluster.run(Duration.ofMillis(1_130));
         }
-
-        Arrays.sort(tookMs);
-        assertTrue(tookMs[tookMs.length - 1] <= limitMs, Arrays.toString(tookMs));
+        return tookMs;
     }
 
     @Test
