@@ -20,7 +20,8 @@ module io.gossip.api {
     exports io.gossip.spi.name to
             io.gossip.core,
             io.gossip.http,
-            io.gossip.services;
+            io.gossip.services,
+            io.gossip.sim;
     exports io.gossip.spi.service to
             io.gossip.services;
     exports io.gossip.spi.duty to
