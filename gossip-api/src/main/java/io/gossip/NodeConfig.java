@@ -22,8 +22,9 @@ import java.time.Duration;
  * @param intervals rhythm of the protocol
  * @param limits bounds of the store
  * @param retention how long the node keeps failed members and deleted keys
- * @param byteBudget bytes of packets a second. More: quicker bursts, joins and healing. Less: writes fall behind. <p>4,096 to 2^30, and four
- *     times as much for the reliable lane; only probes and acks do not wait for it. Some 500 are needed for each write of 100 bytes a second
+ * @param byteBudget base rate of datagrams in bytes a second. Under load the rate rises up to {@link GossiperBuilder#maxByteBudget}, and on
+ *     an overloaded link it can drop to a quarter of the base rate. Probes are never delayed. Bulk transfers are limited to four times this
+ *     rate, but only if one of the two budgets is set explicitly. <p>4,096 to 2^30. Some 500 are needed for each write of 100 bytes a second
  *     in the whole cluster
  * @param immediateSends whether a fresh write leaves at once, and not with the next tick
  */

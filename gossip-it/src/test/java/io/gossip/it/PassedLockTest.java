@@ -33,7 +33,7 @@ class PassedLockTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    /** What a thread does before it closes the duties. */
+    /** The action of a thread before it closes the duties. */
     private interface Case {
         void run(Member member) throws Exception;
     }

@@ -39,7 +39,7 @@ final class ReservationStore {
      */
     private boolean isMonotonic;
 
-    /** What this voter has read of another one. */
+    /** The state that this voter has read from another voter. */
     private static final class Peer {
         /** The pages as they were last copied. */
         private final String[] pages = new String[ReservationTable.MAX_PAGES];

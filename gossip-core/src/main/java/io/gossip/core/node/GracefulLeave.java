@@ -47,7 +47,7 @@ final class GracefulLeave implements TimedTask {
         OVER
     }
 
-    /** What one member has confirmed in one of its generations. */
+    /** The confirmations of one member in one of its generations. */
     private static final class Peer {
         final Member member;
         final Generation generation;

@@ -3,7 +3,7 @@ package io.gossip.core.wire;
 import io.gossip.Incarnation;
 
 /**
- * What a node tells a peer about its own declaration.
+ * The summary of a node's own declaration that it sends to a peer.
  *
  * @param requestsReply whether the receiver is asked for its own declaration
  * @param incarnation the sender's, which rises when its failure domain changes
