@@ -72,6 +72,11 @@ final class Probe {
         return target != NOBODY && !isAnswered && (!isIndirect || nowNs < indirectEndNs);
     }
 
+    /** Returns whether the indirect phase has started. */
+    boolean isIndirect() {
+        return isIndirect;
+    }
+
     boolean isIndirectDue(final long nowNs) {
         return !isIndirect && nowNs >= indirectAtNs;
     }
