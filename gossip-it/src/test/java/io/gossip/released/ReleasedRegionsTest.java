@@ -40,11 +40,7 @@ class ReleasedRegionsTest {
     private static final int NODES = 30;
     private static final Bandwidth NARROW = Bandwidth.ofKilobits(512);
 
-    private static final String FLOOD = "the flood has not ended";
-    private static final String NO_BACKOFF =
-            "members of release 2 do not back off, so their own traffic can keep the link full";
-    private static final KnownFailures KNOWN_FAILURES =
-            KnownFailures.none().with(0, FLOOD, NO_BACKOFF).with(1, FLOOD, NO_BACKOFF);
+    private static final KnownFailures KNOWN_FAILURES = KnownFailures.none();
 
     private VirtualCluster cluster;
     private final List<GossipStore> stores = new ArrayList<>();
