@@ -104,7 +104,7 @@ final class SelfBatch {
         writes.add(write);
     }
 
-    /** What a callback sees. Once the callback has returned, it touches nothing that the thread reuses. */
+    /** The view that a callback gets. Once the callback has returned, it touches nothing that the thread reuses. */
     private final class Handle implements Batch {
         final Consumer<Batch> callback;
         StoreLimits limits;

@@ -37,7 +37,7 @@ final class PrefixSubscription<T> extends StoreSubscription {
     private boolean areAllMarked;
 
     /**
-     * What the listener has received, by owner and suffix. Unlike a hash map, a tree is unchanged by a put that fails for lack of
+     * The values that the listener has received, by owner and suffix. Unlike a hash map, a tree is unchanged by a put that fails for lack of
      * memory. This and the following fields are confined to the delivery.
      */
     private final Map<NodeId, Map<String, byte[]>> mirrors = new TreeMap<>();

@@ -5,7 +5,7 @@ import io.gossip.NodeId;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
-/** What the {@link ChangeRouter} knows of one owner. Guarded by the router's lock, except for {@link #isLiveIn}. */
+/** The state of one owner in the {@link ChangeRouter}. Guarded by the router's lock, except for {@link #isLiveIn}. */
 final class RoutedOwner {
     final NodeId id;
 
