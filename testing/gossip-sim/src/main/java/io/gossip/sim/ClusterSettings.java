@@ -5,10 +5,9 @@ import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.Lifeguard;
+import io.gossip.spi.NodeOperations;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -24,9 +23,7 @@ import java.util.function.Consumer;
  * @param keepsEvents whether reported events are kept to be read
  * @param listener hears of every reported event
  * @param lifeguard which parts of Lifeguard all nodes have
- * @param forgetFailedAfter how long the failed count, see {@link io.gossip.core.node.NodeMemory#forgetFailedAfter}
- * @param toleratedPause how long a process may stand still, see {@link io.gossip.core.node.NodeMemory#toleratedPause}
- * @param maxByteBudget see {@link io.gossip.core.node.NodeMemory#maxByteBudget}; empty for the default
+ * @param operations the settings that all nodes pass to {@link io.gossip.core.node.NodeMemory#configure}
  * @param keys lines of a key file that all nodes begin with; none where packets are not sealed
  * @param config applied to the configuration of every life of every node
  * @param beforeStart called before each start of a process
@@ -40,9 +37,7 @@ record ClusterSettings(
         boolean keepsEvents,
         ClusterListener listener,
         Lifeguard lifeguard,
-        Optional<Duration> forgetFailedAfter,
-        Optional<Duration> toleratedPause,
-        OptionalLong maxByteBudget,
+        NodeOperations operations,
         List<String> keys,
         Consumer<NodeConfig.Builder> config,
         BiConsumer<VirtualCluster, GossipNode> beforeStart) {}

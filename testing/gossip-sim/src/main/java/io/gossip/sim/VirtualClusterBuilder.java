@@ -15,13 +15,12 @@ import io.gossip.sim.time.RandomStreams;
 import io.gossip.sim.time.VirtualTime;
 import io.gossip.sim.trace.Trace;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.NodeOperations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -50,10 +49,8 @@ public final class VirtualClusterBuilder {
     private ClusterListener listener = (node, event) -> {};
     private Lifeguard lifeguard = Lifeguard.FULL;
     private boolean givesSigns = true;
-    private Optional<Duration> forgetFailedAfter = Optional.empty();
+    private NodeOperations operations = NodeOperations.none();
     private List<String> keys = List.of();
-    private Optional<Duration> toleratedPause = Optional.empty();
-    private OptionalLong maxByteBudget = OptionalLong.empty();
     private Consumer<NodeConfig.Builder> config = builder -> {};
     private BiConsumer<VirtualCluster, GossipNode> beforeStart = (cluster, node) -> {};
 
@@ -270,7 +267,7 @@ public final class VirtualClusterBuilder {
 
     /** How long a failed member counts for the quorum in open membership; by default, as long as it is remembered. */
     public VirtualClusterBuilder forgetFailedAfter(final Duration value) {
-        forgetFailedAfter = Optional.of(Arguments.notNull(value, "forgetFailedAfter"));
+        operations = operations.withForgetFailedAfter(value);
         return this;
     }
 
@@ -286,13 +283,13 @@ public final class VirtualClusterBuilder {
 
     /** How long a process may stand still without being taken for dead; by default, no longer than it takes to be sure. */
     public VirtualClusterBuilder toleratedPause(final Duration value) {
-        toleratedPause = Optional.of(Arguments.notNull(value, "toleratedPause"));
+        operations = operations.withToleratedPause(value);
         return this;
     }
 
     /** Bytes of packets a second while writes wait; unless told otherwise 1,000,000, or the byte budget where that is configured. */
     public VirtualClusterBuilder maxByteBudget(final long value) {
-        maxByteBudget = OptionalLong.of(value);
+        operations = operations.withMaxByteBudget(value);
         return this;
     }
 
@@ -358,9 +355,7 @@ public final class VirtualClusterBuilder {
                 keepsEvents,
                 listener,
                 lifeguard,
-                forgetFailedAfter,
-                toleratedPause,
-                maxByteBudget,
+                operations,
                 keys,
                 all,
                 beforeStart);

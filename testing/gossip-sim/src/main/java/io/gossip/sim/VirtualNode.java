@@ -261,13 +261,11 @@ public final class VirtualNode implements ModuleNode {
         return id + " at " + address() + (isPaused() ? " paused" : isRunning() ? " running" : " down");
     }
 
-    private void setByteBudgets(final NodeConfig config) {
-        final boolean isDefault = cluster.settings().maxByteBudget().isEmpty()
-                && config.byteBudget()
-                        == NodeConfig.builder(config.nodeId()).build().byteBudget();
-        final long fallback = isDefault ? NodeOperations.DEFAULT_MAX_BYTE_BUDGET : config.byteBudget();
-        memory.maxByteBudget(cluster.settings().maxByteBudget().orElse(fallback));
-        memory.limitBulkTransfers(!isDefault);
+    private NodeOperations operations(final NodeConfig config) {
+        final NodeOperations operations = cluster.settings().operations().withOnlooker(isOnlooker());
+        final boolean hasDefaultBudgets = operations.maxByteBudget().isEmpty()
+                && config.byteBudget() == NodeConfig.builder(id).build().byteBudget();
+        return hasDefaultBudgets ? operations.withDefaultByteBudgets() : operations;
     }
 
     void start() {
@@ -289,13 +287,8 @@ public final class VirtualNode implements ModuleNode {
         final RandomGenerator random = cluster.streams().stream("node/" + id + "/" + life);
         memory = NodeMemory.create(
                 config, Math.min(Math.max(1, clock.time()), NodeMemory.MAX_GENERATION_COUNTER), address, random, clock);
-        if (isOnlooker()) {
-            memory.lookOn();
-        }
+        memory.configure(operations(config));
         memory.lifeguard(cluster.settings().lifeguard());
-        cluster.settings().forgetFailedAfter().ifPresent(memory::forgetFailedAfter);
-        cluster.settings().toleratedPause().ifPresent(memory::toleratedPause);
-        setByteBudgets(config);
         memory.commons(cluster.commons(config));
         messenger = memory.messenger();
         sealed = keys == null ? null : keys.seal(transport, config, memory, clock, life);
