@@ -1,4 +1,4 @@
-# Alerts for Prometheus, from the metrics in metrics.md.
+# Alerts for Prometheus, from the metrics in monitoring.md.
 groups:
   - name: gossip
     rules:

@@ -368,7 +368,7 @@ public interface Gossiper extends GossipStore, AutoCloseable {
 
     /**
      * {@return counts since creation by label, sorted: those of {@link NodeCounter}, and after the word {@code transport} those of the
-     * transport, and {@code round trip to} the slowest peers, up to 32; docs/counters.md explains them}
+     * transport, and {@code round trip to} the slowest peers, up to 32; docs/monitoring.md explains them}
      */
     Map<String, Long> counters();
 

@@ -6,7 +6,7 @@ import io.gossip.spi.LabelledCounters;
 /**
  * All that a node counts, its transport apart. The unit is in the label where it is not a number of events: bytes, or ns for
  * nanoseconds. Numbers and labels stay as they are from version to version; what is added gets a number of its own. The texts are
- * also those of docs/counters.md: first what is counted, then what to do when it rises.
+ * also those of docs/monitoring.md: first what is counted, then what to do when it rises.
  */
 public enum NodeCounter implements LabelledCounters.Labelled {
     /** Packets and bytes passed to the transport on each lane. The byte counts include packet headers. */

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The statement in docs/duties.md does what the page says, on a real database. */
+/** The statement in docs/leases.md does what the page says, on a real database. */
 class LateTermTest {
     private static final Pattern STATEMENT = Pattern.compile("```sql\n(update .*)\n```");
 
@@ -32,7 +32,7 @@ class LateTermTest {
 
     @Test
     void shouldRefuseWhatAFormerHolderWritesLate() throws IOException, SQLException {
-        final Matcher page = STATEMENT.matcher(Files.readString(Path.of("..", "docs", "duties.md")));
+        final Matcher page = STATEMENT.matcher(Files.readString(Path.of("..", "docs", "leases.md")));
         assertTrue(page.find());
         final String statement = page.group(1);
         try (Connection database = DriverManager.getConnection("jdbc:h2:mem:");

@@ -6,7 +6,7 @@ import java.nio.ByteOrder;
 import java.util.Random;
 import java.util.zip.CRC32C;
 
-/** What nobody should send, from noise to what is found out last. Layouts are those of docs/wire.md and docs/transport-udp.md. */
+/** What nobody should send, from noise to what is found out last. Layouts are those of docs/wire.md and docs/transports.md. */
 final class Garbage {
     private static final int MAX_LENGTH = 1_400;
     private static final int HEADER_LENGTH = 24;

@@ -66,7 +66,7 @@ class PrometheusIT {
             System.out.println("SKIPPED, no Prometheus here: " + e.getMessage());
             return abort(e.getMessage());
         }
-        final String page = Files.readString(DOCS.resolve("metrics.md"));
+        final String page = Files.readString(DOCS.resolve("monitoring.md"));
         final int begin = page.indexOf(YAML_BEGINS) + YAML_BEGINS.length();
         String settings = page.substring(begin, page.indexOf("```", begin)).stripTrailing() + LABELS;
         for (int i = 0; i < targets.size(); i++) {

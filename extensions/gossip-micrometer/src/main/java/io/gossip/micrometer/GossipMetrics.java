@@ -28,7 +28,7 @@ import org.agrona.concurrent.NanoClock;
 /**
  * Exposes a node's metrics to Micrometer: {@code new GossipMetrics(gossiper).bindTo(registry)}.
  *
- * <p>docs/metrics.md lists the meters. Each is tagged with the cluster id and the node id. The node is sampled at most once a second, and
+ * <p>docs/monitoring.md lists the meters. Each is tagged with the cluster id and the node id. The node is sampled at most once a second, and
  * the meters hold no strong reference to it. Thread-safe.
  */
 public final class GossipMetrics implements MeterBinder, AutoCloseable {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 
-/** Follows docs/write-a-transport.md as a user does. */
+/** Follows "Writing a transport" in docs/transports.md as a user does. */
 class TransportGuideIT {
     private static final Path PROJECT = ConsumerBuild.ROOT.resolve("gossip-it/src/consumers/write-a-transport");
     private static final Pattern ALL_PASSED = Pattern.compile("Tests run: (\\d+), Failures: 0, Errors: 0, Skipped: 0");
@@ -45,8 +45,8 @@ class TransportGuideIT {
 
     @Test
     void shouldShowTheTestAsItIs() throws IOException {
-        final String shown =
-                ConsumerBuild.firstJava(Files.readString(ConsumerBuild.ROOT.resolve("docs/write-a-transport.md")));
+        final String page = Files.readString(ConsumerBuild.ROOT.resolve("docs/transports.md"));
+        final String shown = ConsumerBuild.firstJava(page.substring(page.indexOf("## Writing a transport")));
         assertTrue(
                 Files.readString(PROJECT.resolve("src/test/java/pipe/PipeTransportTest.java"))
                         .contains(shown),

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Runs the examples of docs/simulation.md. */
+/** Runs the examples of docs/testing.md. */
 class SimulationExampleTest {
 
     @Test

@@ -1,7 +1,7 @@
 /**
  * The lease protocol, as state machines without clock, thread or network: time is passed as an argument. A {@link
  * io.gossip.duties.vote.Voter} grants leases, and a {@link io.gossip.duties.vote.Holder} requests, renews and releases them. The design follows
- * PaxosLease (Trencséni, Gazsó and Reinhardt, arXiv 1209.4187). The rules and the safety argument are in {@code docs/duties.md}.
+ * PaxosLease (Trencséni, Gazsó and Reinhardt, arXiv 1209.4187). The rules and the safety argument are in {@code docs/leases.md}.
  *
  * <p>Members and voters may have been started with different duty times. Three durations follow from them, each measured by the clock of
  * the process that it binds:
