@@ -72,7 +72,7 @@
         <field name="port" id="3" type="uint16" description="1 to 65,535"/>
         <field name="refutation" id="4" type="uint32" description="refutation number of the member"/>
         <field name="generation" id="5" type="generation" description="generation of the member"/>
-        <field name="accuser" id="6" type="uint64" description="keyed hash of the first node that could not reach the member; 0 if it is alive"/>
+        <field name="accuser" id="6" type="uint64" description="keyed hash of the first node that could not reach the member, or of the node that announces its leave with forget; 0 if it is alive or has left by itself"/>
         <data name="nodeId" id="7" type="shortData" description="id of the member, 1 to 255 bytes without control characters"/>
         <data name="host" id="8" type="shortData" description="name or IP address, 1 to 253 bytes without blanks, brackets, slashes or control characters. The receiver drops an IPv6 zone after %"/>
     </sbe:message>
@@ -99,9 +99,9 @@
         <data name="seenHost" id="7" type="shortData" sinceVersion="1" description="source host of the Join"/>
     </sbe:message>
 
-    <sbe:message name="Sync" id="8" description="Announces the sender's member table">
+    <sbe:message name="Sync" id="8" description="On the reliable lane, ends the sender's member table, which precedes it as Member messages in this packet and earlier ones. In a datagram, it only requests the receiver's table">
         <field name="flags" id="1" type="uint8" description="reply: the receiver is asked to send its own table"/>
-        <field name="membersHash" id="2" type="uint64" description="hash of the table, which follows as Member messages in this packet and the next ones. No table follows beside an Ack to an unknown node"/>
+        <field name="membersHash" id="2" type="uint64" description="members hash of the sender"/>
     </sbe:message>
 
     <sbe:message name="Digest" id="9" description="Lists the sender's version of each owner's record">
@@ -161,10 +161,10 @@
         </group>
     </sbe:message>
 
-    <sbe:message name="Share" id="13" sinceVersion="1" description="A broadcast: asks the receiver to forward the Chunk or RumorIds that directly follows to a range of members">
+    <sbe:message name="Share" id="13" sinceVersion="1" description="A broadcast: asks the receiver to forward the next Chunk or RumorIds of the packet to a range of members">
         <field name="rangeFrom" id="1" type="uint64" description="first keyed hash of an id covered, inclusive"/>
         <field name="rangeTo" id="2" type="uint64" description="last keyed hash covered, inclusive"/>
-        <field name="token" id="3" type="uint32" description="random; odd if no member of the range has acknowledged the broadcast"/>
+        <field name="token" id="3" type="uint32" description="returned in the Taken. It is odd if the receiver is outside the range, because no member of the range has acknowledged the broadcast"/>
     </sbe:message>
 
     <sbe:message name="Taken" id="14" sinceVersion="1" description="Acknowledges broadcasts: the sender has the writes or has requested them, and forwards them">
@@ -176,19 +176,19 @@
     <sbe:message name="Letter" id="15" sinceVersion="1" description="An application message, request or reply for one member. Other members relay it unchanged">
         <field name="kind" id="1" type="uint8"/>
         <field name="reason" id="2" type="uint8" description="why a request has no answer; the value gives details"/>
-        <field name="number" id="3" type="u63" description="rises with each letter of the source, over all its generations; 0 from the first releases"/>
+        <field name="number" id="3" type="u63" description="rises with each message and request of the source, over all its generations. A reply repeats it. Release 2 sends 0 in one-way messages"/>
         <field name="source" id="4" type="uint64" description="keyed hash of the id of its author"/>
         <field name="target" id="5" type="uint64" description="keyed hash of the id of its recipient"/>
-        <field name="life" id="6" type="uint32" description="short hash of the recipient's generation; 0 in replies, and from the first releases"/>
+        <field name="life" id="6" type="uint32" description="generation tag of the recipient; 0 in replies, in the kinds from leaving on, and in the one-way messages of release 2"/>
         <field name="leftMs" id="7" type="uint32" description="milliseconds for which the requester will still wait"/>
         <field name="spreadUs" id="8" type="uint32" description="microseconds over which the replies are to be spread"/>
-        <data name="topic" id="9" type="shortData" description="empty in replies"/>
+        <data name="topic" id="9" type="shortData" description="at most 64 bytes; empty in replies"/>
         <data name="value" id="10" type="longData" description="for the kind held: u63 counter, u64 nonce and u63 version of the source's record"/>
     </sbe:message>
 
     <sbe:message name="Part" id="16" sinceVersion="1" description="A fragment of a packet that is too long for a datagram: a single large write, or any delta for a member that the reliable lane does not reach">
         <field name="number" id="1" type="uint32" description="identifies the fragmented packet"/>
-        <field name="index" id="2" type="uint16" description="position of the fragment, from 0"/>
+        <field name="index" id="2" type="uint16" description="position of the fragment, from 0 and below count"/>
         <field name="count" id="3" type="uint16" description="number of fragments, at most 128"/>
         <data name="bytes" id="4" type="longData" description="at most 1,100 bytes"/>
     </sbe:message>

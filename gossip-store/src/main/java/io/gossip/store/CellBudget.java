@@ -5,7 +5,11 @@ import java.util.List;
 /**
  * Decides how many keys an {@link OverwriteTable} provides for. Every value of up to 8 bytes may have a cell. Longer ones share
  * a fixed part of the heap, and the other keys take the lock. Catching an {@link OutOfMemoryError} would not do instead: a
- * table that has filled the heap leaves none for its fold or for the application. Guarded by the writers' lock.
+ * table that has filled the heap leaves none for its fold or for the application.
+ *
+ * <p>Keys are served in the order of their first overwrite and in groups of 64, so keys with shorter values between them count
+ * too. The buffers of a fold keep the size of the largest one so far, which is about 100 bytes and twice the value for each key
+ * in it. Guarded by the writers' lock.
  */
 final class CellBudget {
     private static final int HEAP_DIVISOR = 16;

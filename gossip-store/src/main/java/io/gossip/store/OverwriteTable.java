@@ -25,6 +25,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * while writers continue in the other. It <em>closes</em> the head for any other change. A table has a fixed size: to grow,
  * it is left closed and replaced by a {@link #successor}.
  *
+ * <p>An overwrite takes the lock when the table needs a successor. That happens when more than 16 threads are in mid-write,
+ * and that number then doubles, up to 4,096. It also happens when the table is used up. With 1,000 keys that takes more than
+ * 10<sup>14</sup> writes, or first overwrites that race with the deletion of their keys. In a record with more keys than the
+ * {@link CellBudget} allows, it happens each time that the number of overwritten keys has grown by half, unless they were
+ * created with values of up to 8 bytes.
+ *
  * <p><b>Invariants.</b> The argument uses only the Java memory model, so it holds on weakly ordered processors.
  *
  * <ol>

@@ -32,7 +32,7 @@ class NumberRegisterTest {
         final Map<String, String> expected = new TreeMap<>();
         expected.put("packet version", "" + PacketDescriptor.WIRE_VERSION);
         expected.put("header flag, bit", "0 sealed, 1 reliable lane");
-        expected.put("envelope flag, bit", "0 question, 1 answer, 2 keys, 3 address");
+        expected.put("envelope flag, bit", "0 challenge, 1 response, 2 keys, 3 address");
         expected.put(
                 "schema version",
                 IntStream.rangeClosed(0, MessageHeaderDecoder.SCHEMA_VERSION)

@@ -16,7 +16,17 @@ import java.util.random.RandomGenerator;
 
 /**
  * Writes, publishes and sends requests in the milliseconds around joins, leaves and restarts, and checks what the API reports about other
- * members against their true state.
+ * members against their true state. In every phase:
+ *
+ * <ul>
+ *   <li>A {@code JoinResult} reports no seed as contacted whose process had ended before the join.
+ *   <li>After {@code awaitRecords}, the node has a value of every member that it shows as UP.
+ *   <li>After {@code spread}, every member that has not gone has the write.
+ *   <li>After {@code stop}, every unsuspected member that stays has the last write and event, and no longer shows the node as UP.
+ *   <li>An event that was published while its publisher saw the subscriber UP arrives once and in order, or {@code onMissed} is called
+ *       first. Events of a node's first peer from before its start do not arrive.
+ *   <li>A request ends, its handler runs at most once, and it has not run if {@code mayHaveRun()} is false.
+ * </ul>
  */
 public final class TransitionWorkload implements Workload {
     private static final Topic<Long> TOPIC = Topic.int64("transition");
