@@ -8,7 +8,7 @@ public final class CorePackages {
     public static final List<List<String>> ORDER = List.of(
             List.of("shell"),
             List.of("node"),
-            List.of("messenger", "monitoring"),
+            List.of("messenger", "monitoring", "store"),
             List.of("antientropy", "join", "view"),
             List.of("probe", "seal"),
             List.of("spread"),

@@ -5,6 +5,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.NodeId;
 import io.gossip.NodeInfo;
 import io.gossip.StoreKey;
+import io.gossip.core.store.EntryCollector;
 import io.gossip.spi.Arguments;
 import io.gossip.store.OwnerReader;
 import java.util.ArrayList;
@@ -65,6 +66,10 @@ public record OwnerValues(NodeId node, Generation generation, long version, Map<
         }
         final EntryCollector collector = new EntryCollector(keys);
         reader.readAll(node, wanted, collector, collector);
-        return collector.values(node);
+        return of(node, collector);
+    }
+
+    static OwnerValues of(final NodeId node, final EntryCollector collected) {
+        return new OwnerValues(node, collected.generation(), collected.version(), collected.entries());
     }
 }

@@ -7,56 +7,65 @@ import io.gossip.LimitExceededException;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
 import io.gossip.NodeInfo;
+import io.gossip.StoreLimits;
 import io.gossip.spi.Arguments;
+import io.gossip.store.ChunkBuffer;
+import io.gossip.store.ChunkFlags;
 import io.gossip.store.ChunkSource;
+import io.gossip.store.KeyedHash;
 import io.gossip.store.MergeOutcome;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Records that the application brings ({@link GossipStore#update}): merged as chunks, by the rules for what peers send. Of a
- * member they are as good as a peer's; of a declared node that is no member they are held aside, since others need not have
- * them; all others are passed over.
+ * Imports the records that the application passes to {@link GossipStore#update}. They are merged as chunks, by the same rules as those
+ * from peers. The record of a declared node that is not a member is held aside, outside replication, because other nodes need not have
+ * it. Records of all other unknown nodes are ignored.
  */
 public final class Updates {
     private final NodeMemory memory;
     private OwnClaims claims;
 
-    /** Hears what is said about this node itself and is ahead of it. */
+    /** Receives an imported version of this node's record that is newer than the local one. */
     @FunctionalInterface
     interface OwnClaims {
         void onOwnClaim(Generation generation, long version);
     }
 
-    /** @param memory under construction: asked for nothing yet */
     Updates(final NodeMemory memory) {
         this.memory = memory;
     }
 
     /**
-     * A batch of records that was looked at, and may be applied.
+     * Validated records, ready to be applied.
      *
-     * @param chunks by whose they are, in the order in which they are applied
+     * @param chunks the records by owner, in the order in which they are applied
      */
     public record Batch(Map<NodeId, ChunkSource> chunks) {
-        /** @throws InvalidValueException when it is null */
+        /**
+         * Copies the map.
+         *
+         * @throws InvalidValueException if it is null
+         */
         public Batch {
             chunks = Collections.unmodifiableMap(new LinkedHashMap<>(Arguments.notNull(chunks, "chunks")));
         }
     }
 
     /**
-     * Looks at records; any thread.
+     * Validates records. Any thread may call this.
      *
-     * @param records by id
-     * @return them, to be applied
-     * @throws InvalidValueException when the map, a key or a record is null, a record is under another's id, or no node can
-     *     have published it
-     * @throws LimitExceededException when one is more than the store takes
+     * @param records the records by owner
+     * @return a batch for {@link #apply(Batch)}
+     * @throws InvalidValueException if the map, a key or a record is null, a record is under another node's id, or a record is
+     *     inconsistent
+     * @throws LimitExceededException if a record exceeds the limits of the store
      */
     public Batch check(final Map<NodeId, NodeInfo> records) {
         final Map<NodeId, ChunkSource> chunks = new LinkedHashMap<>();
@@ -70,7 +79,7 @@ public final class Updates {
             if (!record.id().equals(id)) {
                 throw new InvalidValueException("record under another id, key='" + id + "' id='" + record.id() + "'");
             }
-            final ChunkSource chunk = RecordChunk.of(record, memory.owners.hash(), memory.config.limits());
+            final ChunkSource chunk = toChunk(record, memory.owners.hash(), memory.config.limits());
             if (chunk != null) {
                 chunks.put(id, chunk);
             }
@@ -79,11 +88,11 @@ public final class Updates {
     }
 
     /**
-     * Merges. The protocol thread, or one that knows that there is none.
+     * Merges a batch. Only the protocol thread may call this, or one thread at a time while the node is not running.
      *
-     * @param batch what was looked at
-     * @return whose values are others now
-     * @throws LimitExceededException when there is no room for a record; all others are merged
+     * @param batch the result of {@link #check}
+     * @return the owners whose values have changed
+     * @throws LimitExceededException if there is no room for a record; all others are merged
      */
     public Set<NodeId> apply(final Batch batch) {
         final Set<NodeId> changed = new TreeSet<>();
@@ -92,11 +101,11 @@ public final class Updates {
     }
 
     /**
-     * The same for who has to know what was merged before an error, too.
+     * Merges a batch as {@link #apply(Batch)} does, and reports the changes even if it throws.
      *
-     * @param batch what was looked at
-     * @param changed takes whose values are others now
-     * @throws LimitExceededException when there is no room for a record; all others are merged
+     * @param batch the result of {@link #check}
+     * @param changed receives the owners whose values have changed
+     * @throws LimitExceededException if there is no room for a record; all others are merged
      */
     public void apply(final Batch batch, final Set<NodeId> changed) {
         Arguments.notNull(batch, "batch");
@@ -127,7 +136,7 @@ public final class Updates {
         }
     }
 
-    /** Forgers send packets. What the application brings it vouches for, as the owner itself would (rule J). */
+    /** The application is trusted like the owner itself, so its records need not be confirmed as those from the network do. */
     private MergeOutcome merge(final NodeId owner, final ChunkSource chunk) {
         memory.snapshots.vouch(owner, new Generation(chunk.counter(), chunk.nonce()));
         final MergeOutcome outcome = memory.owners.replica().merge(chunk);
@@ -139,9 +148,10 @@ public final class Updates {
     }
 
     /**
-     * Tells the one who listens to keys what was merged while no run was going on; any thread, with nothing held.
+     * Notifies the key listener of records that were merged while the node was not running. Any thread may call this, but must hold no
+     * lock.
      *
-     * @param changed whose values are others now
+     * @param changed the owners whose values have changed
      */
     public void tell(final Set<NodeId> changed) {
         final Set<String> keys = memory.keyListener().keys();
@@ -159,21 +169,103 @@ public final class Updates {
         memory.keyListener().onReported(false, false);
     }
 
-    /** In open membership nobody is shown who is no member, declared or not. */
+    /** Only managed membership shows a declared node that is not a member. */
     private boolean isAdmitted(final NodeId owner) {
         return memory.config.membershipMode() == MembershipMode.MANAGED
                 && memory.snapshots.declaration().nodes().containsKey(owner);
     }
 
-    /** What is aside goes with its declaration. Protocol thread, or while there is none. */
+    /** Drops the records held aside whose owners are no longer declared. The thread rules of {@link #apply(Batch)} hold. */
     void releaseUndeclared() {
         final Predicate<NodeId> isUndeclared =
                 id -> !memory.snapshots.declaration().nodes().containsKey(id);
         memory.owners.replica().releaseAside(isUndeclared);
     }
 
-    /** @param next hears of claims from now on, null when nobody can do anything about them */
+    /** Sets the receiver of newer versions of this node's record, or null while the node is not running. */
     void ownClaims(final OwnClaims next) {
         claims = next;
+    }
+
+    /**
+     * Converts a record into the chunk that a peer would send for all of it, or returns null for a record without a generation. The
+     * chunk is a reset, which applies whatever has been purged in the meantime.
+     */
+    private static ChunkSource toChunk(final NodeInfo record, final KeyedHash hash, final StoreLimits limits) {
+        if (record.generation().equals(Generation.NONE)) {
+            if (record.version() != 0) {
+                throw refusal("the record has a version but no generation", record, "version=" + record.version());
+            }
+            return null;
+        }
+        final ChunkBuffer chunk = ChunkBuffer.unlimited()
+                .begin(
+                        hash.of(record.id()),
+                        record.generation().counter(),
+                        record.generation().nonce(),
+                        0,
+                        record.version(),
+                        record.purgeFloor(),
+                        ChunkFlags.RESET);
+        for (final Map.Entry<Long, String> write : writes(record, limits).entrySet()) {
+            add(chunk, write.getKey(), write.getValue(), record, limits);
+        }
+        chunk.end(record.version());
+        return chunk;
+    }
+
+    /** Returns the keys of a record by version. The empty key stands for its purge. */
+    private static Map<Long, String> writes(final NodeInfo record, final StoreLimits limits) {
+        if (record.entries().size() > limits.maxKeysPerOwner()) {
+            throw new LimitExceededException("too many keys, id='" + record.id() + "' keys="
+                    + record.entries().size() + " maxKeysPerOwner=" + limits.maxKeysPerOwner());
+        }
+        final Map<Long, String> writes = new TreeMap<>();
+        if (record.purgeFloor() > 0) {
+            if (record.purgeVersion() == 0) {
+                throw refusal("the record lacks the version of its purge", record, "purgeFloor=" + record.purgeFloor());
+            }
+            writes.put(record.purgeVersion(), "");
+        }
+        record.entries().forEach((key, entry) -> {
+            final String other = writes.put(entry.version(), key);
+            if (other != null) {
+                throw refusal(
+                        "two entries have the same version", record, "key='" + key + "' version=" + entry.version());
+            }
+        });
+        return writes;
+    }
+
+    private static void add(
+            final ChunkBuffer chunk,
+            final long version,
+            final String key,
+            final NodeInfo record,
+            final StoreLimits limits) {
+        if (key.isEmpty()) {
+            chunk.purge(version, record.purgeFloor());
+            return;
+        }
+        checkLength(key.getBytes(StandardCharsets.UTF_8).length, limits.maxKeyLength(), "maxKeyLength", key, record);
+        final byte[] value = record.entries().get(key).value().orElse(null);
+        if (value == null) {
+            chunk.tombstone(version, key);
+        } else {
+            checkLength(value.length, limits.maxValueLength(), "maxValueLength", key, record);
+            chunk.set(version, key, value);
+        }
+    }
+
+    private static void checkLength(
+            final int length, final int max, final String limit, final String key, final NodeInfo record) {
+        if (length > max) {
+            throw new LimitExceededException(
+                    "too long, id='" + record.id() + "' key='" + key + "' length=" + length + " " + limit + "=" + max);
+        }
+    }
+
+    private static InvalidValueException refusal(final String fact, final NodeInfo record, final String values) {
+        return new InvalidValueException(fact + ", id='" + record.id() + "' " + values);
     }
 }

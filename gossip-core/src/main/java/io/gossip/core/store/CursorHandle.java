@@ -1,11 +1,13 @@
-package io.gossip.core.node;
+package io.gossip.core.store;
 
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
+import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.view.Declaration;
 import io.gossip.core.view.Snapshots;
 import io.gossip.spi.AbstractValueHandle;
+import io.gossip.store.OwnerReader;
 import io.gossip.store.ValueCursor;
 import org.agrona.DirectBuffer;
 
@@ -15,8 +17,8 @@ import org.agrona.DirectBuffer;
  * That decision is repeated only after the membership or the generation has changed.
  */
 final class CursorHandle<T> extends AbstractValueHandle<T> {
-    private final NodeMemory memory;
     private final Snapshots snapshots;
+    private final NodeCounters counters;
     private final NodeId node;
     private final ValueCursor cursor;
 
@@ -26,12 +28,17 @@ final class CursorHandle<T> extends AbstractValueHandle<T> {
     private long counter;
     private long nonce;
 
-    CursorHandle(final NodeMemory memory, final NodeId node, final StoreKey<T> key) {
+    CursorHandle(
+            final OwnerReader reader,
+            final Snapshots snapshots,
+            final NodeCounters counters,
+            final NodeId node,
+            final StoreKey<T> key) {
         super(node, key);
-        this.memory = memory;
-        this.snapshots = memory.snapshots;
+        this.snapshots = snapshots;
+        this.counters = counters;
         this.node = node;
-        this.cursor = memory.reader().cursor(node, key);
+        this.cursor = reader.cursor(node, key);
     }
 
     @Override
@@ -77,6 +84,6 @@ final class CursorHandle<T> extends AbstractValueHandle<T> {
 
     @Override
     protected void onUndecodable() {
-        memory.counters.increment(NodeCounter.VALUES_UNDECODED);
+        counters.increment(NodeCounter.VALUES_UNDECODED);
     }
 }

@@ -1,4 +1,4 @@
-package io.gossip.core.node;
+package io.gossip.core.store;
 
 import io.gossip.KeyPrefix;
 import io.gossip.NodeId;

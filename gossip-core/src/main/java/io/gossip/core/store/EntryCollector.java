@@ -1,7 +1,6 @@
-package io.gossip.core.node;
+package io.gossip.core.store;
 
 import io.gossip.Generation;
-import io.gossip.NodeId;
 import io.gossip.NodeInfo;
 import io.gossip.store.EntryKind;
 import io.gossip.store.EntryVisitor;
@@ -14,7 +13,7 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /** Copies the values and tombstones of some keys out of the entries that a reader visits. For one read. */
-final class EntryCollector implements ViewVisitor, EntryVisitor {
+public final class EntryCollector implements ViewVisitor, EntryVisitor {
     private final Set<String> keys;
     private final Map<String, NodeInfo.Entry> entries = new HashMap<>();
     private Generation generation = Generation.NONE;
@@ -22,7 +21,7 @@ final class EntryCollector implements ViewVisitor, EntryVisitor {
     private int liveKeys;
     private long purgeFloor;
 
-    EntryCollector(final Set<String> keys) {
+    public EntryCollector(final Set<String> keys) {
         this.keys = keys;
     }
 
@@ -68,11 +67,20 @@ final class EntryCollector implements ViewVisitor, EntryVisitor {
     }
 
     /** Returns the floor of a purge among the visited entries, or 0. */
-    long purgeFloor() {
+    public long purgeFloor() {
         return purgeFloor;
     }
 
-    OwnerValues values(final NodeId node) {
-        return new OwnerValues(node, generation, version, entries);
+    /** Returns the record's generation, or {@link Generation#NONE} if there is no record. */
+    public Generation generation() {
+        return generation;
+    }
+
+    public long version() {
+        return version;
+    }
+
+    public Map<String, NodeInfo.Entry> entries() {
+        return entries;
     }
 }
