@@ -249,12 +249,12 @@ class NodeReportsTest {
         a.node.memory.keyListener(watcher);
         final NodeReports reports = new NodeReports(a.node.memory, event -> {});
         reports.startOver();
-        reports.report(id -> null);
+        reports.report();
 
-        reports.onValues(B, id -> null);
+        reports.onValues(B);
         watcher.keys = Set.of("key", "other");
-        reports.report(id -> null);
-        reports.report(id -> null);
+        reports.report();
+        reports.report();
 
         assertEquals(List.of("1 [key]"), watcher.words());
     }
@@ -291,7 +291,7 @@ class NodeReportsTest {
 
     private static void publish(final NodeReports reports, final int count) {
         for (int i = 0; i < count; i++) {
-            reports.onValues(B, null);
+            reports.onValues(B);
         }
     }
 }
