@@ -115,7 +115,7 @@ final class PacketReceiver implements MessageHandler {
             final Member sender = parts.table.find(senderHash);
             parts.pulls.flush(sender);
             parts.broadcastReceiver.endPacket(sender);
-            parts.silence.onPacket(sender, isAnswer, nowNs);
+            parts.quorum.onPacket(sender, isAnswer, nowNs);
             parts.detector.ports().onPacketFrom(sender);
         } else {
             parts.pulls.discard();
@@ -160,7 +160,7 @@ final class PacketReceiver implements MessageHandler {
         }
         onOwnWord(from, ping.generation(), ping.refutation(), ping.ownVersion(), ping.status());
         onRootHash(from, ping.rootHash());
-        parts.downReports.onPing(from.senderHash());
+        parts.quorum.onPing(from.senderHash());
         final GenerationDecoder life = ping.generation();
         if (PingKind.of((int) ping.sequence()) == PingKind.ARRIVAL) {
             parts.pauseCheck.onValidation(from.senderHash(), life.counter(), nowNs);
@@ -189,7 +189,7 @@ final class PacketReceiver implements MessageHandler {
         onOwnWord(from, ack.generation(), ack.refutation(), ack.ownVersion(), ack.status());
         onRootHash(from, ack.rootHash());
         final boolean isReportedDown = isDenied && denied == sequence;
-        parts.downReports.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
+        parts.quorum.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
         if (isReportedDown && isFromMember()) {
             parts.pauseCheck.onReportedDown(nowNs);
         }
@@ -450,7 +450,7 @@ final class PacketReceiver implements MessageHandler {
     public void onDeclaration(final PacketOrigin from, final DeclarationMessage message) {
         final Member member = isFirst(DeclarationDecoder.TEMPLATE_ID) ? presentSender(from) : null;
         if (member != null) {
-            parts.declarations.onMessage(member, message, nowNs);
+            parts.quorum.onDeclaration(member, message, nowNs);
         }
     }
 

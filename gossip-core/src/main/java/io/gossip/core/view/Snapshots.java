@@ -10,22 +10,19 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.core.membership.MemberSnapshot;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Publishes the member table for all threads, and combines it with the present declaration into the view. Published by
- * the protocol thread; read and declared by any.
+ * Holds the member table that the {@link QuorumTracker} has published and the application's declaration, and combines them into the view.
+ * Any thread may read and declare.
  */
 public final class Snapshots implements Supplier<ClusterView> {
     private record Cached(TableSnapshot table, Declaration declaration, ClusterView view) {}
@@ -39,11 +36,6 @@ public final class Snapshots implements Supplier<ClusterView> {
     /** Those known before this node ceased to take part. */
     private volatile KnownMembers lastMembers = KnownMembers.NONE;
 
-    private long publishedChangeCount = -1;
-    private long publishedReportCount = -1;
-    private Instant begin;
-    private final Map<NodeId, Instant> removed = new HashMap<>();
-    private boolean isRemovedChanged;
     /** Lives of members that only the application knows. */
     private final Map<NodeId, Generation> vouched = new ConcurrentHashMap<>();
 
@@ -54,14 +46,14 @@ public final class Snapshots implements Supplier<ClusterView> {
             final EpochClock clock) {
         this.composer = new ViewComposer(config, selfAddress);
         this.clock = clock;
-        this.begin = now();
+        final Instant begin = now();
         this.firstDeclaration = Declaration.first(config);
         this.declaration = new AtomicReference<>(firstDeclaration);
         this.table = TableSnapshot.alone(
                 0, NodeStatus.NOT_IN_QUORUM, selfIncarnation, new TableSnapshot.Dates(begin, begin, Map.of()));
     }
 
-    private Instant now() {
+    Instant now() {
         return Instant.ofEpochMilli(clock.time());
     }
 
@@ -270,26 +262,21 @@ public final class Snapshots implements Supplier<ClusterView> {
     public void showAt(final NodeAddress address) {
         composer.selfAddress(address);
         cached = null;
-        publishedChangeCount = -1;
-    }
-
-    /** The same, for a run that begins. */
-    public void moveTo(final NodeAddress address) {
-        showAt(address);
-        begin = now();
-        removed.clear();
-        isRemovedChanged = true;
     }
 
     /** A member is not in the table any more. Protocol thread only. */
-    public void onRemoved(final NodeId id, final long sinceMs) {
+    void onRemoved(final NodeId id) {
         vouched.remove(id);
-        final Map<NodeId, ?> declared = declaration.get().nodes();
-        removed.keySet().retainAll(declared.keySet());
-        if (declared.containsKey(id)) {
-            removed.put(id, Instant.ofEpochMilli(sinceMs));
+    }
+
+    /** Replaces the published table. Protocol thread only. */
+    void publish(final TableSnapshot next) {
+        if (next.members() == KnownMembers.NONE && table.members() != KnownMembers.NONE) {
+            lastMembers = table.members();
         }
-        isRemovedChanged = true;
+        table = next;
+        // The cached view is of no further use, and is larger than the table.
+        cached = null;
     }
 
     /**
@@ -311,92 +298,10 @@ public final class Snapshots implements Supplier<ClusterView> {
                 last.suspected(),
                 Optional.empty(),
                 Map.of(),
-                dates(last, NodeStatus.DOWN));
+                last.selfStatus().countsAsUp()
+                        ? new TableSnapshot.Dates(
+                                now(), last.dates().begin(), last.dates().removed())
+                        : last.dates());
         return shown;
-    }
-
-    private TableSnapshot.Dates dates(final TableSnapshot last, final NodeStatus selfStatus) {
-        final TableSnapshot.Dates dates = last.dates();
-        final boolean isTurned = last.selfStatus().countsAsUp() != selfStatus.countsAsUp();
-        if (!isTurned && !isRemovedChanged && begin.equals(dates.begin())) {
-            return dates;
-        }
-        final Map<NodeId, Instant> gone = isRemovedChanged ? Map.copyOf(removed) : dates.removed();
-        isRemovedChanged = false;
-        return new TableSnapshot.Dates(isTurned ? now() : dates.self(), begin, gone);
-    }
-
-    /**
-     * Publishes the table if it, this node's status or incarnation, the buried or what members report changed. Protocol
-     * thread only.
-     */
-    public void publish(final ViewParts parts, final NodeStatus selfStatus) {
-        final TableSnapshot last = table;
-        final boolean isTableSame = publishedChangeCount == parts.table().changeCount();
-        final boolean areReportsSame = publishedReportCount == parts.table().reportCount();
-        final boolean isDecisiveSame = isTableSame && isSameAroundTheTable(last, parts, selfStatus);
-        if (isDecisiveSame && areReportsSame) {
-            return;
-        }
-        publishedChangeCount = parts.table().changeCount();
-        publishedReportCount = parts.table().reportCount();
-        final long number = last.changeNumber() + 1;
-        table = new TableSnapshot(
-                number,
-                isDecisiveSame ? last.decisiveNumber() : number,
-                selfStatus,
-                parts.self().incarnation(),
-                isTableSame && areReportsSame ? last.members() : KnownMembers.of(parts.table()),
-                parts.gone().failedCount(),
-                parts.domains().suspected(),
-                silentSince(last, parts),
-                denying(last, parts.downReports().denying()),
-                dates(last, selfStatus));
-        // Nobody will ask for that view again, and it is larger than the table.
-        cached = null;
-    }
-
-    private Optional<Instant> silentSince(final TableSnapshot last, final ViewParts parts) {
-        if (!parts.silence().isOn()) {
-            return Optional.empty();
-        }
-        return last.silentSince().isPresent() ? last.silentSince() : Optional.of(now());
-    }
-
-    private Map<NodeId, Instant> denying(final TableSnapshot last, final Set<NodeId> denying) {
-        return last.denying().keySet().equals(denying)
-                ? last.denying()
-                : denying.stream().collect(Collectors.toUnmodifiableMap(id -> id, id -> last.denying()
-                        .getOrDefault(id, now())));
-    }
-
-    private static boolean isSameAroundTheTable(
-            final TableSnapshot last, final ViewParts parts, final NodeStatus selfStatus) {
-        return last.buriedFailures() == parts.gone().failedCount()
-                && last.selfStatus() == selfStatus
-                && last.suspected() == parts.domains().suspected()
-                && last.silentSince().isPresent() == parts.silence().isOn()
-                && areSame(last.denying().keySet(), parts.downReports().denying())
-                && last.selfIncarnation().equals(parts.self().incarnation());
-    }
-
-    /** Without an iterator while there is nobody, which is nearly always. */
-    private static boolean areSame(final Set<NodeId> one, final Set<NodeId> other) {
-        return one.isEmpty() ? other.isEmpty() : one.equals(other);
-    }
-
-    /** This node takes no part: it knows of nobody. Protocol thread only. */
-    public void publishAlone(final NodeStatus selfStatus, final Generation life) {
-        final TableSnapshot last = table;
-        if (last.members() == KnownMembers.NONE && last.selfStatus() == selfStatus) {
-            return;
-        }
-        if (last.members() != KnownMembers.NONE) {
-            begin = now();
-            lastMembers = last.members();
-        }
-        publishedChangeCount = -1;
-        table = TableSnapshot.alone(
-                last.changeNumber() + 1, selfStatus, new Incarnation(life, 0), dates(last, selfStatus));
     }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class SelfStateMachineTest {
     private static final Map<String, NodeStatus> SHORT =
             Map.of("NIQ", NOT_IN_QUORUM, "UP", UP, "SNIQ", SUSPECT_NOT_IN_QUORUM, "DOWN", DOWN);
-    private static final long TIMEOUT_NS = 60;
+    private static final long TIMEOUT_NS = TrackedQuorum.TIMEOUT_NS;
     private static final long NOW_NS = 1_000;
 
     /** The 28 cells: state, event, next state while the quorum holds, and while it does not. */
@@ -66,26 +66,26 @@ class SelfStateMachineTest {
 
         final Subject subject = new Subject(state);
         final long before = subject.status.deadlineNs();
-        subject.inQuorum = inQuorum;
-        subject.status.onEvent(event, NOW_NS);
-        assertEquals(next, subject.status.status(), cell);
+        subject.quorum.holds = inQuorum;
+        subject.status.apply(event, NOW_NS);
+        assertEquals(next, subject.status.get(), cell);
         final boolean isLost = state == UP && next == SUSPECT_NOT_IN_QUORUM;
         assertEquals(isLost ? NOW_NS + TIMEOUT_NS : before, subject.status.deadlineNs(), "timer of " + cell);
     }
 
     /** A status that was brought into a state by events. */
     private static final class Subject {
-        private boolean inQuorum;
-        private final SelfStatus status = new SelfStatus(TIMEOUT_NS, () -> inQuorum, (before, after) -> {});
+        private final TrackedQuorum quorum = new TrackedQuorum();
+        private final QuorumTracker status = quorum.tracker;
 
         Subject(final NodeStatus state) {
-            inQuorum = state == UP || state == SUSPECT_NOT_IN_QUORUM;
-            status.onEvent(state == DOWN ? StateEvent.SELF_LEAVE : StateEvent.SELF_ALIVE, 0);
+            quorum.holds = state == UP || state == SUSPECT_NOT_IN_QUORUM;
+            status.apply(state == DOWN ? StateEvent.SELF_LEAVE : StateEvent.SELF_ALIVE, 0);
             if (state == SUSPECT_NOT_IN_QUORUM) {
-                inQuorum = false;
-                status.onEvent(StateEvent.NODE_LEAVE, 0);
+                quorum.holds = false;
+                status.apply(StateEvent.NODE_LEAVE, 0);
             }
-            assertEquals(state, status.status());
+            assertEquals(state, status.get());
             assertEquals(state == SUSPECT_NOT_IN_QUORUM ? TIMEOUT_NS : TimedTask.NEVER, status.deadlineNs());
         }
     }
