@@ -16,14 +16,10 @@ import io.gossip.core.seal.KeySupply;
 import io.gossip.core.seal.SealSettings;
 import io.gossip.core.seal.SealedTransport;
 import io.gossip.core.seal.StrangeKeys;
-import io.gossip.core.shell.lifecycle.Lifecycle;
-import io.gossip.core.shell.lifecycle.Run;
 import io.gossip.core.shell.system.Surroundings;
-import io.gossip.core.shell.transport.LayeredProvider;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.NodeAccess;
 import io.gossip.spi.Transport;
-import io.gossip.spi.TransportProvider;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,17 +29,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
-/** Implements {@link GossipKeys}: owns a node's key ring, and adds encryption to each transport that the node opens. */
-public final class NodeKeys implements GossipKeys {
+/** Owns a node's key ring, and adds encryption to each transport that the node opens. */
+public final class NodeKeys {
     /** Longer than a platform such as Kubernetes takes to update the key files of all nodes. */
     private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(10);
-
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final GossiperConfiguration configuration;
     private final Surroundings surroundings;
     private final NodeMemory memory;
-    private final Lifecycle lifecycle;
     private final Optional<KeyFileWatch> file;
     /** Passes replacement keys from any thread to the protocol thread. */
     private final AtomicReference<KeySet> replacement = new AtomicReference<>();
@@ -72,29 +65,18 @@ public final class NodeKeys implements GossipKeys {
             final GossiperConfiguration configuration,
             final Surroundings surroundings,
             final NodeMemory memory,
-            final Lifecycle lifecycle,
             final Executor threads) {
         this.configuration = configuration;
         this.surroundings = surroundings;
         this.memory = memory;
-        this.lifecycle = lifecycle;
         this.reporter = new StrangeKeys(memory.openFindings());
         this.file = first.file().map(read -> new KeyFileWatch(read, first.list(), memory, threads));
         final KeySupply supply = file.isPresent() ? file.get() : nowNs -> replacement.getAndSet(null);
         this.ring = new KeyRing(first.ciphers(), supply, GRACE_NS);
     }
 
-    /** Returns the API for a node's keys. For a node without keys, no cryptographic class is loaded. */
-    public static GossipKeys of(final Optional<NodeKeys> keys, final NodeId node, final Lifecycle lifecycle) {
-        return keys.isPresent() ? keys.get() : new None(node, lifecycle);
-    }
-
-    /** Wraps a provider so that its transports encrypt all packets. */
-    public TransportProvider sealing(final TransportProvider provider) {
-        return new LayeredProvider(provider, this::seal);
-    }
-
-    private Transport seal(final Transport opened) {
+    /** Wraps a transport so that it encrypts and authenticates all packets. */
+    public Transport encrypt(final Transport opened) {
         // Use a new generator for each value, because a snapshot of the machine would duplicate the state of a shared
         // one.
         final LongSupplier entropy = () -> surroundings.randomness().get().nextLong();
@@ -126,7 +108,7 @@ public final class NodeKeys implements GossipKeys {
         return spanNs;
     }
 
-    @Override
+    /** See {@link GossipKeys#replace}. */
     public void replace(final String... lines) {
         final KeyList list = KeyList.parse(String.join("\n", Arguments.notNull(lines, "keys")));
         if (file.isPresent()) {
@@ -136,17 +118,8 @@ public final class NodeKeys implements GossipKeys {
         replacement.set(KeySet.checked(list));
     }
 
-    @Override
+    /** See {@link GossipKeys#uses}. Protocol thread only. */
     public List<KeyUse> uses() {
-        final Run run = lifecycle.running();
-        run.driver().checkMayWait();
-        return run.answerOf(
-                run.ask((node, nowNs) -> usesNow()),
-                TIMEOUT_NS,
-                "nodeId=" + memory.store().nodeId());
-    }
-
-    private List<KeyUse> usesNow() {
         final SealedTransport sealed = transport;
         return sealed == null ? List.of() : sealed.keyUses(memory.store().nodeId(), others());
     }
@@ -158,20 +131,5 @@ public final class NodeKeys implements GossipKeys {
                 .filter(member -> !member.id().equals(memory.store().nodeId()))
                 .forEach(member -> member.address().ifPresent(address -> others.put(member.id(), address)));
         return others;
-    }
-
-    /** The API of a node without keys. */
-    record None(NodeId node, Lifecycle lifecycle) implements GossipKeys {
-        @Override
-        public void replace(final String... lines) {
-            throw new GossipException(
-                    "this node was built without keys: configure them with keys(…) or keyFile(…), nodeId=" + node);
-        }
-
-        @Override
-        public List<KeyUse> uses() {
-            lifecycle.running();
-            return List.of();
-        }
     }
 }

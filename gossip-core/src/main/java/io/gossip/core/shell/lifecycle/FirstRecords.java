@@ -15,13 +15,13 @@ public final class FirstRecords implements Supplier<NodeHealth> {
     private final Supplier<NodeHealth> health;
 
     /** The run whose start has finished waiting for its seeds, or null. */
-    private volatile Run joined;
+    private volatile NodeRunner joined;
 
     /** The run that has had its records. Members that join afterwards do not affect its readiness. */
-    private volatile Run satisfied;
+    private volatile NodeRunner satisfied;
 
     /** Creates a check that restricts the readiness which {@code health} reports. */
-    public FirstRecords(final NodeMemory memory, final Lifecycle lifecycle, final Supplier<NodeHealth> health) {
+    FirstRecords(final NodeMemory memory, final Lifecycle lifecycle, final Supplier<NodeHealth> health) {
         this.memory = memory;
         this.lifecycle = lifecycle;
         this.health = health;
@@ -35,13 +35,12 @@ public final class FirstRecords implements Supplier<NodeHealth> {
     }
 
     /** Notes that the start of a run has finished waiting for its seeds. */
-    public void onJoinEnded(final Run run) {
+    void onJoinEnded(final NodeRunner run) {
         joined = run;
     }
 
     /** Returns whether a run has had its records, or has reached no member that could send any. */
-    @SuppressWarnings("ReferenceEquality") // a run is identified by its object
-    public boolean isSettled(final Run run) {
+    boolean isSettled(final NodeRunner run) {
         if (satisfied == run) {
             return true;
         }
@@ -59,7 +58,7 @@ public final class FirstRecords implements Supplier<NodeHealth> {
     @Override
     public NodeHealth get() {
         final NodeHealth own = health.get();
-        final Run run = lifecycle.runningOrNull();
+        final NodeRunner run = lifecycle.runningOrNull();
         if (!own.ready() || (run != null && isSettled(run))) {
             return own;
         }

@@ -19,14 +19,14 @@ public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecyc
     /** A node that was stopped or not started counts as live, because restarting the process would not help. */
     @Override
     public NodeHealth get() {
-        final Run run = lifecycle.runningOrNull();
+        final NodeRunner run = lifecycle.runningOrNull();
         if (run == null) {
             return notReady(true, fact(lifecycle.phase()));
         }
-        if (run.driver().isThreadGone()) {
+        if (run.isThreadGone()) {
             return notReady(false, "the thread of this node has ended unexpectedly; restart the process");
         }
-        final long overdueNs = run.driver().overdueNs();
+        final long overdueNs = run.overdueNs();
         return overdueNs > STALL_TIMEOUT_NS ? notReady(false, stuck(overdueNs)) : of(configuration, memory);
     }
 

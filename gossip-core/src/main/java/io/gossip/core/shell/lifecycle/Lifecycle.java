@@ -1,24 +1,69 @@
 package io.gossip.core.shell.lifecycle;
 
+import io.gossip.AgentMode;
+import io.gossip.GossipEvent;
+import io.gossip.GossipException;
+import io.gossip.GossipNodeConfiguration;
+import io.gossip.GossipStartConfiguration;
+import io.gossip.GossiperConfiguration;
+import io.gossip.JoinResult;
 import io.gossip.LifecycleException;
-import io.gossip.NodeConfig;
+import io.gossip.NodeAddress;
 import io.gossip.NodeId;
+import io.gossip.NodeStatus;
+import io.gossip.core.node.NodeMemory;
+import io.gossip.core.node.Updates;
+import io.gossip.core.shell.address.OwnAddress;
+import io.gossip.core.shell.events.EventDispatch;
+import io.gossip.core.shell.keys.NodeKeys;
+import io.gossip.core.shell.monitoring.AllCounters;
+import io.gossip.core.shell.monitoring.AsyncNodeLog;
+import io.gossip.core.shell.monitoring.CountedFailures;
+import io.gossip.core.shell.monitoring.Monitor;
+import io.gossip.core.shell.monitoring.ReportedHealth;
+import io.gossip.core.shell.monitoring.ShutdownLogger;
+import io.gossip.core.shell.monitoring.TransportCounters;
+import io.gossip.core.shell.monitoring.TransportProblems;
+import io.gossip.core.shell.seeds.SeedFeed;
+import io.gossip.core.shell.storage.Foundation;
+import io.gossip.core.shell.storage.JournalAgent;
+import io.gossip.core.shell.system.CallbackThreads;
+import io.gossip.core.shell.system.Futures;
+import io.gossip.core.shell.system.Surroundings;
+import io.gossip.core.shell.transport.AddressWatch;
+import io.gossip.core.shell.transport.AdvertisedAddress;
+import io.gossip.core.shell.transport.TransportGate;
+import io.gossip.spi.NodeOperations;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
 
 /**
- * The phases of a gossiper and the moves between them.
+ * Moves a node through its phases. Each start opens a new run, which is a {@link TransportGate}, a {@link NodeAgent} and a {@link
+ * NodeRunner}. The node's health, log and counters span all runs. Thread-safe.
  *
- * <p>Invariants: at most one run moves at any time; from CLOSED nothing leads away; the lock is held for a move only,
- * never while something is waited for, opened or ended, so that a call that does not fit fails at once, whatever another
- * thread is waiting for, and the protocol thread may make any call.
+ * <p>Guarantees:
+ *
+ * <ol>
+ *   <li>At most one run is active, and no transition leaves CLOSED.
+ *   <li>The lock is never held while waiting, or while opening or ending a run. A call in the wrong phase therefore fails at once, and
+ *       the protocol thread may make any call.
+ * </ol>
  */
 public final class Lifecycle {
-    /** How long user code on the protocol thread is waited for by those who end the run. */
-    private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The same while the JVM ends, which may be what that code waits for: enough for a thread that is not held. */
-    private static final long LAST_GRACE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** How long a call waits for a protocol thread that is late, in addition to the protocol's own timeout. */
+    public static final long GRACE_NS = TimeUnit.SECONDS.toNanos(5);
+    /** Replaces {@link #GRACE_NS} for a stop during JVM shutdown, because the protocol thread may be blocked in {@code System.exit}. */
+    private static final long SHUTDOWN_GRACE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     enum Phase {
         CREATED,
@@ -29,173 +74,425 @@ public final class Lifecycle {
         CLOSED
     }
 
-    private final NodeId node;
+    private final GossiperConfiguration configuration;
+    private final NodeOperations operations;
+    private final Surroundings surroundings;
+    private final NodeMemory memory;
+    private final Optional<JournalAgent> journal;
+    private final CallbackThreads callbacks;
+    private final EventDispatch events;
+    private final Optional<NodeKeys> keys;
     private final RunningMark mark;
-    private final Object move = new Object();
-    private volatile Phase phase = Phase.CREATED;
-    /** The last that was published: not cleared when it ends, since calls to it fail by themselves then. */
-    private volatile Run run;
+    private final OwnAddress ownAddress;
+    private final SeedFeed seedSources;
+    private final Optional<FirstRecords> firstRecords;
+    private final ReportedHealth health;
+    private final AsyncNodeLog log;
+    private final TransportCounters transportCounters = new TransportCounters();
+    private final AllCounters counters;
+    private final CountedFailures cycleFailures;
+    private final Monitor monitor;
 
-    public Lifecycle(final NodeConfig config) {
-        this.node = config.nodeId();
-        this.mark = new RunningMark(config);
-    }
+    private final Object lock = new Object();
+    private volatile Phase phase = Phase.CREATED;
+    /** The latest run, which may have ended. Null before the first. */
+    private volatile NodeRunner runner;
 
     /**
-     * @param opener makes a run that does not move yet; may block and throw
-     * @param threads makes its thread, if it has one
-     * @return the run, which moves
-     * @throws LifecycleException when this is no phase to start in, or it was closed meanwhile
+     * Creates the lifecycle of a node that has not been started. {@link #close} also closes the journal, the events and the callback
+     * threads.
+     *
+     * @throws GossipException if the counters cannot be published to a file or through JMX
      */
-    public Run start(final Supplier<Run> opener, final ThreadFactory threads) {
-        final Phase before = beginStart();
-        mark.trySet();
-        Phase next = before;
-        Run opened = null;
-        try {
-            opened = opener.get();
-            publish(opened);
-            opened.driver().start(threads);
-            next = Phase.RUNNING;
-            return opened;
-        } finally {
-            if (next != Phase.RUNNING) {
-                giveUpStart(opened, before);
-                mark.clear();
-            }
+    public Lifecycle(
+            final GossiperConfiguration configuration,
+            final NodeOperations operations,
+            final Surroundings surroundings,
+            final Foundation foundation,
+            final CallbackThreads callbacks,
+            final EventDispatch events,
+            final Optional<NodeKeys> keys) {
+        this.configuration = configuration;
+        this.operations = operations;
+        this.surroundings = keys.isPresent() ? keys.get().watched() : surroundings;
+        this.memory = foundation.memory();
+        this.journal = foundation.journal();
+        this.callbacks = callbacks;
+        this.events = events;
+        this.keys = keys;
+        this.mark = new RunningMark(configuration.node());
+        this.ownAddress = new OwnAddress(configuration.bind(), configuration.advertise());
+        this.seedSources = new SeedFeed(
+                operations.seedSources(),
+                ownAddress,
+                memory,
+                callbacks,
+                surroundings.randomness().get());
+        final HealthCheck check = new HealthCheck(configuration, this, memory);
+        this.firstRecords = operations.awaitRecords().isZero()
+                ? Optional.empty()
+                : Optional.of(new FirstRecords(memory, this, check));
+        this.health = new ReportedHealth(firstRecords.isPresent() ? firstRecords.get() : check);
+        this.log = new AsyncNodeLog(
+                new AsyncNodeLog.Node(memory, surroundings.wallClock(), health),
+                () -> ShutdownLogger.named("io.gossip"),
+                surroundings.monotonicClock(),
+                callbacks);
+        this.counters = new AllCounters(memory, transportCounters);
+        this.cycleFailures = CountedFailures.ofCycles(configuration.node().nodeId(), memory.counters());
+        // Last, because it reads the health and the counters, and because nothing would close it if a later step threw.
+        this.monitor = Monitor.open(configuration, surroundings.wallClock(), counters, health);
+    }
+
+    // Starting
+
+    /**
+     * Starts a run, and waits for the answers of the seeds and, if configured, for the first records of the members.
+     *
+     * @param threads creates the protocol thread
+     * @param shutdownHook is registered as soon as the node runs
+     * @throws LifecycleException if the phase allows no start, or the node is closed meanwhile
+     * @throws GossipException if the transport cannot be opened or the thread cannot be started, which restores the previous phase
+     */
+    public JoinResult start(
+            final GossipStartConfiguration start,
+            final ThreadFactory threads,
+            final Optional<ShutdownLeave> shutdownHook) {
+        final Set<NodeAddress> seeds = seedsOf(start);
+        final CompletableFuture<JoinResult> result = new CompletableFuture<>();
+        final NodeRunner started = startRun(start, List.copyOf(seeds), result, threads);
+        if (shutdownHook.isPresent()) {
+            shutdownHook.get().begin();
         }
+        final boolean hasResult = started.await(result, configuration.joinTime().toNanos() + GRACE_NS);
+        if (firstRecords.isPresent()) {
+            firstRecords.get().onJoinEnded(started);
+            await(() -> firstRecords.get().isSettled(started), operations.awaitRecords());
+        }
+        if (hasResult) {
+            return Futures.valueOf(result);
+        }
+        // This thread was interrupted or the protocol thread is blocked, so no answer is known.
+        seeds.remove(started.address());
+        return new JoinResult(Set.of(), Map.of(), seeds);
+    }
+
+    /** Returns the addresses on which the result of a start reports. */
+    private Set<NodeAddress> seedsOf(final GossipStartConfiguration start) {
+        final Set<NodeAddress> seeds = new TreeSet<>(start.seeds());
+        for (final GossipNodeConfiguration node : start.nodes().values()) {
+            seeds.add(node.address());
+        }
+        if (seeds.isEmpty()) {
+            seeds.addAll(journaledPeers());
+        }
+        return seeds;
+    }
+
+    private List<NodeAddress> journaledPeers() {
+        return journal.isPresent() ? journal.get().peers() : List.of();
+    }
+
+    /** Moves through STARTING to RUNNING, or back to the previous phase. The run completes {@code result}. */
+    NodeRunner startRun(
+            final GossipStartConfiguration start,
+            final List<NodeAddress> seeds,
+            final CompletableFuture<JoinResult> result,
+            final ThreadFactory threads) {
+        final Phase previous = beginStart();
+        mark.trySet();
+        NodeRunner opened = null;
+        try {
+            opened = openRun(start, seeds, result);
+            publish(opened);
+            opened.start(callbacks.startingWith(threads));
+        } catch (final Throwable e) {
+            rollBackStart(opened, previous);
+            throw e;
+        }
+        callbacks.onStart();
+        return opened;
     }
 
     private Phase beginStart() {
-        synchronized (move) {
+        synchronized (lock) {
             if (phase != Phase.CREATED && phase != Phase.STOPPED) {
-                throw refusal(
+                throw wrongPhase(
                         switch (phase) {
                             case STARTING, RUNNING -> "started already";
                             case STOPPING -> "still stopping, start it when stop has returned";
                             default -> "the node is closed, build another one";
                         });
             }
-            if (run != null && !run.hasEnded()) {
-                throw refusal("still stopping: user code holds the protocol thread");
+            if (runner != null && !runner.hasEnded()) {
+                throw wrongPhase("still stopping: user code holds the protocol thread");
             }
-            final Phase before = phase;
+            final Phase previous = phase;
             phase = Phase.STARTING;
-            return before;
+            return previous;
         }
     }
 
-    private void publish(final Run opened) {
-        synchronized (move) {
-            if (phase != Phase.STARTING) {
-                throw refusal("the node was closed while it was starting");
+    /** Opens the transport and starts the node, but not its thread. If this throws, nothing stays open. */
+    private NodeRunner openRun(
+            final GossipStartConfiguration start,
+            final List<NodeAddress> seeds,
+            final CompletableFuture<JoinResult> result) {
+        final TransportGate gate = new TransportGate(
+                configuration,
+                operations,
+                memory,
+                surroundings.monotonicClock(),
+                new AdvertisedAddress(ownAddress, seeds, seedSources, configuration.joinTime()),
+                keys,
+                transportCounters,
+                callbacks);
+        try {
+            seedSources.begin();
+            // The transport opens before the members are declared, so that a failed start changes nothing.
+            if (memory.declarations().wouldTakePart(start)) {
+                gate.openAtStart();
             }
-            run = opened;
+            final RandomGenerator random = surroundings.randomness().get();
+            if (memory.hasRun()) {
+                memory.relive(
+                        journal.isPresent() ? journal.get().reserveNext() : surroundings.generationCounterNow(),
+                        random);
+            }
+            final NodeAgent agent = new NodeAgent(
+                    memory, gate, random, surroundings, operations.idleStrategy(), cycleFailures, new RunObserver());
+            memory.declarations().declare(start, gate.localAddress());
+            final long nowNs = surroundings.monotonicClock().nanoTime();
+            final Set<NodeAddress> contacts = new LinkedHashSet<>(start.seeds());
+            contacts.addAll(journaledPeers());
+            seedSources.listener(agent.wakeup);
+            log.onStart();
+            agent.start(nowNs, List.copyOf(contacts));
+            if (seedSources.hasSources()) {
+                agent.addTask(seedSources);
+            }
+            agent.addTask(new AddressWatch(ownAddress, gate, memory, seedSources, log, nowNs));
+            agent.addTask(new TransportProblems(gate, health));
+            final long joinDeadlineNs = nowNs + configuration.joinTime().toNanos();
+            agent.addJoin(new JoinWatch(seeds, Optional.of(seedSources), joinDeadlineNs, result));
+            return new NodeRunner(agent, configuration.agentMode() == AgentMode.OWN_THREAD);
+        } catch (final RuntimeException | Error e) {
+            gate.close();
+            log.forget();
+            throw e;
+        }
+    }
+
+    private void publish(final NodeRunner opened) {
+        synchronized (lock) {
+            if (phase != Phase.STARTING) {
+                throw wrongPhase("the node was closed while it was starting");
+            }
+            runner = opened;
             phase = Phase.RUNNING;
         }
     }
 
-    private void giveUpStart(final Run opened, final Phase before) {
-        synchronized (move) {
-            if (phase == Phase.STARTING || phase == Phase.RUNNING && run == opened) {
-                phase = before;
+    private void rollBackStart(final NodeRunner openedOrNull, final Phase previous) {
+        synchronized (lock) {
+            if (phase == Phase.STARTING || (phase == Phase.RUNNING && runner == openedOrNull)) {
+                phase = previous;
             }
         }
-        if (opened != null) {
-            // Its thread has not begun, so this is the only one.
-            opened.driver().agent.end();
+        if (openedOrNull != null) {
+            openedOrNull.abort();
         }
+        mark.clear();
     }
 
-    /** @return the run, which is still moving; to be handed to {@link #endStop} */
-    public Run beginStop() {
-        synchronized (move) {
+    // Stopping
+
+    /**
+     * Enters STOPPING, and returns the run. It continues, so that the node can leave, until it is passed to {@link #endStop}.
+     *
+     * @throws LifecycleException if the node is not running, or the caller is the protocol thread
+     */
+    public NodeRunner beginStop() {
+        synchronized (lock) {
             if (phase != Phase.RUNNING) {
                 throw notRunning();
             }
-            run.driver().checkMayWait();
+            runner.checkMayBlock();
             phase = Phase.STOPPING;
-            return run;
+            return runner;
         }
     }
 
-    public void endStop(final Run stopping) {
-        stopping.driver().stop(graceNs());
-        mark.clear();
-        synchronized (move) {
+    /** Ends the run that {@link #beginStop} returned, and flushes the log and the journal. */
+    public void endStop(final NodeRunner stopping) {
+        endRun(stopping);
+        synchronized (lock) {
             if (phase == Phase.STOPPING) {
                 phase = Phase.STOPPED;
             }
         }
+        callbacks.onStop();
+        log.flush();
+        journal.ifPresent(JournalAgent::flush);
     }
 
-    private static long graceNs() {
+    /**
+     * Ends the current run, if any, and releases the node's resources. Idempotent.
+     *
+     * @param closeModules runs after the run has ended, while the journal and the callback threads are still open
+     */
+    public void close(final Runnable closeModules) {
+        final NodeRunner last;
+        synchronized (lock) {
+            phase = Phase.CLOSED;
+            last = runner;
+        }
+        if (last != null) {
+            endRun(last);
+        }
+        closeModules.run();
+        log.flush();
+        journal.ifPresent(JournalAgent::close);
+        events.close();
+        memory.endMessages();
+        callbacks.close();
+        monitor.close();
+    }
+
+    private void endRun(final NodeRunner ending) {
+        ending.stop(isJvmShuttingDown() ? SHUTDOWN_GRACE_NS : GRACE_NS);
+        mark.clear();
+    }
+
+    private static boolean isJvmShuttingDown() {
         final Thread probe = new Thread();
         try {
             Runtime.getRuntime().addShutdownHook(probe);
             Runtime.getRuntime().removeShutdownHook(probe);
-            return GRACE_NS;
+            return false;
         } catch (final IllegalStateException e) {
-            return LAST_GRACE_NS;
+            return true;
         }
     }
 
-    /** Ends what is going on, for good. Any thread, any number of times. */
-    public void close() {
-        final Run last;
-        synchronized (move) {
-            phase = Phase.CLOSED;
-            last = run;
-        }
-        if (last != null) {
-            last.driver().stop(graceNs());
-            mark.clear();
-        }
-    }
+    // Calls that depend on the phase
 
-    /**
-     * Does what only the protocol thread does otherwise; no run begins meanwhile.
-     *
-     * @param action short; it calls nothing here and no code of the user's
-     * @return what it returned
-     * @throws LifecycleException when a run is going on, begins or ends
-     */
-    <T> T whileNothingRuns(final Supplier<T> action) {
-        synchronized (move) {
-            final boolean isMoving = phase == Phase.STARTING || phase == Phase.RUNNING || phase == Phase.STOPPING;
-            if (isMoving || run != null && !run.hasEnded()) {
-                throw refusal("the node is starting or stopping");
-            }
-            return action.get();
-        }
-    }
-
-    /** @return the present one; of a run that has ended by itself, that it is going on */
     Phase phase() {
         return phase;
     }
 
-    /** @return the run that is going on, or null */
-    public Run runningOrNull() {
-        final Phase now = phase;
-        final Run last = run;
-        return (now == Phase.RUNNING || now == Phase.STOPPING) && !last.hasEnded() ? last : null;
+    /** Returns the active run, or null. */
+    public NodeRunner runningOrNull() {
+        final Phase current = phase;
+        final NodeRunner last = runner;
+        return (current == Phase.RUNNING || current == Phase.STOPPING) && !last.hasEnded() ? last : null;
     }
 
-    /** @throws LifecycleException when none is going on */
-    public Run running() {
-        final Run current = runningOrNull();
+    /**
+     * Returns the active run.
+     *
+     * @throws LifecycleException if there is none
+     */
+    public NodeRunner running() {
+        final NodeRunner current = runningOrNull();
         if (current == null) {
             throw notRunning();
         }
         return current;
     }
 
-    private LifecycleException notRunning() {
-        return refusal(phase == Phase.CREATED ? "not running, call start first" : "not running");
+    /** Waits until a condition holds, for as long as the node runs, and returns whether it holds. */
+    public boolean await(final BooleanSupplier condition, final Duration timeout) {
+        if (condition.getAsBoolean()) {
+            return true;
+        }
+        final NodeRunner current = runningOrNull();
+        return current != null && current.await(condition, events.progress(), timeout.toNanos());
     }
 
-    private LifecycleException refusal(final String fact) {
-        return new LifecycleException(fact + ", nodeId=" + node + " phase=" + phase);
+    /**
+     * Merges records on the protocol thread or, if the node is not running, on the calling thread.
+     *
+     * @throws LifecycleException on the protocol thread, and while the node is starting or stopping
+     * @throws GossipException after a timeout or an interrupt; the records may still be merged later
+     */
+    public void merge(final Updates.Batch batch) {
+        final NodeRunner current = runningOrNull();
+        if (current != null) {
+            current.call((node, nowNs) -> memory.updates().apply(batch), GRACE_NS, "nodeId=" + nodeId());
+            return;
+        }
+        final Set<NodeId> changed = new TreeSet<>();
+        try {
+            // The lock keeps a run from starting during the merge.
+            synchronized (lock) {
+                final boolean isActive = phase == Phase.STARTING || phase == Phase.RUNNING || phase == Phase.STOPPING;
+                if (isActive || (runner != null && !runner.hasEnded())) {
+                    throw wrongPhase("the node is starting or stopping");
+                }
+                memory.updates().apply(batch, changed);
+            }
+        } finally {
+            memory.updates().tell(changed);
+        }
+    }
+
+    /** Returns the node's health, to which modules add their problems. */
+    public ReportedHealth health() {
+        return health;
+    }
+
+    /** Returns the counters of the node and its transports, summed over all runs. */
+    public Map<String, Long> counters() {
+        return counters.get();
+    }
+
+    private NodeId nodeId() {
+        return configuration.node().nodeId();
+    }
+
+    private LifecycleException notRunning() {
+        return wrongPhase(phase == Phase.CREATED ? "not running, call start first" : "not running");
+    }
+
+    private LifecycleException wrongPhase(final String fact) {
+        return new LifecycleException(fact + ", nodeId=" + nodeId() + " phase=" + phase);
+    }
+
+    /** Reports a run to the subscriptions, the log, the journal and the counters file. */
+    private final class RunObserver implements NodeAgent.Observer {
+        @Override
+        public void onEvent(final GossipEvent event) {
+            events.onEvent(event);
+            log.onEvent(event);
+            if (journal.isPresent()) {
+                journal.get().onMembersChanged();
+            }
+        }
+
+        @Override
+        public void onCycle(final long nowNs) {
+            monitor.onCycle(nowNs);
+            log.onCycle(nowNs);
+        }
+
+        @Override
+        public void onProgress() {
+            events.progress().onProgress();
+        }
+
+        @Override
+        public void onEnd() {
+            // After a stop without a graceful leave, the protocol has not reported this node as DOWN.
+            final NodeStatus before = memory.onStopped();
+            if (before == NodeStatus.DOWN) {
+                events.progress().wakeWaiters();
+            } else {
+                events.onEvent(new GossipEvent.SelfStatusChanged(nodeId(), before, NodeStatus.DOWN));
+            }
+            TransportProblems.clear(health);
+            monitor.onEnd();
+            log.onEnd();
+        }
     }
 }

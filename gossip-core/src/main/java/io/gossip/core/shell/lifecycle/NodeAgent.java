@@ -1,7 +1,12 @@
 package io.gossip.core.shell.lifecycle;
 
+import io.gossip.GossipListener;
 import io.gossip.LifecycleException;
+import io.gossip.NodeAddress;
+import io.gossip.NodeId;
+import io.gossip.core.node.Gate;
 import io.gossip.core.node.GossipNode;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.monitoring.CountedFailures;
 import io.gossip.core.shell.system.Surroundings;
 import io.gossip.core.shell.system.Suspensions;
@@ -14,144 +19,153 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The duty cycle of one run of a node: commands of other threads, the node, then sleep until a packet, a command or the
- * next deadline. One thread at a time, the protocol thread.
+ * The duty cycle of one run of a node: it executes the commands of other threads, the shell's tasks and the protocol, and then idles
+ * until a packet, a wake-up or the next deadline. Protocol thread only, unless a method says otherwise.
  *
- * <p>Guarantees: a command handed over ends, by its answer or by what was thrown; what a command began, and what is waited
- * for, ends at the latest with the run; {@link #farewell} and {@link #ended} complete in any case. Neither an interrupt nor
- * anything that is thrown ends the run, only {@link #requestEnd} does. Assumption: {@link #end} is called by whoever drives it,
- * after the last cycle.
+ * <p>Guarantees:
+ *
+ * <ol>
+ *   <li>The future of every command and join completes, at the latest when the run ends. So do {@link #left} and {@link #ended}.
+ *   <li>Neither an interrupt nor an exception ends the run. Only {@link #requestEnd} and {@link #end} do.
+ * </ol>
  */
-public final class NodeAgent implements Runnable, UserCode.Steps {
-    /** An upper bound of a sleep, against a clock that is not as monotonic as it should be. */
-    private static final long MAX_SLEEP_NS = 1_000_000_000L;
-    /** After a cycle that threw, lest one that throws always takes a whole core. */
-    private static final long PAUSE_NS = 10_000_000L;
+final class NodeAgent implements Runnable, UserCode.Steps {
+    /** Limits the damage of a clock that is not monotonic. */
+    private static final long MAX_SLEEP_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Keeps a cycle that always throws from using a whole core. */
+    private static final long FAILURE_BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private static final int FAILED = -1;
     private static final int END_STEPS = 5;
 
+    /** Completes with true when the members have confirmed the node's leave, and with false when the run ends without that. */
+    final CompletableFuture<Boolean> left = new CompletableFuture<>();
+    /** Completes when the run has ended and its transport is closed. */
+    final CompletableFuture<Void> ended = new CompletableFuture<>();
+    /** Wakes the protocol thread. Any thread may call it, after writing what the next cycle must see. */
+    final Runnable wakeup = new Wakeup();
+
+    final NodeId nodeId;
+    final Transport transport;
+
     private final GossipNode node;
-    private final Transport transport;
     private final NanoClock clock;
     private final Suspensions suspensions;
-    private long cycleNs;
-    private final Doorbell doorbell;
+    private final Optional<IdleStrategy> idleStrategy;
     private final CountedFailures failures;
-    private final Effects effects;
+    private final Observer observer;
     private final Queue<Command> commands = new ConcurrentLinkedQueue<>();
-    private final List<Upkeep> upkeep = new ArrayList<>();
-    private final List<JoinWatch> watches = new ArrayList<>();
-    /** Empty if the thread blocks in the transport. */
-    private Optional<IdleStrategy> idleStrategy = Optional.empty();
-    /** What the first command threw, until it has been told. */
-    private Throwable failureOfFirst;
+    private final List<Upkeep> tasks = new ArrayList<>();
+    private final List<JoinWatch> joins = new ArrayList<>();
+    private final AtomicBoolean isWakeupPending = new AtomicBoolean();
 
-    /** Completes with true when the members have confirmed the node's leave, and with false when it ended without that. */
-    final CompletableFuture<Boolean> farewell = new CompletableFuture<>();
-    /** Completes when nothing of this run moves any more. */
-    final CompletableFuture<Void> ended = new CompletableFuture<>();
+    /** What the command at the head of the queue threw, until its future has been completed. */
+    private Throwable commandFailure;
 
-    private volatile long dueNs;
-    /** Begin of the last cycle that did not throw. */
-    private volatile long turnedNs;
-
+    private long cycleStartNs;
+    private volatile long lastSuccessfulCycleNs;
+    private volatile long deadlineNs;
     private volatile boolean isEndRequested;
-    private volatile boolean isOver;
+    private volatile boolean isEnding;
 
-    /**
-     * Something another thread wants.
-     *
-     * @param action run on the protocol thread, once
-     * @param result failed with what the action throws, or when it was not run
-     */
-    private record Command(BiConsumer<GossipNode, Long> action, CompletableFuture<?> result) {}
-
-    /** What others are told, on the protocol thread. */
-    interface Effects {
-        /**
-         * A cycle is over, whatever it did.
-         *
-         * @param nowNs when it began
-         */
+    /** Receives the events and the progress of a run on the protocol thread. */
+    interface Observer extends GossipListener {
+        /** Called after each cycle that did not throw, with the time at which it began. */
         void onCycle(long nowNs);
 
-        /** A cycle did something, or there was something to be seen by it, or the run has ended. */
+        /** Called when a condition on the node's state may have changed, and after the run has ended. */
         void onProgress();
 
-        /** Nothing of this run moves any more; once. */
+        /** Called once, after the node has stopped and its transport is closed. */
         void onEnd();
     }
 
-    /** @param effects told of what comes of it */
-    NodeAgent(
-            final GossipNode node,
-            final Transport transport,
-            final Surroundings surroundings,
-            final Doorbell doorbell,
-            final CountedFailures failures,
-            final Effects effects) {
-        this.node = node;
-        this.transport = transport;
-        this.clock = surroundings.monotonicClock();
-        this.suspensions = surroundings.suspensions();
-        this.doorbell = doorbell;
-        this.failures = failures;
-        this.effects = effects;
-        this.dueNs = clock.nanoTime();
-        this.turnedNs = dueNs;
+    private record Command(BiConsumer<GossipNode, Long> action, CompletableFuture<?> result) {}
+
+    /** A class, because a lambda would slow down start-up. */
+    private final class Wakeup implements Runnable {
+        @Override
+        public void run() {
+            isWakeupPending.set(true);
+            transport.wakeup();
+        }
     }
 
     /**
-     * Has something done on the protocol thread. Any thread.
+     * Creates the agent and its node, which is not started yet.
      *
-     * @param result failed with what the action throws; on the calling thread when it comes too late
+     * @param idleStrategy if empty, the thread blocks in the transport when it is idle
+     */
+    NodeAgent(
+            final NodeMemory memory,
+            final Gate gate,
+            final RandomGenerator random,
+            final Surroundings surroundings,
+            final Optional<IdleStrategy> idleStrategy,
+            final CountedFailures failures,
+            final Observer observer) {
+        this.nodeId = memory.store().nodeId();
+        this.transport = gate.transport();
+        this.clock = surroundings.monotonicClock();
+        this.suspensions = surroundings.suspensions();
+        this.idleStrategy = idleStrategy;
+        this.failures = failures;
+        this.observer = observer;
+        this.node = GossipNode.create(memory, gate, random, observer, wakeup);
+    }
+
+    /** Starts the node. The first cycle is due at once. */
+    void start(final long nowNs, final List<NodeAddress> seeds) {
+        node.start(nowNs, seeds);
+        deadlineNs = clock.nanoTime();
+        lastSuccessfulCycleNs = deadlineNs;
+    }
+
+    /** Adds a task that runs in every cycle, before the protocol. */
+    void addTask(final Upkeep task) {
+        tasks.add(task);
+    }
+
+    /** Adds a join that is checked after every cycle until it is complete. */
+    void addJoin(final JoinWatch join) {
+        joins.add(join);
+    }
+
+    /**
+     * Queues a command for the next cycle. Thread-safe.
+     *
+     * @param result fails with what the action throws, or when the run ends before the action has run
+     * @param action receives the node and the time of the cycle
      */
     void submit(final CompletableFuture<?> result, final BiConsumer<GossipNode, Long> action) {
         commands.add(new Command(action, result));
-        doorbell.run();
-        if (isOver) {
+        wakeup.run();
+        if (isEnding) {
             failCommands();
         }
     }
 
-    /** The run ends with the cycle under way, or else the next. Any thread, the protocol thread too. */
+    /** Makes the run end after the current cycle, or else after the next. Thread-safe. */
     void requestEnd() {
         isEndRequested = true;
-        doorbell.run();
+        wakeup.run();
     }
 
-    boolean isEndRequested() {
-        return isEndRequested;
+    /** Returns whether {@link #end} has been called. Thread-safe. */
+    boolean isEnding() {
+        return isEnding;
     }
 
-    /** @return whether the run has ended; any thread */
-    boolean isOver() {
-        return isOver;
-    }
-
-    /** Is done before each cycle from now on. Before the first. */
-    void add(final Upkeep task) {
-        upkeep.add(task);
-    }
-
-    /** Makes the thread poll, and pause as the strategy decides, instead of blocking in the transport. Before the first cycle. */
-    void pollWith(final IdleStrategy strategy) {
-        idleStrategy = Optional.of(strategy);
-    }
-
-    /** Completes with the next cycle that finds it done. Protocol thread, or before the first cycle. */
-    void watch(final JoinWatch watch) {
-        watches.add(watch);
-    }
-
-    /** On a thread of its own: works, and sleeps when idle, until it is asked to end. */
+    /** Runs cycles on a dedicated thread until the run ends. */
     @Override
     public void run() {
         UserCode.run(this);
@@ -159,186 +173,189 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
 
     @Override
     public boolean tryStep() {
-        if (isOver) {
+        if (isEnding) {
             return false;
         }
         final int work = cycle();
-        if (isEndRequested) {
-            end();
-        } else {
-            rest(work);
+        if (!endIfRequested()) {
+            idle(work);
         }
         return true;
     }
 
-    /** Of a transport that waits, or there was no memory even to handle what a cycle threw. */
+    /** Called if idling throws, or if there was not even enough memory to handle the failure of a cycle. */
     @Override
     public void onFailure(final Throwable thrown) {
         failures.onFailure(thrown);
-        LockSupport.parkNanos(PAUSE_NS);
+        LockSupport.parkNanos(FAILURE_BACKOFF_NS);
     }
 
-    private void rest(final int work) {
-        // Interrupts mean nothing here, and an interrupted thread would not wait.
+    private void idle(final int work) {
+        // An interrupted thread would not block.
         Thread.interrupted();
         if (work == FAILED) {
-            LockSupport.parkNanos(PAUSE_NS);
+            LockSupport.parkNanos(FAILURE_BACKOFF_NS);
         } else if (idleStrategy.isPresent()) {
-            // A write or a command that has arrived during the cycle is work.
-            idleStrategy.get().idle(work == 0 && doorbell.isRung() ? 1 : work);
+            // A write or a command that arrived during the cycle counts as work.
+            idleStrategy.get().idle(work == 0 && isWakeupPending.get() ? 1 : work);
         } else {
-            // After some work, too: what waits ends the wait at once, and costs less to find so than by another cycle.
+            // Also after a busy cycle: pending packets end the wait at once, which is cheaper than another cycle.
             transport.await(Math.min(idleNs(), MAX_SLEEP_NS));
         }
     }
 
-    /** @return things done, 0 when idle, negative when it failed; does not sleep, does not throw */
+    /** Runs one duty cycle without sleeping. Returns the amount of work done, or -1 if the cycle threw. */
     int cycle() {
-        final boolean wasRung = doorbell.answer();
+        // Cleared first, so that a write during the cycle causes another one.
+        final boolean wasWoken = isWakeupPending.getAndSet(false);
         int work = FAILED;
         try {
-            work = unguardedCycle();
+            work = doWork();
         } catch (final Throwable e) {
             failures.onFailure(e);
         }
-        // Not all that is seen is work: nobody else is told what this node writes while it takes no part.
-        if (wasRung || work != 0) {
-            effects.onProgress();
+        // A write on an offline node causes no work, but a thread may be waiting for it.
+        if (wasWoken || work != 0) {
+            observer.onProgress();
         }
         return work;
     }
 
-    private int unguardedCycle() {
+    private int doWork() {
         final long nowNs = clock.nanoTime();
-        cycleNs = nowNs;
+        cycleStartNs = nowNs;
         final long suspendedNs = suspensions.spanNs(nowNs);
         if (suspendedNs > 0) {
             node.onSuspended(suspendedNs);
         }
         int work = runCommands(nowNs);
-        for (int i = 0; i < upkeep.size(); i++) { // an iterator would be garbage in every cycle
-            work += upkeep.get(i).run(node, nowNs);
+        for (int i = 0; i < tasks.size(); i++) { // an iterator would be garbage in every cycle
+            work += tasks.get(i).run(node, nowNs);
         }
         try {
             work += node.doWork(nowNs);
             transport.flush();
         } finally {
-            // Those who wait have their time, whatever becomes of the cycle.
-            completeWatches(nowNs);
+            // Joins and leaves must time out even if every cycle throws.
+            completeJoins(nowNs);
             if (node.isStopped()) {
-                farewell.complete(node.isLeaveConfirmed());
+                left.complete(node.isLeaveConfirmed());
             }
         }
-        dueNs = nextDueNs();
-        turnedNs = nowNs;
-        effects.onCycle(nowNs);
+        deadlineNs = nextDeadlineNs();
+        lastSuccessfulCycleNs = nowNs;
+        observer.onCycle(nowNs);
         return work;
     }
 
     private int runCommands(final long nowNs) {
         int count = 0;
-        for (Command first = commands.peek(); first != null; first = commands.peek()) {
+        for (Command command = commands.peek(); command != null; command = commands.peek()) {
             count++;
-            if (failureOfFirst == null) {
-                failureOfFirst = failureOf(first, nowNs);
+            if (commandFailure == null) {
+                try {
+                    command.action().accept(node, nowNs);
+                } catch (final Throwable e) {
+                    commandFailure = e;
+                }
             }
-            if (failureOfFirst != null) {
-                // May throw when there is no memory at all. Then it is told with the next cycle: it is the first until
-                // then.
-                first.result().completeExceptionally(failureOfFirst);
-                failureOfFirst = null;
+            if (commandFailure != null) {
+                // On a full heap this throws too, and the next cycle retries it without repeating the action.
+                command.result().completeExceptionally(commandFailure);
+                commandFailure = null;
             }
             commands.remove();
         }
         return count;
     }
 
-    private Throwable failureOf(final Command command, final long nowNs) {
-        try {
-            command.action().accept(node, nowNs);
-            return null;
-        } catch (final Throwable e) {
-            return e;
-        }
-    }
-
-    private void completeWatches(final long nowNs) {
-        for (int i = watches.size() - 1; i >= 0; i--) {
-            if (watches.get(i).tryComplete(node, nowNs)) {
-                watches.remove(i);
+    private void completeJoins(final long nowNs) {
+        for (int i = joins.size() - 1; i >= 0; i--) {
+            if (joins.get(i).tryComplete(node, nowNs)) {
+                joins.remove(i);
             }
         }
     }
 
-    private long nextDueNs() {
+    private long nextDeadlineNs() {
         long earliestNs = node.nextDeadlineNs();
-        for (int i = 0; i < upkeep.size(); i++) {
-            earliestNs = Math.min(earliestNs, upkeep.get(i).deadlineNs());
+        for (int i = 0; i < tasks.size(); i++) {
+            earliestNs = Math.min(earliestNs, tasks.get(i).deadlineNs());
         }
-        for (int i = 0; i < watches.size(); i++) {
-            earliestNs = Math.min(earliestNs, watches.get(i).deadlineNs());
+        for (int i = 0; i < joins.size(); i++) {
+            earliestNs = Math.min(earliestNs, joins.get(i).deadlineNs());
         }
         return earliestNs;
     }
 
-    /** @return time since the cycle under way began; in a cycle */
+    /** Returns the time since the current cycle began. */
     long inCycleNs() {
-        return clock.nanoTime() - cycleNs;
+        return clock.nanoTime() - cycleStartNs;
     }
 
-    /** @return how long nothing is due, as of the last cycle; 0 when something is, or waits. Any thread */
-    public long idleNs() {
-        if (doorbell.isRung()) {
+    /** Returns the time until the next cycle is due, or {@link Long#MAX_VALUE} if there is no deadline. Thread-safe. */
+    long idleNs() {
+        if (isWakeupPending.get()) {
             return 0;
         }
-        final long due = dueNs;
-        return due == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(0, due - clock.nanoTime());
+        final long dueNs = deadlineNs;
+        return dueNs == Long.MAX_VALUE ? Long.MAX_VALUE : Math.max(0, dueNs - clock.nanoTime());
     }
 
     /**
-     * @param isOwnThread whether its thread wakes up in between, and does not sleep until something is due
-     * @return for how long there should have been another cycle that does not throw, 0 when there need not be one yet; any thread
+     * Returns for how long a successful cycle has been overdue, or 0. Thread-safe.
+     *
+     * @param hasOwnThread whether a dedicated thread runs the cycles. It wakes up regularly, whereas an invoker may sleep until the deadline.
      */
-    long overdueNs(final boolean isOwnThread) {
-        final long turned = turnedNs;
-        final long due = dueNs;
-        if (!isOwnThread && due == Long.MAX_VALUE) {
-            return 0;
-        }
-        return Math.max(0, clock.nanoTime() - (isOwnThread ? turned : Math.max(turned, due)));
+    long overdueNs(final boolean hasOwnThread) {
+        final long lastNs = lastSuccessfulCycleNs;
+        return hasOwnThread ? elapsedNs(lastNs) : elapsedNs(Math.max(lastNs, deadlineNs));
     }
 
-    /** The run is over, for good. Whoever drives it, once it does nothing else any more; idempotent, does not throw. */
+    private long elapsedNs(final long sinceNs) {
+        return sinceNs == Long.MAX_VALUE ? 0 : Math.max(0, clock.nanoTime() - sinceNs);
+    }
+
+    /** Ends the run if {@link #requestEnd} has been called, and returns whether it has. */
+    boolean endIfRequested() {
+        if (!isEndRequested) {
+            return false;
+        }
+        end();
+        return true;
+    }
+
+    /** Stops the node, closes the transport and fails the pending calls. Call it after the last cycle. Idempotent, and never throws. */
     void end() {
-        if (isOver) {
+        if (isEnding) {
             return;
         }
-        isOver = true;
+        isEnding = true;
+        // The steps are numbered because linking a lambda can fail on a full heap.
         for (int step = 0; step < END_STEPS; step++) {
             try {
-                end(step);
+                runEndStep(step);
             } catch (final Throwable e) {
                 failures.onFailure(e);
             }
         }
-        farewell.complete(false);
+        left.complete(false);
         ended.complete(null);
-        // Who was woken by the end itself may have looked before this, and would wait on.
-        effects.onProgress();
+        // A waiter that onEnd woke may have checked before the run was marked as ended.
+        observer.onProgress();
     }
 
-    /** What one step throws keeps nobody waiting, and no socket open. */
-    private void end(final int step) {
+    private void runEndStep(final int step) {
         switch (step) {
             case 0 -> {
                 node.stop();
-                // A leave that is cut short is announced by the stop.
+                // Stopping announces a leave that is still in progress.
                 transport.flush();
             }
             case 1 -> transport.close();
-            case 2 -> effects.onEnd();
+            case 2 -> observer.onEnd();
             case 3 -> failCommands();
-            default -> failWatches();
+            default -> failJoins();
         }
     }
 
@@ -348,13 +365,14 @@ public final class NodeAgent implements Runnable, UserCode.Steps {
         }
     }
 
-    private void failWatches() {
-        watches.forEach(watch -> watch.fail(stopped()));
-        watches.clear();
+    private void failJoins() {
+        for (final JoinWatch join : joins) {
+            join.fail(stopped());
+        }
+        joins.clear();
     }
 
     private LifecycleException stopped() {
-        return new LifecycleException(
-                "the node has stopped, nodeId=" + node.config().nodeId());
+        return new LifecycleException("the node has stopped, nodeId=" + nodeId);
     }
 }

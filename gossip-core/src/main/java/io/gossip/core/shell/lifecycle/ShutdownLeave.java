@@ -32,7 +32,7 @@ public final class ShutdownLeave implements Runnable {
     }
 
     /** Registers the hook, unless it is registered or the JVM is shutting down. */
-    public synchronized void begin() {
+    synchronized void begin() {
         if (hook != null) {
             return;
         }
@@ -60,7 +60,7 @@ public final class ShutdownLeave implements Runnable {
      *
      * @return the nanoseconds that it waited
      */
-    public long postponeWhile(final BooleanSupplier condition, final Run run) {
+    public long postponeWhile(final BooleanSupplier condition, final NodeRunner run) {
         final long startNs = System.nanoTime();
         while (Thread.currentThread().equals(leaving) && !isClosing && condition.getAsBoolean()) {
             if (!wasPostponed) {

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * Updates an automatically chosen advertised address when the routes change, for example after a new DHCP lease. Every few seconds
  * it checks the route to one peer, and to more if that route has changed. The address is kept while any checked route uses it.
  */
-final class AddressWatch implements Upkeep {
+public final class AddressWatch implements Upkeep {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
     /** Maximum number of routes per check. */
     private static final int MAX_ROUTES = 16;
@@ -33,7 +33,7 @@ final class AddressWatch implements Upkeep {
     private Optional<NodeAddress> witness = Optional.empty();
 
     /** Creates the task, which never runs if the advertised address is configured. */
-    AddressWatch(
+    public AddressWatch(
             final OwnAddress own,
             final TransportGate gate,
             final NodeMemory memory,

@@ -1,44 +1,205 @@
 package io.gossip.core.shell.transport;
 
 import io.gossip.GossipException;
+import io.gossip.GossiperConfiguration;
+import io.gossip.InvalidValueException;
 import io.gossip.LifecycleException;
 import io.gossip.NodeAddress;
+import io.gossip.NodeCounter;
 import io.gossip.core.node.Gate;
+import io.gossip.core.node.NodeMemory;
+import io.gossip.core.seal.NetworkFilter;
+import io.gossip.core.shell.keys.NodeKeys;
+import io.gossip.core.shell.monitoring.TransportCounters;
+import io.gossip.core.shell.system.Futures;
+import io.gossip.core.shell.system.Providers;
 import io.gossip.spi.Lane;
+import io.gossip.spi.NodeOperations;
 import io.gossip.spi.PacketHandler;
 import io.gossip.spi.Transport;
+import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportLayer;
+import io.gossip.spi.TransportProvider;
+import io.gossip.spi.address.IpNetwork;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 /**
- * A transport that can be opened and shut again: one after the other of the provider's, and none in between.
+ * The transport of one run. It chooses the provider, opens its transport, and adds the network filter and encryption. The node may shut
+ * the gate, as it does while its failure domain is inactive, and open it again. A closed gate stays closed.
  *
- * <p>Assumption: opened, shut and used on the protocol thread; woken and closed by any. Guarantee: once closed nothing of
- * it stays open, and a wake-up at any moment ends a present or the next wait, or is seen by the doorbell that was rung
- * before it.
+ * <p>Any thread may call {@link #wakeup} and {@link #close}; everything else belongs to the protocol thread. A wake-up can be lost while
+ * the transport is being replaced, so the caller must also set a flag that the protocol thread checks before it waits.
  */
 public final class TransportGate extends TransportLayer implements Gate {
-    private final Supplier<Transport> opener;
-    private final Shut shut;
-    private final Object move = new Object();
+    /** The system property that names the transport if the configuration does not. */
+    private static final String PROPERTY = "io.gossip.transport";
+    /** Long enough for a preparation that needs no name lookup. */
+    private static final long PREPARE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final GossiperConfiguration configuration;
+    private final NodeOperations operations;
+    private final NodeMemory memory;
+    private final NanoClock clock;
+    private final AdvertisedAddress advertised;
+    private final Optional<NodeKeys> keys;
+    private final TransportCounters counters;
+    private final Executor lookups;
+    private final Transport offline;
+    private final Object lock = new Object();
     private boolean isClosed;
     private volatile boolean isPutOff;
+    /** Null unless a preparation is in progress, or its result has not been used. */
+    private CompletableFuture<TransportConfiguration> preparation;
 
     /**
-     * @param opener opens one of the provider's; may throw
-     * @param addressWhenShut shown while there is none
+     * Creates a gate that is shut.
+     *
+     * @param counters is notified of each opened transport
+     * @param lookups runs the name lookups that must not block the protocol thread
      */
-    public TransportGate(final Supplier<Transport> opener, final NodeAddress addressWhenShut) {
-        this(opener, new Shut(addressWhenShut));
+    public TransportGate(
+            final GossiperConfiguration configuration,
+            final NodeOperations operations,
+            final NodeMemory memory,
+            final NanoClock clock,
+            final AdvertisedAddress advertised,
+            final Optional<NodeKeys> keys,
+            final TransportCounters counters,
+            final Executor lookups) {
+        super(new Offline(configuration.advertise().orElse(configuration.bind())));
+        this.offline = inner();
+        this.configuration = configuration;
+        this.operations = operations;
+        this.memory = memory;
+        this.clock = clock;
+        this.advertised = advertised;
+        this.keys = keys;
+        this.counters = counters;
+        this.lookups = lookups;
     }
 
-    private TransportGate(final Supplier<Transport> opener, final Shut shut) {
-        super(shut);
-        this.opener = opener;
-        this.shut = shut;
+    /**
+     * Opens the gate on the thread that starts the node, and may block. If the advertised address depends on seed sources that list no
+     * peer yet, as on the first node of a cluster, the gate stays shut and the node retries later.
+     *
+     * @throws GossipException if the transport is unknown or cannot be opened
+     */
+    public void openAtStart() {
+        try {
+            install(openTransport(true));
+        } catch (final AdvertisedAddress.NotYetException e) {
+            if (operations.seedSources().isEmpty()) {
+                throw e;
+            }
+            isPutOff = true;
+        }
+    }
+
+    /** {@inheritDoc} It also fails while a name lookup is in progress. */
+    @Override
+    public void open() {
+        if (!isOpen()) {
+            install(openTransport(false));
+        }
+    }
+
+    /** Runs without the lock, so that a slow provider does not delay {@link #close}. */
+    private Transport openTransport(final boolean mayBlock) {
+        try {
+            final TransportProvider provider = operations.transportProvider().isPresent()
+                    ? operations.transportProvider().get()
+                    : findProvider();
+            final Transport opened = provider.open(mayBlock ? transportConfiguration() : prepareInBackground(provider));
+            if (opened == null) {
+                throw new GossipException("the provider opened no transport, transport='" + provider.name() + "'");
+            }
+            final Transport filtered = filterNetworks(opened);
+            final Transport transport = keys.isPresent() ? keys.get().encrypt(filtered) : filtered;
+            counters.onOpen(transport);
+            return transport;
+        } catch (final RuntimeException | Error e) {
+            memory.counters().increment(NodeCounter.TRANSPORT_OPENS_FAILED);
+            throw e;
+        }
+    }
+
+    /** Returns the provider that is named, or else the only one. */
+    private TransportProvider findProvider() {
+        final Map<String, TransportProvider> present = new TreeMap<>();
+        for (final TransportProvider provider : Providers.find(TransportProvider.class, "a transport")) {
+            present.put(provider.name(), provider);
+        }
+        if (present.isEmpty()) {
+            throw new GossipException("no transport found, add the module io.gossip:gossip-transport-udp, or"
+                    + " io.gossip:gossip-transport-aeron");
+        }
+        final String name = configuration.transport().orElse(System.getProperty(PROPERTY));
+        if (name == null) {
+            if (present.size() > 1) {
+                throw new GossipException("several transports are available, choose one with transport(\"…\") or -D"
+                        + PROPERTY + ", present=" + present.keySet());
+            }
+            return present.values().iterator().next();
+        }
+        if (!present.containsKey(name)) {
+            throw new InvalidValueException("no such transport, transport='" + name + "' present=" + present.keySet());
+        }
+        return present.get(name);
+    }
+
+    private TransportConfiguration transportConfiguration() {
+        final Optional<NodeAddress> address =
+                configuration.advertise().isPresent() ? configuration.advertise() : advertised.derive();
+        return new TransportConfiguration(configuration.bind(), address, configuration.transportOptions());
+    }
+
+    private TransportConfiguration prepareInBackground(final TransportProvider provider) {
+        if (preparation == null) {
+            preparation = CompletableFuture.supplyAsync(() -> provider.prepare(transportConfiguration()), lookups);
+        }
+        try {
+            Futures.await(preparation, PREPARE_TIMEOUT_NS);
+        } catch (final InterruptedException e) {
+            // The protocol thread ignores interrupts, and retries later.
+        }
+        if (!preparation.isDone()) {
+            throw new GossipException("the bind address is still being looked up, bind=" + configuration.bind());
+        }
+        final CompletableFuture<TransportConfiguration> done = preparation;
+        preparation = null;
+        return Futures.valueOf(done);
+    }
+
+    private Transport filterNetworks(final Transport opened) {
+        if (operations.access().isEmpty()
+                || operations.access().get().networks().isEmpty()) {
+            return opened;
+        }
+        final List<IpNetwork> allowed = operations.access().get().networks().stream()
+                .map(IpNetwork::parse)
+                .toList();
+        return new NetworkFilter(opened, allowed, clock, memory.counters(), memory.openFindings());
+    }
+
+    private void install(final Transport opened) {
+        synchronized (lock) {
+            if (!isClosed) {
+                replace(opened);
+                return;
+            }
+        }
+        opened.close();
+        throw new LifecycleException(
+                "the transport was closed while it was opening, address=" + offline.localAddress());
     }
 
     @Override
@@ -47,32 +208,8 @@ public final class TransportGate extends TransportLayer implements Gate {
     }
 
     @Override
-    public void open() {
-        if (!isOpen()) {
-            // Not under the lock: it may take its time, and nobody shall wait for it to close or wake up.
-            take(opener.get());
-        }
-    }
-
-    /**
-     * Uses a transport that is open already; the gate is shut.
-     *
-     * @throws LifecycleException when the gate was closed meanwhile, and the transport with it
-     */
-    public void take(final Transport opened) {
-        synchronized (move) {
-            if (!isClosed) {
-                replace(opened);
-                return;
-            }
-        }
-        opened.close();
-        throw new LifecycleException("the transport was closed while it was opening, address=" + shut.address);
-    }
-
-    /** It cannot be opened for the start: the node is to try later. */
-    public void putOff() {
-        isPutOff = true;
+    public boolean isOpen() {
+        return inner() != offline;
     }
 
     @Override
@@ -82,35 +219,30 @@ public final class TransportGate extends TransportLayer implements Gate {
 
     @Override
     public void shut() {
-        synchronized (move) {
+        synchronized (lock) {
             if (isOpen()) {
-                replace(shut).close();
+                replace(offline).close();
             }
         }
     }
 
     @Override
-    public boolean isOpen() {
-        return inner() != shut;
-    }
-
-    @Override
     public void close() {
-        synchronized (move) {
+        synchronized (lock) {
             isClosed = true;
-            // Also where one is open: nobody waits behind a closed gate.
-            shut.close();
+            // Also if the gate is open, so that no thread can block in it after a later shut.
+            offline.close();
             inner().close();
         }
     }
 
-    /** What there is while the gate is shut: nothing leaves or comes in, and a wait ends with a wake-up. */
-    private static final class Shut implements Transport {
+    /** Stands in for the transport while the gate is shut. It neither sends nor receives, but a thread can wait in it and be woken. */
+    private static final class Offline implements Transport {
         private final NodeAddress address;
-        private final Semaphore rings = new Semaphore(0);
+        private final Semaphore wakeups = new Semaphore(0);
         private volatile boolean isClosed;
 
-        Shut(final NodeAddress address) {
+        Offline(final NodeAddress address) {
             this.address = address;
         }
 
@@ -159,18 +291,18 @@ public final class TransportGate extends TransportLayer implements Gate {
                 return;
             }
             try {
-                rings.tryAcquire(timeoutNs, TimeUnit.NANOSECONDS);
-                rings.drainPermits();
+                wakeups.tryAcquire(timeoutNs, TimeUnit.NANOSECONDS);
+                wakeups.drainPermits();
             } catch (final InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
 
-        /** One is enough for the next wait; they would add up where nobody waits. */
         @Override
         public void wakeup() {
-            if (rings.availablePermits() == 0) {
-                rings.release();
+            // One permit ends the next wait. More would accumulate in invoker mode, where no thread waits here.
+            if (wakeups.availablePermits() == 0) {
+                wakeups.release();
             }
         }
 

@@ -4,26 +4,34 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.AgentMode;
+import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
-import io.gossip.NodeConfig;
 import io.gossip.NodeHealth;
 import io.gossip.NodeUpdate;
 import io.gossip.QuorumMembership;
 import io.gossip.QuorumProvider;
 import io.gossip.QuorumStatus;
-import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.RecordingTransport;
-import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
-import io.gossip.core.shell.monitoring.CountedFailures;
+import io.gossip.core.shell.events.EventDispatch;
+import io.gossip.core.shell.storage.Foundation;
+import io.gossip.core.shell.system.CallbackThreads;
+import io.gossip.core.shell.system.DaemonThreads;
 import io.gossip.core.shell.system.Surroundings;
-import io.gossip.core.shell.transport.TransportGate;
+import io.gossip.spi.NodeOperations;
+import io.gossip.spi.Transport;
+import io.gossip.spi.TransportConfiguration;
+import io.gossip.spi.TransportLayer;
+import io.gossip.spi.TransportProvider;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** How a node does in each phase, in virtual time and on one thread. */
@@ -32,13 +40,44 @@ class HealthCheckTest {
 
     private final Surroundings surroundings =
             new Surroundings(this::nowNs, () -> 1_000_000, suspended -> 0, Random::new);
-    private final RecordingTransport transport = new RecordingTransport(Cluster.address(0));
-    private final Lifecycle lifecycle =
-            new Lifecycle(NodeConfig.builder(Cluster.id(0)).build());
     private long nowNs = -5_000 * Cluster.MS;
-    private GossipNode node;
-    private NodeAgent agent;
-    private Run opened;
+    private Runnable onOpen = () -> {};
+    private NodeMemory memory;
+    private Lifecycle lifecycle;
+    private NodeRunner runner;
+    /** Runs one duty cycle on the test's thread. */
+    private Runnable cycle = () -> runner.tryCycle();
+
+    /** Stands in for the protocol thread, and does nothing until it is interrupted. */
+    private final Thread standIn = new Thread(() -> {
+        while (!Thread.interrupted()) {
+            LockSupport.park();
+        }
+    });
+
+    private final TransportProvider transports = new TransportProvider() {
+        @Override
+        public String name() {
+            return "recording";
+        }
+
+        @Override
+        public Transport open(final TransportConfiguration configuration) {
+            onOpen.run();
+            return new TransportLayer(new RecordingTransport(Cluster.address(0))) {
+                @Override
+                public void close() {}
+            };
+        }
+    };
+
+    @AfterEach
+    void closeNode() throws InterruptedException {
+        // Otherwise the close would wait for this thread to end the run.
+        standIn.interrupt();
+        standIn.join();
+        lifecycle.close(() -> {});
+    }
 
     private long nowNs() {
         return nowNs;
@@ -52,32 +91,21 @@ class HealthCheckTest {
                 .agentMode(mode)
                 .build();
         model.close();
-        final NodeMemory memory = NodeMemory.create(
+        memory = NodeMemory.create(
                 model.configuration().node(), 1, Cluster.address(0), new Random(1), surroundings.wallClock());
-        node = GossipNode.create(memory, transport, new Random(2), event -> {}, transport::wakeup);
-        final NodeCounters counters = new NodeCounters();
-        // One that is open belongs to the test, and is not closed.
-        final TransportGate gate = new TransportGate(() -> transport, Cluster.address(0));
-        agent = new NodeAgent(
-                node,
-                gate,
+        lifecycle = new Lifecycle(
+                model.configuration(),
+                NodeOperations.none().withTransportProvider(transports),
                 surroundings,
-                new Doorbell(transport),
-                CountedFailures.ofCycles(Cluster.id(0), counters),
-                new Unheard());
-        opened = new Run(gate, new Driver(Cluster.id(0), agent, mode == AgentMode.OWN_THREAD));
+                new Foundation(memory, Optional.empty()),
+                new CallbackThreads(
+                        new DaemonThreads("callback", getClass().getClassLoader()),
+                        () -> false,
+                        memory.listeners(),
+                        Optional.empty()),
+                new EventDispatch(memory, memory.listeners(), 16),
+                Optional.empty());
         return new HealthCheck(model.configuration(), lifecycle, memory);
-    }
-
-    private record Unheard() implements NodeAgent.Effects {
-        @Override
-        public void onCycle(final long cycleNs) {}
-
-        @Override
-        public void onProgress() {}
-
-        @Override
-        public void onEnd() {}
     }
 
     private static HealthCheck assertSays(final String summary, final boolean isLive, final HealthCheck check) {
@@ -85,42 +113,25 @@ class HealthCheckTest {
         return check;
     }
 
-    /** The thread that is made does nothing for it: the test drives the agent. */
     private void start() {
-        start(new Thread(() -> {
-            while (!Thread.interrupted()) {
-                LockSupport.park();
-            }
-        }));
-    }
-
-    private void start(final Thread thread) {
-        thread.setDaemon(true);
-        lifecycle.start(
-                () -> {
-                    node.start(nowNs, List.of());
-                    return opened;
-                },
-                task -> thread);
-        agent.cycle();
+        standIn.setDaemon(true);
+        runner = lifecycle.startRun(GossipStartConfiguration.alone(), List.of(), new CompletableFuture<>(), task -> {
+            cycle = ((NodeAgent) task)::cycle;
+            return standIn;
+        });
+        cycle.run();
     }
 
     @Test
     void shouldBeLiveAndNotReadyUnlessItRuns() {
         final HealthCheck check = create(AgentMode.INVOKER, QuorumProvider.majority());
         assertSays("Not ready: this node has not been started; call start.", true, check);
-        lifecycle.start(
-                () -> {
-                    assertSays("Not ready: this node is being started; wait until start returns.", true, check);
-                    node.start(nowNs, List.of());
-                    return opened;
-                },
-                Thread::new);
-        agent.cycle();
+        onOpen = () -> assertSays("Not ready: this node is being started; wait until start returns.", true, check);
+        start();
         assertSays(READY, true, check);
         lifecycle.endStop(lifecycle.beginStop());
         assertSays("Not ready: this node has stopped; call start to run it again.", true, check);
-        lifecycle.close();
+        lifecycle.close(() -> {});
         assertSays("Not ready: this node is closed; build another one.", true, check);
     }
 
@@ -136,16 +147,16 @@ class HealthCheckTest {
                         + " shows what blocks it, then restart the process.",
                 false,
                 check);
-        agent.cycle();
+        cycle.run();
         assertSays(READY, true, check);
     }
 
     @Test
     void shouldNotBeLiveWhenItsThreadHasEndedWithoutIt() throws InterruptedException {
         final HealthCheck check = create(AgentMode.OWN_THREAD, QuorumProvider.majority());
-        final Thread busyElsewhere = new Thread(() -> {});
-        start(busyElsewhere);
-        busyElsewhere.join();
+        start();
+        standIn.interrupt();
+        standIn.join();
         assertSays("Not ready: the thread of this node has ended unexpectedly; restart the process.", false, check);
         lifecycle.endStop(lifecycle.beginStop());
         assertSays("Not ready: this node has stopped; call start to run it again.", true, check);
@@ -156,11 +167,11 @@ class HealthCheckTest {
     void shouldAskOfAnInvokerNoMoreThanItSaidItself() {
         final HealthCheck check = create(AgentMode.INVOKER, QuorumProvider.majority());
         start();
-        while (agent.idleNs() == 0) {
+        while (runner.idleNs() == 0) {
             nowNs += Cluster.MS;
-            agent.cycle();
+            cycle.run();
         }
-        nowNs += agent.idleNs() + HealthCheck.STALL_TIMEOUT_NS;
+        nowNs += runner.idleNs() + HealthCheck.STALL_TIMEOUT_NS;
         assertSays(READY, true, check);
         nowNs += 1_000 * Cluster.MS;
         assertSays("Not ready: doWork is overdue for 6 s; call it again after idleTimeNs at the latest.", false, check);
@@ -174,9 +185,9 @@ class HealthCheckTest {
         provider.isBroken = true;
         for (int i = 0; i < 10; i++) {
             // Each time something that the quorum may hang on.
-            node.updateCluster(Map.of(Cluster.id(i), NodeUpdate.member(Cluster.address(i))));
+            memory.declarations().updateCluster(Map.of(Cluster.id(i), NodeUpdate.member(Cluster.address(i))));
             nowNs += 1_000 * Cluster.MS;
-            agent.cycle();
+            cycle.run();
             assertEquals(i < 5, check.get().live());
             assertFalse(check.get().ready());
         }
@@ -188,7 +199,7 @@ class HealthCheckTest {
         final HealthCheck check = create(AgentMode.OWN_THREAD, provider);
         start();
         provider.isBroken = true;
-        node.updateCluster(Map.of());
+        memory.declarations().updateCluster(Map.of());
         assertSays(
                 "Not ready: the quorum provider failed, cause=java.lang.IllegalStateException: made up; see the log"
                         + " for the stack trace.",

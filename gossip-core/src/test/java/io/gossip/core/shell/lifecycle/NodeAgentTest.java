@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.GossipEvent;
 import io.gossip.JoinResult;
 import io.gossip.LifecycleException;
 import io.gossip.NodeAddress;
@@ -14,7 +15,8 @@ import io.gossip.NodeConfig;
 import io.gossip.NodeCounter;
 import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.fixture.Cluster;
-import io.gossip.core.node.GossipNode;
+import io.gossip.core.node.Gate;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.monitoring.CountedFailures;
 import io.gossip.core.shell.system.Surroundings;
 import io.gossip.spi.Lane;
@@ -24,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -42,21 +45,25 @@ class NodeAgentTest {
     private final NodeCounters counters = new NodeCounters();
     private final Silence transport = new Silence();
     private long nowNs = 5_000 * Cluster.MS;
-    private final GossipNode node = GossipNode.create(
-            NodeConfig.builder(Cluster.id(0)).intervals(Cluster.intervals()).build(),
-            1_000,
-            transport,
-            new Random(5),
-            () -> 1_000_000,
-            event -> {});
-    private final Doorbell doorbell = new Doorbell(transport);
+    private final Random random = new Random(5);
     private final NodeAgent agent = new NodeAgent(
-            node,
-            transport,
+            NodeMemory.create(
+                    NodeConfig.builder(Cluster.id(0))
+                            .intervals(Cluster.intervals())
+                            .build(),
+                    1_000,
+                    Cluster.address(0),
+                    random,
+                    () -> 1_000_000),
+            Gate.alwaysOpen(transport),
+            random,
             new Surroundings(() -> nowNs, () -> 1_000_000, now -> 0, Random::new),
-            doorbell,
+            Optional.empty(),
             CountedFailures.ofCycles(Cluster.id(0), counters),
-            new NodeAgent.Effects() {
+            new NodeAgent.Observer() {
+                @Override
+                public void onEvent(final GossipEvent event) {}
+
                 @Override
                 public void onCycle(final long cycleNs) {}
 
@@ -70,10 +77,10 @@ class NodeAgentTest {
                     hasEndedWhenTold.add(agent().ended.isDone());
                 }
             });
-    private final Run run = new Run(transport, new Driver(Cluster.id(0), agent, false));
+    private final NodeRunner run = new NodeRunner(agent, false);
 
     NodeAgentTest() {
-        node.start(nowNs, List.of());
+        agent.start(nowNs, List.of());
         agent.cycle();
     }
 
@@ -207,7 +214,7 @@ class NodeAgentTest {
     void shouldFailWhatIsHandedOverInTheLastCycle() {
         final CompletableFuture<Duration> ping = ping();
         agent.requestEnd();
-        run.driver().tryCycle();
+        run.tryCycle();
         assertStopped(ping);
     }
 
@@ -282,7 +289,7 @@ class NodeAgentTest {
         hasEndedWhenTold.clear();
         assertEquals(0, agent.cycle());
         assertEquals(List.of(), hasEndedWhenTold);
-        doorbell.run();
+        agent.wakeup.run();
         assertEquals(0, agent.cycle());
         assertEquals(List.of(false), hasEndedWhenTold);
     }

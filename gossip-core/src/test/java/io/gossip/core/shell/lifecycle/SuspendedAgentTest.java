@@ -2,6 +2,7 @@ package io.gossip.core.shell.lifecycle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.GossipEvent;
 import io.gossip.MembershipMode;
 import io.gossip.NodeStatus;
 import io.gossip.core.counters.NodeCounters;
@@ -10,34 +11,40 @@ import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport;
-import io.gossip.core.node.GossipNode;
+import io.gossip.core.node.Gate;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.monitoring.CountedFailures;
 import io.gossip.core.shell.system.Surroundings;
 import io.gossip.core.wire.JoinRequest;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A node whose machine was suspended forgets the others before it says a word, if they may have forgotten the departed. */
-class SuspendedAgentTest implements NodeAgent.Effects {
+class SuspendedAgentTest implements NodeAgent.Observer {
     private final RecordingTransport transport = new RecordingTransport(Cluster.address(0));
-    private final GossipNode node = GossipNode.create(
+    private final Random random = new Random(5);
+    private final NodeMemory memory = NodeMemory.create(
             Cluster.config(0).membershipMode(MembershipMode.OPEN).build(),
             1_000,
-            transport,
-            new Random(5),
-            () -> 1_000_000,
-            event -> {});
+            Cluster.address(0),
+            random,
+            () -> 1_000_000);
     private long suspendedNs;
     private final NodeAgent agent = new NodeAgent(
-            node,
-            transport,
+            memory,
+            Gate.alwaysOpen(transport),
+            random,
             new Surroundings(() -> 7, () -> 1_000_000, now -> suspendedNs, Random::new),
-            new Doorbell(transport),
+            Optional.empty(),
             CountedFailures.ofCycles(Cluster.id(0), new NodeCounters()),
             this);
+
+    @Override
+    public void onEvent(final GossipEvent event) {}
 
     @Override
     public void onCycle(final long nowNs) {}
@@ -52,7 +59,7 @@ class SuspendedAgentTest implements NodeAgent.Effects {
         suspendedNs = span.toNanos();
         agent.cycle();
         suspendedNs = 0;
-        return node.store().view().members().size();
+        return memory.store().view().members().size();
     }
 
     /** Nobody is a member before it has answered where it says it is. */
@@ -65,7 +72,7 @@ class SuspendedAgentTest implements NodeAgent.Effects {
 
     @Test
     void shouldStartOverWhenSuspendedForLongerThanOthersRemember() {
-        node.start(7, List.of());
+        agent.start(7, List.of());
         final Parts other = new Parts(1, 1);
         other.outbox
                 .packet()
