@@ -1,6 +1,7 @@
 package io.gossip.core.antientropy;
 
 import io.gossip.core.membership.Member;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.OwnerDigest;
 import java.util.function.LongPredicate;
@@ -15,13 +16,13 @@ final class FirstRecordPulls {
     /** One member in this many asks the owner. */
     private static final int MEMBERS_PER_OWNER_PULL = 10;
 
-    private final AntiEntropyParts parts;
+    private final ProtocolContext parts;
     private final Pulls pulls;
     private final LongPredicate isMassJoin;
     private final LongArrayList owners = new LongArrayList();
     private final OwnerDigest visible = new OwnerDigest();
 
-    FirstRecordPulls(final AntiEntropyParts parts, final Pulls pulls, final LongPredicate isMassJoin) {
+    FirstRecordPulls(final ProtocolContext parts, final Pulls pulls, final LongPredicate isMassJoin) {
         this.parts = parts;
         this.pulls = pulls;
         this.isMassJoin = isMassJoin;

@@ -7,6 +7,7 @@ import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Member;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.store.OwnerDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -37,7 +38,7 @@ public final class LagTracker {
         long previousLagNs;
     }
 
-    private final AntiEntropyParts parts;
+    private final ProtocolContext parts;
     private final Pulls pulls;
     private final Findings findings;
     private final LongPredicate isRefused;
@@ -61,7 +62,7 @@ public final class LagTracker {
      * @param isMassJoin whether many members are joining at the given time
      */
     public LagTracker(
-            final AntiEntropyParts parts,
+            final ProtocolContext parts,
             final Pulls pulls,
             final Findings findings,
             final LongPredicate isRefused,

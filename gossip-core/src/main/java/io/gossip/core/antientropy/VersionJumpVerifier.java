@@ -4,6 +4,7 @@ import io.gossip.NodeCounter;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
 import io.gossip.core.probe.Pinger;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.spread.CrowdMap;
 import io.gossip.core.task.TimedTask;
 import io.gossip.store.ChunkBuffer;
@@ -31,7 +32,7 @@ public final class VersionJumpVerifier implements TimedTask {
     /** Approximate memory per chunk and per entry, excluding keys and values. */
     private static final int OVERHEAD = 128;
 
-    private final AntiEntropyParts parts;
+    private final ProtocolContext parts;
     private final Pinger pinger;
     private final Pulls pulls;
     private final long tickNs;
@@ -46,8 +47,7 @@ public final class VersionJumpVerifier implements TimedTask {
      *
      * @param pulls fetches the chunks that did not fit into the buffer
      */
-    public VersionJumpVerifier(
-            final AntiEntropyParts parts, final Pinger pinger, final Pulls pulls, final long tickNs) {
+    public VersionJumpVerifier(final ProtocolContext parts, final Pinger pinger, final Pulls pulls, final long tickNs) {
         this.parts = parts;
         this.pinger = pinger;
         this.pulls = pulls;

@@ -2,9 +2,9 @@ package io.gossip.core.join;
 
 import io.gossip.core.flow.TokenBucket;
 import io.gossip.core.membership.Member;
-import io.gossip.core.membership.PeerSampler;
 import io.gossip.core.probe.OwnWord;
 import io.gossip.core.probe.PingKind;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.PacketEncoder;
@@ -34,17 +34,15 @@ public final class Handshakes {
     private static final int MAX_DOUBLINGS = 10;
     private static final byte[] NO_TOPIC = new byte[0];
 
-    private final JoinParts parts;
-    private final PeerSampler sampler;
+    private final ProtocolContext parts;
     private final OwnWord ownWord;
     private final long ceilingNs;
     private final TokenBucket requests = new TokenBucket(BYTES_PER_SECOND, BURST_LENGTH);
     private final TokenBucket replies = new TokenBucket(BYTES_PER_SECOND, BURST_LENGTH);
 
     /** Creates a sender that assumes no round trip to be longer than {@code ceilingNs}. */
-    public Handshakes(final JoinParts parts, final PeerSampler sampler, final OwnWord ownWord, final long ceilingNs) {
+    public Handshakes(final ProtocolContext parts, final OwnWord ownWord, final long ceilingNs) {
         this.parts = parts;
-        this.sampler = sampler;
         this.ownWord = ownWord;
         this.ceilingNs = ceilingNs;
     }
@@ -103,7 +101,7 @@ public final class Handshakes {
             send(letter, member, requests);
         }
         if (attempt >= FIRST_RELAYED_ATTEMPT) {
-            final List<Member> relays = sampler.draw(1, member.hash());
+            final List<Member> relays = parts.sampler().draw(1, member.hash());
             if (!relays.isEmpty()) {
                 send(letter, relays.get(0), requests);
             }

@@ -15,6 +15,7 @@ import io.gossip.core.membership.Membership;
 import io.gossip.core.probe.AddressValidator;
 import io.gossip.core.probe.ConnectionMonitor;
 import io.gossip.core.probe.PendingMember;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
 import io.gossip.core.wire.JoinVerdict;
@@ -39,7 +40,7 @@ public final class JoinHandler implements AddressValidator.Listener {
     private static final int MAX_DOUBLINGS = 5;
     private static final int REFERRALS = 3;
 
-    private final JoinParts parts;
+    private final ProtocolContext parts;
     private final Membership membership;
     private final Doorkeeper doorkeeper;
     private final MemberSync memberSync;
@@ -60,7 +61,7 @@ public final class JoinHandler implements AddressValidator.Listener {
      * @param quorum returns whether the quorum holds
      */
     public JoinHandler(
-            final JoinParts parts,
+            final ProtocolContext parts,
             final Membership membership,
             final Gone gone,
             final MemberSync memberSync,

@@ -89,11 +89,7 @@ class CongestedRepairTest {
                 parts.transport,
                 parts.counters);
         final BulkSender bulk = new BulkSender(
-                new AntiEntropyParts(parts.store.replica(), Cluster.HASH, parts.table, parts.sampler, outbox),
-                parts.probeParts().ownWord(),
-                member -> TICK_NS,
-                PathDoubts.NONE,
-                TICK_NS);
+                parts.context(outbox), parts.probeParts().ownWord(), member -> TICK_NS, PathDoubts.NONE, TICK_NS);
         parts.store.self().put(StoreKey.bytes("key"), new byte[20_000]);
         bulk.request(peer, nothingOfOwnRecord(), 0);
         assertThrows(InternalError.class, () -> bulk.run(0));

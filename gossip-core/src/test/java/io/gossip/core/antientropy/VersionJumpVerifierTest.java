@@ -39,11 +39,7 @@ class VersionJumpVerifierTest {
     private final VersionJumpVerifier versionJumps = versionJumps(parts, pinger, pulls);
 
     private static VersionJumpVerifier versionJumps(final Parts parts, final Pinger pinger, final Pulls pulls) {
-        return new VersionJumpVerifier(
-                new AntiEntropyParts(parts.store.replica(), Cluster.HASH, parts.table, parts.sampler, parts.outbox),
-                pinger,
-                pulls,
-                TICK_NS);
+        return new VersionJumpVerifier(parts.context(), pinger, pulls, TICK_NS);
     }
 
     private static ChunkBuffer chunk(final int owner, final long counter, final long to, final byte[] value) {

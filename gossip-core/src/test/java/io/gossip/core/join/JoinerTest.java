@@ -46,7 +46,7 @@ class JoinerTest {
     private final Parts parts = new Parts();
     private boolean isComplete = true;
     private final Joiner joiner =
-            new Joiner(parts.joinParts(), "orders", "v1", TICK_NS, this::seek, () -> isComplete, MAX_CONTACTS);
+            new Joiner(parts.context(), "orders", "v1", TICK_NS, this::seek, () -> isComplete, MAX_CONTACTS);
 
     private final List<NodeAddress> sought = new ArrayList<>();
 
@@ -249,7 +249,7 @@ class JoinerTest {
     void shouldNotTakeARepliesNumberZeroForAnAnswer() {
         joiner.addSeed(Cluster.address(1), 0);
         assertFalse(joiner.onReply(reply(0, JoinVerdict.OUTBID), 5, 0));
-        assertFalse(new Joiner(parts.joinParts(), "orders", "v1", TICK_NS, this::seek, () -> isComplete, 1)
+        assertFalse(new Joiner(parts.context(), "orders", "v1", TICK_NS, this::seek, () -> isComplete, 1)
                 .onReply(reply(0, JoinVerdict.FULL), 5, 0));
     }
 
@@ -304,7 +304,7 @@ class JoinerTest {
     @CsvSource({"8, 600, 540", "300, 60, 45"})
     void shouldWaitAQuarterOfTheTimeSinceAFailureAtMost(
             final int failed, final long seconds, final long allTriedAfter) {
-        final Joiner large = new Joiner(parts.joinParts(), "orders", "v1", TICK_NS, this::seek, () -> true, 400);
+        final Joiner large = new Joiner(parts.context(), "orders", "v1", TICK_NS, this::seek, () -> true, 400);
         parts.withMembers(failed + 12);
         large.addSeed(Cluster.address(1), 0);
         large.run(0);
@@ -337,7 +337,7 @@ class JoinerTest {
             tight.outbox.send(Lane.BEST_EFFORT, address);
             return seek(hash, address);
         };
-        final Joiner large = new Joiner(tight.joinParts(), "orders", "v1", TICK_NS, pinger, () -> true, 400);
+        final Joiner large = new Joiner(tight.context(), "orders", "v1", TICK_NS, pinger, () -> true, 400);
         for (int n = 1; n <= 300; n++) {
             large.onFailed(tight.member(n), 0);
             tight.kill(n, Cluster.inc(1_000, 0), 0);

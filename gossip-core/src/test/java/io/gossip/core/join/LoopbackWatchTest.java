@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LoopbackWatchTest {
     private final Parts parts = new Parts();
     private final Joiner joiner =
-            new Joiner(parts.joinParts(), "orders", "v1", Cluster.MS, (hash, address) -> 1, () -> true, 20);
+            new Joiner(parts.context(), "orders", "v1", Cluster.MS, (hash, address) -> 1, () -> true, 20);
     private final Findings findings = new Findings();
 
     private LoopbackWatch watch(final String told, final String bound) {

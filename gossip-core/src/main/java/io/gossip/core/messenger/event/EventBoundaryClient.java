@@ -3,8 +3,8 @@ package io.gossip.core.messenger.event;
 import io.gossip.Generation;
 import io.gossip.NodeId;
 import io.gossip.core.join.Handshakes;
-import io.gossip.core.join.JoinParts;
 import io.gossip.core.membership.Member;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
@@ -33,7 +33,7 @@ public final class EventBoundaryClient implements TimedTask {
     private static final long MIN_RETENTION_NS = 1_000_000_000;
 
     private final TopicDispatcher dispatcher;
-    private final JoinParts parts;
+    private final ProtocolContext parts;
     private final Handshakes handshakes;
     private final long tickNs;
     private final InitialSyncTracker initialSync;
@@ -92,7 +92,7 @@ public final class EventBoundaryClient implements TimedTask {
 
     public EventBoundaryClient(
             final TopicDispatcher dispatcher,
-            final JoinParts parts,
+            final ProtocolContext parts,
             final Handshakes handshakes,
             final long tickNs,
             final long nowNs) {

@@ -3,18 +3,19 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.core.membership.Member;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.Letter;
 
 /** Sends one-way messages, and delivers incoming ones at most once. Protocol thread only. */
 final class DirectMessages {
-    private final UnicastContext context;
+    private final ProtocolContext context;
     private final UnicastSender sender;
     private final SequenceNumbers numbers;
     private final SenderTable senders;
     private final UnicastMessenger.Members members;
 
     DirectMessages(
-            final UnicastContext context,
+            final ProtocolContext context,
             final UnicastSender sender,
             final SequenceNumbers numbers,
             final SenderTable senders,
@@ -34,13 +35,18 @@ final class DirectMessages {
     }
 
     private Letter.Way wayOrNull(final NodeId node) {
-        if (node.equals(context.id())) {
-            return new Letter.Way(numbers.next(), context.hash(), context.hash(), context.generationTag());
+        if (node.equals(context.self().id())) {
+            return new Letter.Way(
+                    numbers.next(), context.self().hash(), context.self().hash(), context.generationTag());
         }
         final Member member = context.table().find(node);
         return member == null
                 ? null
-                : new Letter.Way(numbers.next(), context.hash(), member.hash(), context.generationTagOf(member));
+                : new Letter.Way(
+                        numbers.next(),
+                        context.self().hash(),
+                        member.hash(),
+                        context.generationTagOf(member.incarnation()));
     }
 
     /** Drops duplicates, because any member forwards a replayed packet. Only the first releases send the number 0. */

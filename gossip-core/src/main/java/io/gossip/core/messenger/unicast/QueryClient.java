@@ -5,6 +5,7 @@ import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.membership.Member;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
@@ -38,7 +39,8 @@ final class QueryClient implements TimedTask {
 
     private final SequenceNumbers numbers;
     private final UnicastSender sender;
-    private final UnicastContext context;
+    private final ProtocolContext context;
+    private final long maxFirstWaitNs;
     private final NodeCounters counters;
     private final Long2ObjectHashMap<OutboundQuery> byNumber = new Long2ObjectHashMap<>();
     private final PriorityQueue<OutboundQuery> byTime = new PriorityQueue<>();
@@ -81,7 +83,12 @@ final class QueryClient implements TimedTask {
         }
     }
 
-    QueryClient(final SequenceNumbers numbers, final UnicastSender sender, final UnicastContext context) {
+    QueryClient(
+            final SequenceNumbers numbers,
+            final UnicastSender sender,
+            final ProtocolContext context,
+            final long maxFirstWaitNs) {
+        this.maxFirstWaitNs = maxFirstWaitNs;
         this.numbers = numbers;
         this.sender = sender;
         this.context = context;
@@ -90,14 +97,14 @@ final class QueryClient implements TimedTask {
 
     void ask(final Request request, final long nowNs) {
         for (final NodeId id : request.nodes) {
-            if (id.equals(context.id())) {
-                open(request, id, context.hash(), context.generationTag(), nowNs);
+            if (id.equals(context.self().id())) {
+                open(request, id, context.self().hash(), context.generationTag(), nowNs);
                 continue;
             }
             final Member member = context.table().find(id);
             final NoAnswer failure = failureOrNull(request, member);
             if (failure == null) {
-                open(request, id, member.hash(), context.generationTagOf(member), nowNs);
+                open(request, id, member.hash(), context.generationTagOf(member.incarnation()), nowNs);
             } else {
                 count(request, NodeCounter.QUESTIONS_UNANSWERED);
                 request.listener.onFailure(id, failure, "");
@@ -122,7 +129,7 @@ final class QueryClient implements TimedTask {
         byNumber.put(query.number, query);
         count(request, NodeCounter.QUESTIONS_ASKED);
         final Member member = context.table().find(target);
-        query.waitNs = member == null ? MAX_WAIT_NS : member.link().timeoutNs(MIN_WAIT_NS, context.ceilingNs());
+        query.waitNs = member == null ? MAX_WAIT_NS : member.link().timeoutNs(MIN_WAIT_NS, maxFirstWaitNs);
         if (request.kind == LetterKind.HELD) {
             replicationQueryCount++;
             // If a member of the local region does not respond, it lacks the version and may have it in a moment.
@@ -152,7 +159,7 @@ final class QueryClient implements TimedTask {
     }
 
     private void trySend(final OutboundQuery query, final long nowNs) {
-        final boolean isKnown = query.target == context.hash() || supportsLetters(query.target);
+        final boolean isKnown = query.target == context.self().hash() || supportsLetters(query.target);
         if (isKnown && !sender.trySend(letter(query, nowNs), query.request.traffic)) {
             query.nextNs = Math.min(query.endNs, nowNs + UnicastSender.RETRY_NS);
             return;
@@ -174,7 +181,7 @@ final class QueryClient implements TimedTask {
     /** The direct link may have failed in one direction while another member still reaches the target. */
     private void sendIndirectly(final OutboundQuery query, final long nowNs) {
         final List<Member> others = context.sampler().draw(1, query.target);
-        if (query.target != context.hash()
+        if (query.target != context.self().hash()
                 && !others.isEmpty()
                 && supportsLetters(others.get(0).hash())) {
             sender.trySend(
@@ -184,7 +191,7 @@ final class QueryClient implements TimedTask {
 
     private Letter letter(final OutboundQuery query, final long nowNs) {
         final Request request = query.request;
-        final Letter.Way way = new Letter.Way(query.number, context.hash(), query.target, query.generationTag);
+        final Letter.Way way = new Letter.Way(query.number, context.self().hash(), query.target, query.generationTag);
         final long leftMs = (query.endNs - nowNs + NS_PER_MS - 1) / NS_PER_MS;
         final int count = request.nodes.size();
         return Letter.asking(
@@ -262,8 +269,8 @@ final class QueryClient implements TimedTask {
                 close(query);
                 if (query.request.kind == LetterKind.ASKED && query.sentCount > 0) {
                     sender.trySend(
-                            Letter.cancelling(
-                                    new Letter.Way(query.number, context.hash(), query.target, query.generationTag)),
+                            Letter.cancelling(new Letter.Way(
+                                    query.number, context.self().hash(), query.target, query.generationTag)),
                             query.request.traffic);
                 }
             }

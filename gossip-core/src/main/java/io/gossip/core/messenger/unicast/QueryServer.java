@@ -3,6 +3,7 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.MessageLimits;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
@@ -33,7 +34,7 @@ final class QueryServer implements TimedTask {
     private final MessageLimits limits;
     private final EpochClock clock;
     private final UnicastSender sender;
-    private final UnicastContext context;
+    private final ProtocolContext context;
     private final PriorityQueue<Deadline> deadlines = new PriorityQueue<>();
     private final ArrayDeque<InboundQuery> replied = new ArrayDeque<>();
     private long repliedBytes;
@@ -55,7 +56,7 @@ final class QueryServer implements TimedTask {
             final MessageLimits limits,
             final EpochClock clock,
             final UnicastSender sender,
-            final UnicastContext context) {
+            final ProtocolContext context) {
         this.traffic = traffic;
         this.senders = senders;
         this.answerers = answerers;

@@ -14,6 +14,7 @@ import io.gossip.core.callback.DirectExecutor;
 import io.gossip.core.callback.Encoding;
 import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.messenger.unicast.QueryClient.Request;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.spi.Arguments;
 import io.gossip.store.SelfWriter;
@@ -87,16 +88,20 @@ public final class UnicastMessenger {
         limits = next;
     }
 
-    /** Creates the protocol for one run of the node, and starts to accept commands for it. */
-    public UnicastProtocol startProtocol(final UnicastContext context) {
+    /**
+     * Creates the protocol for one run of the node, and starts to accept commands for it.
+     *
+     * @param maxFirstWaitNs the upper bound of the first retransmission timeout
+     */
+    public UnicastProtocol startProtocol(final ProtocolContext context, final long maxFirstWaitNs) {
         final UnicastSender sender =
-                new UnicastSender(context.hash(), context.table(), context.outbox(), new UnicastBudget(limits));
+                new UnicastSender(context.self().hash(), context.table(), context.outbox(), new UnicastBudget(limits));
         final UnicastProtocol protocol = new UnicastProtocol(
                 context,
                 commands,
                 sender,
                 new DirectMessages(context, sender, numbers, senders, members),
-                new QueryClient(numbers, sender, context),
+                new QueryClient(numbers, sender, context, maxFirstWaitNs),
                 new QueryServer(TrafficClass.APPLICATION, senders, answerers, limits, clock, sender, context),
                 new QueryServer(TrafficClass.LEASE, leaseSenders, answerers, limits, clock, sender, context));
         senders.onGeneration(context.generationTag());

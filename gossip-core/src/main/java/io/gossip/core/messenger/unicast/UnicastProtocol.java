@@ -5,6 +5,7 @@ import io.gossip.NodeId;
 import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
 import io.gossip.core.messenger.event.EventRetention;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
@@ -17,7 +18,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private static final byte[] EMPTY = new byte[0];
 
     private final CommandQueue commands;
-    private final UnicastContext context;
+    private final ProtocolContext context;
     private final UnicastSender sender;
     final DirectMessages messages;
     final QueryClient client;
@@ -26,7 +27,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private final OwnerDigest visible = new OwnerDigest();
 
     UnicastProtocol(
-            final UnicastContext context,
+            final ProtocolContext context,
             final CommandQueue commands,
             final UnicastSender sender,
             final DirectMessages messages,
@@ -53,7 +54,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
      */
     public void onLetter(final Letter letter, final Member neighbor, final long nowNs) {
         final Letter.Way way = letter.way();
-        if (way.target() != context.hash()) {
+        if (way.target() != context.self().hash()) {
             sender.forward(letter);
             return;
         }
@@ -150,7 +151,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         client.run(nowNs);
         server.run(nowNs);
         for (Letter letter = sender.pollLoopback(); letter != null; letter = sender.pollLoopback()) {
-            read(letter, context.id(), 0, nowNs);
+            read(letter, context.self().id(), 0, nowNs);
         }
     }
 }

@@ -5,6 +5,7 @@ import io.gossip.Question;
 import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
 import java.nio.charset.StandardCharsets;
@@ -46,16 +47,8 @@ final class DeduplicationRun {
         this.forgetsLargest = forgetsLargest;
         unicast = new UnicastMessenger(
                 parts.store.self(), new ListenerScheduler(parts.counters), () -> 0, new OneMember(), () -> {});
-        final UnicastContext context = new UnicastContext(
-                parts.identity,
-                Cluster.HASH,
-                parts.table,
-                parts.sampler,
-                parts.outbox,
-                parts.store.replica(),
-                parts.random,
-                Cluster.MS);
-        protocol = unicast.startProtocol(context);
+        final ProtocolContext context = parts.context();
+        protocol = unicast.startProtocol(context, Cluster.MS);
         generationTag = context.generationTag();
         unicast.answer(ECHO, asked -> {
             calls.merge(asked.value(), 1, Integer::sum);
