@@ -6,8 +6,15 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
+import io.gossip.core.finding.Findings;
 import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.membership.Gone;
+import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberTable;
+import io.gossip.core.membership.SelfDefence;
+import io.gossip.core.send.Outbox;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.PacketOrigin;
@@ -15,141 +22,134 @@ import io.gossip.spi.Lane;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Tells others unasked that what they hold of a member is wrong, a few times a round. Protocol thread only. */
+/** Replies to stale claims about members with the current ones, at a bounded rate. Protocol thread only. */
 final class Corrections {
-    /** In one round of reading packets, so that nobody is made to shout. */
-    private static final int MAX_IN_A_ROUND = 16;
-    /** Between two words to the other process of this node's name. */
-    private static final long WORD_PAUSE_NS = 10_000_000_000L;
+    /** Keeps a flood of stale claims from causing a flood of replies. */
+    private static final int MAX_PER_CYCLE = 16;
 
-    private final NodeParts parts;
-    private final Set<Told> toldByPacket = new HashSet<>();
-    private int left;
-    private long nextWordNs = Long.MIN_VALUE;
+    /** The minimum time between two messages to another process with this node's id. */
+    private static final long DUPLICATE_INTERVAL_NS = 10_000_000_000L;
 
-    private record Told(long member, NodeAddress destination) {}
+    private record Sent(long member, NodeAddress destination) {}
 
-    Corrections(final NodeParts parts) {
-        this.parts = parts;
+    private final LocalIdentity self;
+    private final MemberTable table;
+    private final Outbox outbox;
+    private final Gone gone;
+    private final SelfDefence defence;
+    private final Findings findings;
+    private final Set<Sent> sentForPacket = new HashSet<>();
+    private int remaining;
+    private long nextDuplicateNs = Long.MIN_VALUE;
+
+    Corrections(final ProtocolContext context, final Gone gone, final SelfDefence defence, final Findings findings) {
+        this.self = context.self();
+        this.table = context.table();
+        this.outbox = context.outbox();
+        this.gone = gone;
+        this.defence = defence;
+        this.findings = findings;
     }
 
-    void beginRound() {
-        left = MAX_IN_A_ROUND;
+    void beginCycle() {
+        remaining = MAX_PER_CYCLE;
     }
 
     void beginPacket() {
-        toldByPacket.clear();
+        sentForPacket.clear();
     }
 
-    /** @return whether one more unasked answer may be given; one that may not is counted */
-    boolean isAnyLeft() {
-        if (left-- > 0) {
+    /** Returns whether another unsolicited reply may be sent in this cycle, and counts a refusal. */
+    boolean tryAcquire() {
+        if (remaining-- > 0) {
             return true;
         }
-        parts.outbox.counters().incrementRelease(NodeCounter.STRANGERS_UNANSWERED);
+        outbox.counters().incrementRelease(NodeCounter.STRANGERS_UNANSWERED);
         return false;
     }
 
-    /** Once for each packet, however often that gives reason to. */
-    private void tell(final MemberClaim claim, final NodeAddress destination) {
-        final Told next = new Told(claim.idHash(), destination);
-        if (!toldByPacket.contains(next) && isAnyLeft() && parts.outbox.flow().allows(TrafficClass.UNKNOWN_PEER)) {
-            toldByPacket.add(next);
-            parts.outbox.packet().tryMember(claim);
-            parts.outbox.sendToStranger(destination);
+    /** Sends a claim to a destination at most once for each received packet. */
+    private void send(final MemberClaim claim, final NodeAddress destination) {
+        final Sent next = new Sent(claim.idHash(), destination);
+        if (!sentForPacket.contains(next) && tryAcquire() && outbox.flow().allows(TrafficClass.UNKNOWN_PEER)) {
+            sentForPacket.add(next);
+            outbox.packet().tryMember(claim);
+            outbox.sendToStranger(destination);
         }
     }
 
-    /**
-     * A node that pings is not gone, whatever is held here, and a life that pings is not over, though a higher one is
-     * known: a clone's, or one that the clone has outbid. Told so, it refutes or starts a new life.
-     */
-    void onPing(final PacketOrigin from, final Member sender, final long counter, final long nonce) {
+    /** Tells the sender of a ping that it is considered gone or superseded, so that it refutes that or begins a new generation. */
+    void onPing(final PacketOrigin from, final long counter, final long nonce) {
+        final Member sender = table.find(from.senderHash());
         if (sender == null || from.lane() != Lane.BEST_EFFORT) {
             return;
         }
-        final Generation held = sender.incarnation().generation();
-        if (!sender.isPresent() || Generation.compare(counter, nonce, held.counter(), held.nonce()) < 0) {
-            tell(sender.toClaim(true), from.source());
+        final Generation known = sender.incarnation().generation();
+        if (!sender.isPresent() || Generation.compare(counter, nonce, known.counter(), known.nonce()) < 0) {
+            send(sender.toClaim(true), from.source());
         }
     }
 
     /**
-     * The claim is about a life that is over: who holds it as gone may forget it; who holds it as alive is wrong, or it
-     * is, and then the member itself must hear of it. A member is told where it is known to be, and not where the packet
-     * says: this node itself could be there, or a third that passes it on to itself for ever.
+     * Answers a claim about a generation that has been removed. A peer that considers it dead may remove it too. If the claim says that it
+     * is alive, the member itself must learn of its removal. A known member is addressed at its known address, because the claimed one could
+     * be this node's, or that of a third node that would pass the correction to itself forever.
      */
     void onGone(final PacketOrigin from, final MemberClaim claim) {
-        final Member held = parts.table.find(claim.idHash());
-        final boolean isHeldGone = claim.state() == MemberState.DEAD || claim.state() == MemberState.LEFT;
+        final Member known = table.find(claim.idHash());
+        final boolean isClaimedGone = claim.state() == MemberState.DEAD || claim.state() == MemberState.LEFT;
         final NodeAddress destination =
-                isHeldGone ? replyAddress(from) : held != null ? held.address() : claim.address();
-        if (destination != null && !destination.equals(parts.self.address())) {
-            tell(goneClaim(claim), destination);
+                isClaimedGone ? replyAddressOrNull(from) : known != null ? known.address() : claim.address();
+        if (destination != null && !destination.equals(self.address())) {
+            final Generation removed = gone.lifeOf(claim.idHash());
+            final Incarnation last = removed.equals(Generation.NONE)
+                    ? claim.incarnation()
+                    : new Incarnation(removed, Incarnation.MAX_REFUTATION);
+            send(
+                    new MemberClaim(MemberState.GONE, claim.id(), claim.idHash(), claim.address(), last, 0, true),
+                    destination);
         }
-    }
-
-    private MemberClaim goneClaim(final MemberClaim claim) {
-        final Generation buried = parts.gone.lifeOf(claim.idHash());
-        final Incarnation inc = buried.equals(Generation.NONE)
-                ? claim.incarnation()
-                : new Incarnation(buried, Incarnation.MAX_REFUTATION);
-        return new MemberClaim(MemberState.GONE, claim.id(), claim.idHash(), claim.address(), inc, 0, true);
     }
 
     /**
-     * Who still holds a past incarnation of this node may ignore it until it hears of the present one: no ping tells that.
-     * And who lives there under this node's name, a clone, hears of the present one by nobody else for long: both know of
-     * each other only by what third ones hold.
+     * Answers a claim about this node after {@link SelfDefence} has handled it. A peer with a stale incarnation may ignore this node until it
+     * receives the current claim, which no ping carries. Another process with this node's id would hardly receive that claim otherwise.
+     *
+     * @param wasStale whether the claim was stale when it arrived
      */
-    void onClaimAboutSelf(final PacketOrigin from, final MemberClaim claim, final long nowNs) {
-        final boolean isPast = claim.incarnation().compareTo(parts.self.incarnation()) < 0;
-        parts.pauseCheck.onClaim(claim, nowNs);
-        parts.defence.onClaim(claim, nowNs);
-        final Member sender = parts.table.findPresent(from.senderHash());
-        if (claim.state() == MemberState.DEAD && !isPast && sender != null) {
-            parts.joiner.onDenied(sender, nowNs);
-        }
-        final NodeAddress destination = isPast ? replyAddress(from) : null;
+    void onClaimAboutSelf(final PacketOrigin from, final MemberClaim claim, final boolean wasStale, final long nowNs) {
+        final NodeAddress destination = wasStale ? replyAddressOrNull(from) : null;
         if (destination != null) {
-            tell(parts.self.toClaim(), destination);
+            send(self.toClaim(), destination);
         }
         final boolean isElsewhere =
-                claim.state() == MemberState.ALIVE && !claim.address().equals(parts.self.address());
-        if (isElsewhere && claim.incarnation().compareTo(parts.self.incarnation()) < 0) {
-            tell(parts.self.toClaim(), claim.address());
+                claim.state() == MemberState.ALIVE && !claim.address().equals(self.address());
+        final boolean isSuperseded = claim.incarnation().compareTo(self.incarnation()) < 0;
+        if (isElsewhere && isSuperseded) {
+            send(self.toClaim(), claim.address());
         }
-        final boolean isGivingWay = parts.defence.isGivingWay(nowNs);
-        if (isElsewhere && (isGivingWay || from.senderHash() == parts.self.hash())) {
-            onNamesake(claim, isGivingWay, nowNs);
+        final boolean isGivingWay = defence.isGivingWay(nowNs);
+        if (!isElsewhere || !(isGivingWay || from.senderHash() == self.hash())) {
+            return;
         }
-    }
-
-    /** Both processes are told of the other for as long as there are two. Both may give way; others go by the last life. */
-    private void onNamesake(final MemberClaim claim, final boolean isGivingWay, final long nowNs) {
-        final NodeAddress place = claim.address();
-        final boolean isHeard = claim.incarnation().compareTo(parts.self.incarnation()) < 0;
-        parts.findings.report(
-                new Finding(
-                        FindingCode.ID_IN_USE,
-                        place.toString(),
-                        "another process at " + place + " has this node's id, " + parts.self.id()
-                                + (isHeard
-                                        ? ", and the cluster accepts this process"
-                                        : ", and the cluster accepts the other process")),
-                nowNs);
-        if (isGivingWay && nowNs >= nextWordNs) {
-            nextWordNs = nowNs + WORD_PAUSE_NS;
-            tell(parts.self.toClaim(), place);
+        final String fact = "another process at " + claim.address() + " has this node's id, " + self.id()
+                + (isSuperseded
+                        ? ", and the cluster accepts this process"
+                        : ", and the cluster accepts the other process");
+        findings.report(new Finding(FindingCode.ID_IN_USE, claim.address().toString(), fact), nowNs);
+        // Both processes report the conflict for as long as it lasts, even if both have given way.
+        if (isGivingWay && nowNs >= nextDuplicateNs) {
+            nextDuplicateNs = nowNs + DUPLICATE_INTERVAL_NS;
+            send(self.toClaim(), claim.address());
         }
     }
 
-    /** The source of a packet on the reliable lane is no address to reply to: the member's own is. */
-    private NodeAddress replyAddress(final PacketOrigin from) {
+    /** The source of a packet on the reliable lane accepts no replies, so these go to the member's address. */
+    private NodeAddress replyAddressOrNull(final PacketOrigin from) {
         if (from.lane() == Lane.BEST_EFFORT) {
             return from.source();
         }
-        final Member member = parts.table.find(from.senderHash());
+        final Member member = table.find(from.senderHash());
         return member == null ? null : member.address();
     }
 }

@@ -5,8 +5,11 @@ import io.gossip.GossipIntervals;
 import io.gossip.core.join.Handshakes;
 import io.gossip.core.join.JoinProgress;
 import io.gossip.core.membership.Evidence;
+import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberTable;
 import io.gossip.core.membership.Suspicion;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
@@ -74,8 +77,11 @@ final class GracefulLeave implements TimedTask {
         }
     }
 
-    private final NodeParts parts;
-    private final WritePickup writes;
+    private final LocalIdentity self;
+    private final MemberTable table;
+    private final Swim swim;
+    private final Handshakes handshakes;
+    private final Replication replication;
     private final GossipIntervals intervals;
     private final Map<Long, Peer> peers = new LinkedHashMap<>();
 
@@ -101,9 +107,16 @@ final class GracefulLeave implements TimedTask {
     /** Whether a member has confirmed the current step, which shows that this node is not cut off. */
     private boolean hasWitness;
 
-    GracefulLeave(final NodeParts parts, final WritePickup writes, final GossipIntervals intervals) {
-        this.parts = parts;
-        this.writes = writes;
+    GracefulLeave(
+            final ProtocolContext context,
+            final Swim swim,
+            final Replication replication,
+            final GossipIntervals intervals) {
+        this.self = context.self();
+        this.table = context.table();
+        this.swim = swim;
+        this.handshakes = swim.handshakes();
+        this.replication = replication;
         this.intervals = intervals;
     }
 
@@ -129,7 +142,7 @@ final class GracefulLeave implements TimedTask {
 
     /** Notes that a peer has all writes of this node. */
     void onAgreement() {
-        agreedVersion = parts.self.version();
+        agreedVersion = self.version();
     }
 
     /** Replicates the writes so far and tells the members that this node is about to leave, but stays a member. */
@@ -158,8 +171,8 @@ final class GracefulLeave implements TimedTask {
     }
 
     private void markLastWrite() {
-        generation = parts.self.incarnation().generation();
-        version = parts.self.version();
+        generation = self.incarnation().generation();
+        version = self.version();
         areWritesAtStake = version != agreedVersion;
         value = Handshakes.encode(generation.counter(), generation.nonce(), version);
         number = (generation.nonce() + version) >>> 1;
@@ -201,11 +214,11 @@ final class GracefulLeave implements TimedTask {
         if (step == Step.OVER) {
             return;
         }
-        if (!generation.equals(parts.self.incarnation().generation())) {
+        if (!generation.equals(self.incarnation().generation())) {
             // This node has outbid an earlier process, so the members have confirmed nothing of its current record.
             markLastWrite();
         }
-        flushWrites(nowNs);
+        isFlushed = isFlushed || replication.tryFlush(version, nowNs);
         addPeers(nowNs);
         if (step == Step.REPLICATING && (nowNs >= announceNs || isReplicated(nowNs))) {
             announce();
@@ -215,7 +228,7 @@ final class GracefulLeave implements TimedTask {
         }
         if (step == Step.NOTICE) {
             dueNs = nowNs >= endNs || isReplicated(nowNs) ? NEVER : dueNs;
-        } else if (nowNs >= endNs || parts.table.peers().isEmpty() || isComplete(nowNs)) {
+        } else if (nowNs >= endNs || table.peers().isEmpty() || isComplete(nowNs)) {
             isConfirmed = areAllConfirmed();
             step = Step.OVER;
         } else {
@@ -231,20 +244,9 @@ final class GracefulLeave implements TimedTask {
         }
     }
 
-    /** A stalled writer can keep earlier overwrites from being picked up, so this may take several calls. */
-    private void flushWrites(final long nowNs) {
-        if (!isFlushed) {
-            if (writes.pickUp(nowNs)) {
-                parts.broadcaster.run(nowNs);
-            }
-            isFlushed = writes.hasReached(version);
-            parts.broadcaster.flush(nowNs);
-        }
-    }
-
     /** Members that join or restart during the leave must confirm it too. */
     private void addPeers(final long nowNs) {
-        for (final Member member : parts.table.peers()) {
+        for (final Member member : table.peers()) {
             final Peer known = peers.get(member.hash());
             if (known == null
                     || !known.member.equals(member)
@@ -256,9 +258,9 @@ final class GracefulLeave implements TimedTask {
 
     private void announce() {
         step = Step.ANNOUNCING;
-        parts.self.sayGoodbye();
-        parts.news.enqueue(parts.self.toClaim());
-        parts.rumors.onTick();
+        self.sayGoodbye();
+        swim.gossipSelf();
+        replication.gossipNow();
         hasWitness = false;
         for (final Peer peer : peers.values()) {
             hasWitness |= peer.repliedNs != Long.MIN_VALUE && !needsReply(peer);
@@ -276,31 +278,31 @@ final class GracefulLeave implements TimedTask {
         if (nowNs >= peer.nextNs) {
             if (peer.hasReplied) {
                 peer.hasReplied = false;
-                peer.checkNs = nowNs + Math.max(intervals.probeTimeoutFloorNs(), parts.handshakes.timeoutNs(member, 0));
+                peer.checkNs = nowNs + Math.max(intervals.probeTimeoutFloorNs(), handshakes.timeoutNs(member, 0));
             }
             peer.nextNs = nowNs
                     + (trySend(peer)
-                            ? Math.min(intervals.tickNs(), parts.handshakes.timeoutNs(member, peer.attempts++))
+                            ? Math.min(intervals.tickNs(), handshakes.timeoutNs(member, peer.attempts++))
                             : Handshakes.RETRY_NS);
         }
         wakeAt(peer.nextNs, nowNs);
         if (nowNs >= peer.checkNs && peer.attempts > 1) {
             // The next probe of a member that has crashed could be many seconds away.
             peer.checkNs = NEVER;
-            parts.detector.verifier().onUnanswered(member, nowNs);
+            swim.onUnanswered(member, nowNs);
         }
     }
 
     private boolean trySend(final Peer peer) {
         final Member member = peer.member;
         if (member.knowsSchema(Handshakes.SCHEMA_VERSION)) {
-            return parts.handshakes.tryRequest(member, LetterKind.LEAVING, number, value, peer.attempts);
+            return handshakes.tryRequest(member, LetterKind.LEAVING, number, value, peer.attempts);
         }
         if (step == Step.ANNOUNCING) {
-            return parts.handshakes.tryAnnounce(member);
+            return handshakes.tryAnnounce(member);
         }
         return !member.knowsSchema(HELD_SCHEMA_VERSION)
-                || parts.handshakes.tryRequest(member, LetterKind.HELD, number, value, peer.attempts);
+                || handshakes.tryRequest(member, LetterKind.HELD, number, value, peer.attempts);
     }
 
     /** Returns whether a member can still confirm something of the current step. */
@@ -365,8 +367,8 @@ final class GracefulLeave implements TimedTask {
         return isFlushed
                 && !isWaiting()
                 && (elapsedNs >= TABLE_TICKS * intervals.tickNs()
-                        || parts.joinProgress.stage() != JoinProgress.Stage.LEARNING)
-                && (elapsedNs >= MAX_ACK_WAIT_NS || !parts.broadcaster.isAwaitingOwnAcks());
+                        || swim.joinProgress().stage() != JoinProgress.Stage.LEARNING)
+                && (elapsedNs >= MAX_ACK_WAIT_NS || !replication.isAwaitingOwnAcks());
     }
 
     private boolean isComplete(final long nowNs) {
@@ -378,10 +380,10 @@ final class GracefulLeave implements TimedTask {
 
     /** Older members cannot confirm the leave, and count as told when it has been gossiped as often as any update. */
     private boolean areOlderMembersTold() {
-        if (step == Step.ANNOUNCING && !parts.news.isPending(parts.self.hash())) {
+        if (step == Step.ANNOUNCING && !swim.probeParts().news().isPending(self.hash())) {
             return true;
         }
-        for (final Member member : parts.table.peers()) {
+        for (final Member member : table.peers()) {
             if (!member.knowsSchema(Handshakes.SCHEMA_VERSION)) {
                 return false;
             }
@@ -403,16 +405,15 @@ final class GracefulLeave implements TimedTask {
     /** Members that seemed to fail before the leave began were not asked, but may be up. */
     private boolean seemsCutOff() {
         return !hasWitness
-                && parts.table.all().stream()
-                        .anyMatch(member -> member.snapshot().isFailureUnconfirmed());
+                && table.all().stream().anyMatch(member -> member.snapshot().isFailureUnconfirmed());
     }
 
     /** Announces a leave that is cut short, so that the members do not take it for a failure. */
     void end() {
-        if (isActive() && !parts.self.isLeaving()) {
-            parts.self.sayGoodbye();
-            for (final Member member : parts.table.peers()) {
-                parts.handshakes.tryAnnounce(member);
+        if (isActive() && !self.isLeaving()) {
+            self.sayGoodbye();
+            for (final Member member : table.peers()) {
+                handshakes.tryAnnounce(member);
             }
         }
         dueNs = NEVER;

@@ -4,6 +4,8 @@ import io.gossip.Generation;
 import io.gossip.NodeId;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
+import io.gossip.core.probe.CheckPinger;
+import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.store.OwnerDigest;
 import java.util.Map;
@@ -27,15 +29,17 @@ final class KeptRecords implements TimedTask {
         int attempts;
     }
 
-    private final NodeParts parts;
+    private final ProtocolContext context;
+    private final CheckPinger pinger;
     private final long tickNs;
     private final Map<NodeId, Kept> stale = new ConcurrentHashMap<>();
     private final OwnerDigest visible = new OwnerDigest();
     private volatile boolean isAwaited;
     private long nextNs = Long.MIN_VALUE;
 
-    KeptRecords(final NodeMemory memory, final NodeParts parts) {
-        this.parts = parts;
+    KeptRecords(final NodeMemory memory, final ProtocolContext context, final CheckPinger pinger) {
+        this.context = context;
+        this.pinger = pinger;
         this.tickNs = memory.config.intervals().tickNs();
         memory.reader().forEachOwner(owner -> stale.put(owner, new Kept()));
         stale.remove(memory.config.nodeId());
@@ -68,7 +72,7 @@ final class KeptRecords implements TimedTask {
     }
 
     private boolean isVisible(final OwnerDigest version) {
-        if (!parts.store.replica().visible(version.ownerHash(), visible)) {
+        if (!context.replica().visible(version.ownerHash(), visible)) {
             return false;
         }
         final int order = Generation.compare(visible.counter(), visible.nonce(), version.counter(), version.nonce());
@@ -77,7 +81,7 @@ final class KeptRecords implements TimedTask {
 
     @Override
     public long deadlineNs() {
-        return isAwaited ? Math.max(nextNs, parts.outbox.nowNs()) : NEVER;
+        return isAwaited ? Math.max(nextNs, context.outbox().nowNs()) : NEVER;
     }
 
     @Override
@@ -85,7 +89,7 @@ final class KeptRecords implements TimedTask {
         isAwaited = false;
         nextNs = nowNs + tickNs;
         int left = MAX_PINGS_PER_TICK;
-        for (final Member member : parts.table.peers()) {
+        for (final Member member : context.table().peers()) {
             final Kept kept = stale.get(member.id());
             if (kept == null || kept.reported != null) {
                 continue;
@@ -93,9 +97,9 @@ final class KeptRecords implements TimedTask {
             isAwaited = true;
             if (kept.attempts == MAX_ATTEMPTS) {
                 stale.remove(member.id());
-            } else if (left-- > 0 && parts.outbox.flow().allows(TrafficClass.FAILURE_CHECK)) {
+            } else if (left-- > 0 && context.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
                 kept.attempts++;
-                parts.detector.pinger().ping(member);
+                pinger.ping(member);
             }
         }
     }

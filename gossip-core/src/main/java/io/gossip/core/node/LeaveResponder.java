@@ -8,6 +8,7 @@ import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.MemberState;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.OwnerDigest;
+import io.gossip.store.Replica;
 
 /** Tells a leaving member whether this node has its last writes and knows that it has left. Protocol thread only. */
 final class LeaveResponder {
@@ -17,12 +18,23 @@ final class LeaveResponder {
     static final long IS_LEAVING = 4;
     static final long REFUSES_WRITES = 8;
 
-    private final NodeParts parts;
+    private final Replica replica;
+    private final Handshakes handshakes;
+    private final Replication replication;
+    private final Messaging messaging;
     private final GracefulLeave ownLeave;
     private final OwnerDigest visible = new OwnerDigest();
 
-    LeaveResponder(final NodeParts parts, final GracefulLeave ownLeave) {
-        this.parts = parts;
+    LeaveResponder(
+            final Replica replica,
+            final Handshakes handshakes,
+            final Replication replication,
+            final Messaging messaging,
+            final GracefulLeave ownLeave) {
+        this.replica = replica;
+        this.handshakes = handshakes;
+        this.replication = replication;
+        this.messaging = messaging;
         this.ownLeave = ownLeave;
     }
 
@@ -31,7 +43,7 @@ final class LeaveResponder {
      *
      * @param neighbor the member whose packet carried it, which is its source or a relay
      */
-    void onNotice(final Letter notice, final Member source, final Member neighbor, final long nowNs) {
+    void onNotice(final Letter notice, final Member source, final Member neighbor) {
         final long[] fields = Handshakes.decodeOrNull(notice, 3);
         if (fields == null) {
             return;
@@ -43,21 +55,21 @@ final class LeaveResponder {
             state |= KNOWS_LEFT;
         }
         if (holds(source, fields[0], fields[1], fields[2])) {
-            state |= parts.boundaryClient.isWaitingFor(source.hash()) ? 0 : HAS_WRITES;
-        } else if (parts.shortages.isRefused(source.hash())) {
+            state |= messaging.isWaitingFor(source.hash()) ? 0 : HAS_WRITES;
+        } else if (replication.isRefused(source)) {
             state |= REFUSES_WRITES;
         } else if (source.isLeaving()) {
             // The first notice can overtake the broadcast. By the second one, the broadcast should have arrived.
-            parts.pulls.want(source.hash(), nowNs);
+            replication.pull(source);
         }
         if (order == 0) {
             source.markLeaving();
         }
-        parts.handshakes.reply(notice, neighbor, LetterKind.LEAVE_STATE, Handshakes.encode(state));
+        handshakes.reply(notice, neighbor, LetterKind.LEAVE_STATE, Handshakes.encode(state));
     }
 
     private boolean holds(final Member owner, final long counter, final long nonce, final long version) {
-        if (!parts.store.replica().visible(owner.hash(), visible) || visible.lifeTag() == KeyedHash.NO_LIFE) {
+        if (!replica.visible(owner.hash(), visible) || visible.lifeTag() == KeyedHash.NO_LIFE) {
             return false;
         }
         final int order = Generation.compare(visible.counter(), visible.nonce(), counter, nonce);

@@ -1,25 +1,24 @@
 package io.gossip.core.node;
 
-import io.gossip.Generation;
-import io.gossip.Incarnation;
 import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
-import io.gossip.core.flow.TrafficClass;
-import io.gossip.core.membership.ClaimOutcome;
+import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.membership.Member;
-import io.gossip.core.probe.PendingMember;
+import io.gossip.core.membership.MemberTable;
 import io.gossip.core.probe.PingKind;
+import io.gossip.core.send.ProtocolContext;
+import io.gossip.core.view.QuorumTracker;
 import io.gossip.core.wire.DeclarationMessage;
-import io.gossip.core.wire.DigestKind;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
-import io.gossip.core.wire.JoinVerdict;
 import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.MemberClaim;
-import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.MessageHandler;
+import io.gossip.core.wire.PacketDecoder;
 import io.gossip.core.wire.PacketOrigin;
-import io.gossip.core.wire.ReportedStatus;
+import io.gossip.core.wire.PacketVerdict;
+import io.gossip.core.wire.PartAssembly;
 import io.gossip.core.wire.sbe.AckDecoder;
 import io.gossip.core.wire.sbe.DeclarationDecoder;
 import io.gossip.core.wire.sbe.DigestDecoder;
@@ -39,138 +38,167 @@ import io.gossip.core.wire.sbe.TakenDecoder;
 import io.gossip.core.wire.sbe.ZoneShareDecoder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
+import io.gossip.spi.PacketHandler;
+import io.gossip.spi.Transport;
 import io.gossip.store.ChunkSource;
+import org.agrona.DirectBuffer;
 
 /**
- * The list of messages: what becomes of each, in the order of docs/wire.md, with the reasons to ignore it first. Only members are
- * answered with data; a stranger gets an ack, a verdict on its join, and nothing else. Of all but claims and chunks a packet has
- * one: more of a kind would each be answered, and are passed over. Protocol thread only.
+ * Decodes received packets, checks their senders, and passes each message to its subsystem. Only members are answered with data. An
+ * unknown peer gets nothing but an ack or the verdict on its join request. Most messages count only once in a packet, because each copy would
+ * cause an answer. Protocol thread only.
+ *
+ * <p>To add a message, declare it in the SBE schema as docs/wire.md prescribes, and give it a method in {@code PacketEncoder}, a case in
+ * {@link PacketDecoder} and a method in {@link MessageHandler}. Implement that method here: check the sender, and call the subsystem.
  */
-final class PacketReceiver implements MessageHandler {
-    private static final int BELIEVING_TICKS = 50;
+final class PacketReceiver implements PacketHandler, MessageHandler {
+    /** The maximum number of packets that one duty cycle reads. */
+    static final int POLL_LIMIT = 256;
+
+    /** Covers more packets than socket buffers hold, but keeps a flood from blocking the node. */
+    private static final int MAX_DISCARDING_POLLS = 256;
+
+    private static final int SYNC_REQUEST_FLAG = 1;
 
     private final NodeMemory memory;
-    private final NodeParts parts;
-    private final Corrections corrections;
-    private final WriteReceiver writes;
-    private final LetterReceiver letters;
+    private final ProtocolContext context;
+    private final MemberTable table;
+    private final Swim swim;
+    private final Replication replication;
+    private final Messaging messaging;
+    private final QuorumTracker quorum;
     private final GracefulLeave leave;
+    private final LeaveResponder leaveResponder;
+    private final PacketDecoder decoder;
+    private final PartAssembly assembly = new PartAssembly();
     private long nowNs;
-    /** Hash of whose word the messages so far were, 0 for nobody's. */
+
+    // The state of the current packet.
+
+    /** The hash of the sender, once a message has been attributed to it, otherwise 0. */
     private long senderHash;
-    /** A bit for each template that was read. */
+
+    /** A bit for each template that has been read. */
     private int seenTemplates;
 
-    /** Number of a ping of this node whose target holds this node for DOWN, by a nack before its ack. */
-    private int denied;
+    /** Whether the packet has a nack. One before the ack of the same ping means that the sender considers this node DOWN. */
+    private boolean hasNack;
 
-    private boolean isDenied;
+    private int nackSequence;
 
     /** Whether the packet answers any packet of this node, which shows that this node can send. */
     private boolean isAnswer;
 
-    /** Whether the packet answers a join of this node. */
     private boolean isAnswerToJoin;
-    /** Whole member tables are taken as they are until then. */
-    private long believesUntilNs;
 
-    /** A packet whose last part has come, else null. */
-    private NioBuffer whole;
+    /** The packet that the current one has completed as its last fragment, or null. */
+    private NioBuffer reassembled;
 
-    PacketReceiver(final NodeMemory memory, final NodeParts parts, final GracefulLeave leave) {
+    PacketReceiver(
+            final NodeMemory memory,
+            final ProtocolContext context,
+            final Swim swim,
+            final Replication replication,
+            final Messaging messaging,
+            final QuorumTracker quorum,
+            final GracefulLeave leave) {
         this.memory = memory;
-        this.parts = parts;
-        this.corrections = new Corrections(parts);
-        this.writes = new WriteReceiver(parts);
-        this.letters = new LetterReceiver(parts, leave);
+        this.context = context;
+        this.table = context.table();
+        this.swim = swim;
+        this.replication = replication;
+        this.messaging = messaging;
+        this.quorum = quorum;
         this.leave = leave;
+        this.leaveResponder = new LeaveResponder(context.replica(), swim.handshakes(), replication, messaging, leave);
+        this.decoder = new PacketDecoder(memory.commons().ids, context.hash().clusterHash(), memory.counters);
     }
 
-    /** This node knows nobody yet, or nobody any more. */
-    void beginAnew(final long now) {
-        believesUntilNs = now + BELIEVING_TICKS * memory.config.intervals().tickNs();
-    }
-
-    void beginRound(final long now) {
+    /** Handles the packets that have arrived, and returns their number. */
+    int poll(final Transport transport, final long now) {
         nowNs = now;
-        parts.assembly.dropStale(now);
-        corrections.beginRound();
-        writes.beginRound(now);
+        assembly.dropStale(now);
+        return transport.poll(this, POLL_LIMIT);
     }
 
-    void beginPacket(final int bulkLength) {
-        senderHash = 0;
-        seenTemplates = 0;
-        isAnswer = false;
-        isAnswerToJoin = false;
-        isDenied = false;
-        corrections.beginPacket();
-        writes.beginPacket(bulkLength);
-        parts.broadcastReceiver.beginPacket();
-    }
-
-    /** The packet is done: pulls it gave rise to go to its sender. */
-    void endPacket() {
-        if (isFromMember()) {
-            final Member sender = parts.table.find(senderHash);
-            parts.pulls.flush(sender);
-            parts.broadcastReceiver.endPacket(sender);
-            parts.quorum.onPacket(sender, isAnswer, nowNs);
-            parts.detector.ports().onPacketFrom(sender);
-        } else {
-            parts.pulls.discard();
+    /** Drops the packets that have arrived. */
+    static void discard(final Transport transport, final NodeCounters counters) {
+        for (int polls = 0; polls < MAX_DISCARDING_POLLS; polls++) {
+            final int packets = transport.poll((lane, source, buffer, offset, length) -> {}, POLL_LIMIT);
+            if (packets <= 0) {
+                return;
+            }
+            counters.addRelease(NodeCounter.PACKETS_DISCARDED, packets);
         }
     }
 
-    /** @return whether the packet came from a present member */
-    boolean isFromMember() {
-        return parts.table.findPresent(senderHash) != null;
+    @Override
+    public void onPacket(
+            final Lane lane, final NodeAddress source, final DirectBuffer buffer, final int offset, final int length) {
+        beginPacket(lane == Lane.RELIABLE ? length : 0);
+        endPacket(decoder.decode(lane, source, buffer, offset, length, this));
+        // Fragments inside a reassembled packet complete nothing further.
+        final NioBuffer whole = reassembled;
+        if (whole != null) {
+            beginPacket(whole.capacity());
+            endPacket(decoder.decode(lane, source, whole, 0, whole.capacity(), this));
+            reassembled = null;
+        }
     }
 
-    /** @return whether the packet had no message of that template before; one that is not the first is counted */
+    private void beginPacket(final int bulkLength) {
+        senderHash = 0;
+        seenTemplates = 0;
+        hasNack = false;
+        isAnswer = false;
+        isAnswerToJoin = false;
+        reassembled = null;
+        swim.beginPacket();
+        replication.beginPacket(bulkLength);
+    }
+
+    private void endPacket(final PacketVerdict verdict) {
+        final Member sender = table.findPresent(senderHash);
+        replication.endPacket(sender);
+        if (sender != null) {
+            quorum.onPacket(sender, isAnswer, nowNs);
+            swim.endPacket(sender);
+            if (verdict == PacketVerdict.ACCEPTED) {
+                memory.isolation.onHeard(nowNs);
+            }
+        }
+    }
+
+    /** Returns whether this is the packet's first message of a template, and counts a repetition. */
     private boolean isFirst(final int template) {
-        final boolean isFirst = (seenTemplates & 1 << template) == 0;
+        final boolean isFirst = (seenTemplates & (1 << template)) == 0;
         seenTemplates |= 1 << template;
         if (!isFirst) {
-            parts.outbox.counters().incrementRelease(NodeCounter.MESSAGES_REPEATED);
+            memory.counters.incrementRelease(NodeCounter.MESSAGES_REPEATED);
         }
         return isFirst;
     }
 
-    /**
-     * Looked up for each message: one may introduce its sender, and another make it forgotten.
-     *
-     * @return the member that sent the packet, null for a stranger
-     */
+    /** Returns the sender, or null if it is unknown. Each message looks it up, because the one before may have added or removed it. */
     private Member sender(final PacketOrigin from) {
         senderHash = from.senderHash();
-        return parts.table.find(senderHash);
+        return table.find(senderHash);
     }
 
-    /** @return the same if it is present, else null */
+    /** Returns the sender, or null if it is unknown, has failed or has left. */
     private Member presentSender(final PacketOrigin from) {
         senderHash = from.senderHash();
-        return parts.table.findPresent(senderHash);
+        return table.findPresent(senderHash);
     }
 
     @Override
     public void onPing(final PacketOrigin from, final PingDecoder ping) {
-        if (!isFirst(PingDecoder.TEMPLATE_ID)) {
-            return;
+        if (isFirst(PingDecoder.TEMPLATE_ID)) {
+            onSenderState(from, ping.generation(), ping.refutation(), ping.ownVersion(), ping.status());
+            onRootHash(from, ping.rootHash());
+            quorum.onPing(from.senderHash());
+            swim.onPing(from, ping);
         }
-        onOwnWord(from, ping.generation(), ping.refutation(), ping.ownVersion(), ping.status());
-        onRootHash(from, ping.rootHash());
-        parts.quorum.onPing(from.senderHash());
-        final GenerationDecoder life = ping.generation();
-        if (PingKind.of((int) ping.sequence()) == PingKind.ARRIVAL) {
-            parts.pauseCheck.onValidation(from.senderHash(), life.counter(), nowNs);
-        }
-        parts.responder.onPing(from, (int) ping.sequence(), ping.target(), life.counter(), life.nonce());
-        corrections.onPing(
-                from,
-                sender(from),
-                ping.generation().counter(),
-                ping.generation().nonce());
     }
 
     @Override
@@ -181,252 +209,103 @@ final class PacketReceiver implements MessageHandler {
         isAnswer = true;
         final int sequence = (int) ack.sequence();
         final PingKind kind = PingKind.of(sequence);
-        if (kind == PingKind.ARRIVAL && !parts.joiner.tryAck(from.senderHash(), sequence, nowNs)) {
-            // First: it may make its sender a member, of whom all else is then noted.
-            final GenerationDecoder life = ack.generation();
-            parts.addressValidator.onAck(from, life.counter(), life.nonce(), sequence, nowNs);
+        if (kind == PingKind.ARRIVAL) {
+            // This comes first, because the rest applies only to members.
+            swim.onValidationAck(from, ack);
         }
-        onOwnWord(from, ack.generation(), ack.refutation(), ack.ownVersion(), ack.status());
+        onSenderState(from, ack.generation(), ack.refutation(), ack.ownVersion(), ack.status());
         onRootHash(from, ack.rootHash());
-        final boolean isReportedDown = isDenied && denied == sequence;
-        parts.quorum.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
-        if (isReportedDown && isFromMember()) {
-            parts.pauseCheck.onReportedDown(nowNs);
-        }
-        switch (kind) {
-            case PROBE -> parts.detector.prober().onAck(from.lane(), from.senderHash(), sequence, nowNs);
-            case REQUEST -> parts.pinger.onAck(sequence, nowNs);
-            case RELAY -> parts.responder.onAck(sequence);
-            case TRANSFER -> parts.bulk.onAck(from.senderHash(), sequence, nowNs);
-            case CHECK -> parts.detector.verifier().onAck(from.senderHash(), sequence, nowNs);
-            case ARRIVAL -> {} // as above
+        final boolean isReportedDown = hasNack && nackSequence == sequence;
+        quorum.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
+        swim.onAck(from, sequence, isReportedDown);
+        if (kind == PingKind.TRANSFER) {
+            replication.onTransferAck(from.senderHash(), sequence);
         }
     }
 
-    /** What a member says of itself, directly: a sign of life, a bound on what is believable, maybe a refutation. */
-    private void onOwnWord(
+    private void onSenderState(
             final PacketOrigin from,
-            final GenerationDecoder life,
+            final GenerationDecoder generation,
             final long refutation,
             final long version,
             final int status) {
         final Member member = sender(from);
-        if (member == null) {
-            return;
-        }
-        member.snapshot().hear(memory.clock.time());
-        parts.store.replica().heard(member.id(), life.counter(), life.nonce(), version);
-        parts.antiEntropy.onOwnWord(member, life.counter(), life.nonce(), version, nowNs);
-        parts.lags.onOwnVersion(member.hash(), life.counter(), life.nonce(), version, nowNs);
-        parts.keptRecords.onOwnVersion(member, life.counter(), life.nonce(), version);
-        parts.shortages.onOwnerVersion(member.hash(), life.counter(), life.nonce(), version, nowNs);
-        if (parts.membership.isForgery(member, life.counter())) {
-            parts.reaper.forget(member);
-            parts.memberSync.onDifference(from.source(), nowNs);
-            return;
-        }
-        final Incarnation known = member.incarnation();
-        final int order = Generation.compare(
-                life.counter(),
-                life.nonce(),
-                known.generation().counter(),
-                known.generation().nonce());
-        // A new life may have a new address, which a ping does not tell: that takes a join.
-        if (order == 0) {
-            if (from.lane() == Lane.BEST_EFFORT
-                    && parts.outbox.destinations().isElsewhere(member.address(), from.source())) {
-                parts.joinHandler.onMoved(member, from.source(), nowNs);
-            }
-            onRefutation(member, refutation, from.source());
-            // After that: a return makes void what was reported before.
-            parts.table.report(member, ReportedStatus.fromCode(status), from.schemaVersion());
-            member.isOnlooker(status == ReportedStatus.ONLOOKER);
-        } else if (order > 0) {
-            // It restarted faster than anybody noticed, and may know nobody: introduces itself and asks for its word.
-            parts.memberSync.onDifference(member.address(), nowNs);
-        }
-    }
-
-    /**
-     * The member itself says how often it has refuted in the life that is held of it. A move raises that number, too. Taken with the old
-     * address, it would make the news of the move look old. So from another host only the member's claim counts.
-     */
-    private void onRefutation(final Member member, final long refutation, final NodeAddress source) {
-        final Incarnation known = member.incarnation();
-        if (refutation <= known.refutation()) {
-            return;
-        }
-        if (member.isPresent() && !parts.outbox.destinations().isOnHostOf(member.address(), source)) {
-            // A suspected member behind a NAT looks the same, so its table is asked for: that has its claim.
-            parts.memberSync.onDifference(member.address(), nowNs);
-        } else {
-            final Incarnation inc = new Incarnation(known.generation(), refutation);
-            final MemberClaim claim =
-                    new MemberClaim(MemberState.ALIVE, member.id(), member.hash(), member.address(), inc, 0, false);
-            if (parts.membership.apply(claim, true, false, nowNs) == ClaimOutcome.UNREACHED) {
-                parts.joinHandler.onHearsay(claim, nowNs);
-            }
+        if (member != null) {
+            replication.onOwnerVersion(member, generation.counter(), generation.nonce(), version);
+            swim.onSenderState(from, member, generation, refutation, status);
         }
     }
 
     private void onRootHash(final PacketOrigin from, final long rootHash) {
         final Member member = presentSender(from);
-        if (member != null) {
-            final long hashedVersion = hashedVersion();
-            final boolean isSame = rootHash == parts.rootHash.getAsLong();
-            parts.antiEntropy.onRootHash(member, isSame);
-            if (isSame) {
-                parts.boundaryClient.onAgreement();
-                leave.onAgreement();
-                parts.joinProgress.onTable();
-                parts.unicast.onAgreement(member, hashedVersion);
-            }
+        if (member == null) {
+            return;
         }
-    }
-
-    /**
-     * Returns the version up to which a root hash that is computed after this call covers this node's writes, or {@link Long#MAX_VALUE}
-     * if it covers all so far. It omits the overwrites that are not folded yet.
-     */
-    private long hashedVersion() {
+        // The root hash omits overwrites that are not folded yet, so the versions are read before it.
         final long version = memory.self().version();
         final long foldedVersion = memory.self().foldedVersion();
-        return foldedVersion < version ? foldedVersion : Long.MAX_VALUE;
+        final boolean isSame = rootHash == context.rootHash();
+        replication.onRootHash(member, isSame);
+        if (isSame) {
+            leave.onAgreement();
+            swim.joinProgress().onTable();
+            messaging.onAgreement(member, foldedVersion < version ? foldedVersion : Long.MAX_VALUE);
+        }
     }
 
     @Override
     public void onPingRequest(final PacketOrigin from, final PingRequestDecoder request) {
         if (isFirst(PingRequestDecoder.TEMPLATE_ID) && sender(from) != null) {
-            parts.responder.onPingRequest(from, (int) request.sequence(), request.target(), request.budgetUs(), nowNs);
+            swim.onPingRequest(from, request);
         }
     }
 
     @Override
     public void onNack(final PacketOrigin from, final NackDecoder nack) {
         if (isFirst(NackDecoder.TEMPLATE_ID)) {
-            denied = (int) nack.sequence();
-            isDenied = true;
-            parts.detector.prober().onNack(from.senderHash(), (int) nack.sequence());
+            hasNack = true;
+            nackSequence = (int) nack.sequence();
+            swim.onNack(from, nackSequence);
         }
     }
 
     @Override
     public void onMember(final PacketOrigin from, final MemberClaim claim) {
-        sender(from);
-        if (parts.reaper.tryBury(claim, nowNs)) {
-            return;
+        senderHash = from.senderHash();
+        if (swim.onClaim(from, claim, isAnswerToJoin) && !swim.joinProgress().hasTable()) {
+            final Member member = table.find(claim.idHash());
+            if (member != null && !member.isPresent()) {
+                messaging.onDeparted(member, from.lane() == Lane.RELIABLE, nowNs);
+            }
         }
-        final boolean isOwnWord = claim.idHash() == from.senderHash() && claim.state() == MemberState.ALIVE;
-        switch (parts.membership.apply(claim, isOwnWord, isBelieved(from, claim), nowNs)) {
-            case UNREACHED -> onUnverified(from, claim);
-            case SELF -> corrections.onClaimAboutSelf(from, claim, nowNs);
-            case GONE -> corrections.onGone(from, claim);
-            case REFUSED -> parts.outbox.counters().incrementRelease(NodeCounter.CLAIMS_REFUSED);
-            default -> {}
-        }
-        final Member member = parts.joinProgress.hasTable() ? null : parts.table.find(claim.idHash());
-        if (member != null && !member.isPresent()) {
-            parts.boundaryClient.onDeparted(member, from.lane() == Lane.RELIABLE, nowNs);
-        }
-    }
-
-    /** Verifies the member's address, unless this node has just started and fetches the sender's whole table instead. */
-    private void onUnverified(final PacketOrigin from, final MemberClaim claim) {
-        final Member sender = presentSender(from);
-        final boolean mayFetch = nowNs < believesUntilNs && sender != null && parts.table.find(claim.idHash()) == null;
-        if (!mayFetch || !parts.memberSync.onUnknownMember(sender, nowNs)) {
-            parts.joinHandler.onHearsay(claim, nowNs);
-        }
-    }
-
-    /**
-     * Whoever answers a join of this node says who it is in the same packet. Tables that come soon after the start are believed as they
-     * are: there is nobody yet whom they could harm, and a crowd that starts at once need not ask each other.
-     */
-    private boolean isBelieved(final PacketOrigin from, final MemberClaim claim) {
-        return (isAnswerToJoin
-                        && parts.outbox.destinations().leadsTo(claim.address(), from.source())
-                        && parts.joinHandler.patienceNs(PendingMember.of(claim), nowNs) == 0)
-                || (from.lane() == Lane.RELIABLE && nowNs < believesUntilNs && claim.idHash() != from.senderHash());
     }
 
     @Override
     public void onJoin(final PacketOrigin from, final JoinRequest join) {
-        final long hash = parts.store.hash().of(join.id());
-        if (!isFirst(JoinDecoder.TEMPLATE_ID)
-                || hash != from.senderHash()
-                || from.lane() != Lane.BEST_EFFORT
-                || !parts.outbox.flow().allows(TrafficClass.UNKNOWN_PEER)) {
-            return;
+        if (isFirst(JoinDecoder.TEMPLATE_ID)) {
+            swim.onJoin(from, join);
         }
-        if (hash == parts.self.hash()) {
-            onJoinOfOwnName(from, join);
-            return;
-        }
-        final Member held = parts.table.find(hash);
-        if (held != null
-                && parts.membership.isForgery(
-                        held, join.incarnation().generation().counter())) {
-            parts.reaper.forget(held);
-        }
-        parts.joinHandler.onJoin(join, hash, from.source(), nowNs);
-    }
-
-    /** Somebody with this node's own id: itself, by an alias of its address, or a clone. */
-    private void onJoinOfOwnName(final PacketOrigin from, final JoinRequest join) {
-        final Incarnation own = parts.self.incarnation();
-        if (join.incarnation().equals(own)) {
-            parts.joinHandler.refuse(
-                    from.source(), new JoinReply(join.attempt(), JoinVerdict.ACCEPTED, own, parts.self.version()));
-            return;
-        }
-        parts.defence.onClaim(join.toClaim(parts.self.hash()), nowNs);
-        parts.joinHandler.refuse(
-                from.source(),
-                new JoinReply(join.attempt(), JoinVerdict.OUTBID, parts.self.incarnation(), parts.self.version()));
     }
 
     @Override
     public void onForeignJoin(final PacketOrigin from, final JoinRequest join) {
-        if (isFirst(JoinDecoder.TEMPLATE_ID)
-                && corrections.isAnyLeft()
-                && from.lane() == Lane.BEST_EFFORT
-                && parts.outbox.flow().allows(TrafficClass.UNKNOWN_PEER)) {
-            final JoinVerdict verdict = join.clusterId().equals(memory.config.clusterId())
-                    ? JoinVerdict.OTHER_VERSION
-                    : JoinVerdict.OTHER_CLUSTER;
-            parts.joinHandler.refuse(from.source(), new JoinReply(join.attempt(), verdict, Incarnation.NONE, 0));
+        if (isFirst(JoinDecoder.TEMPLATE_ID)) {
+            swim.onForeignJoin(from, join);
         }
     }
 
     @Override
     public void onJoinReply(final PacketOrigin from, final JoinReply reply) {
-        if (!isFirst(JoinReplyDecoder.TEMPLATE_ID) || !parts.joiner.onReply(reply, from.senderHash(), nowNs)) {
-            return;
-        }
-        isAnswer = true;
-        isAnswerToJoin = true;
-        parts.joinHandler.onVerdict(reply, from.source(), nowNs);
-        if (reply.verdict() == JoinVerdict.OUTBID && !parts.defence.isGivingWay(nowNs)) {
-            final boolean isOver = reply.known().refutation() == Incarnation.MAX_REFUTATION;
-            parts.defence.onClaim(
-                    new MemberClaim(
-                            isOver ? MemberState.LEFT : MemberState.ALIVE,
-                            parts.self.id(),
-                            parts.self.hash(),
-                            parts.self.address(),
-                            reply.known(),
-                            0,
-                            true),
-                    nowNs);
-            parts.defence.onData(reply.known().generation(), reply.knownVersion(), nowNs);
+        if (isFirst(JoinReplyDecoder.TEMPLATE_ID) && swim.onJoinReply(from, reply)) {
+            isAnswer = true;
+            isAnswerToJoin = true;
         }
     }
 
     @Override
     public void onForeignJoinReply(final PacketOrigin from, final JoinReply reply) {
         if (isFirst(JoinReplyDecoder.TEMPLATE_ID)) {
-            parts.joiner.onReply(reply, 0, nowNs);
+            swim.onForeignJoinReply(reply);
         }
     }
 
@@ -437,12 +316,12 @@ final class PacketReceiver implements MessageHandler {
             return;
         }
         if (from.lane() == Lane.RELIABLE) {
-            // The last of a whole table: who was not in it is unknown there, too.
-            parts.earlier.release();
-            parts.joinProgress.onTable();
+            // This ends a whole table, so a node that it has not listed is unknown to the sender too.
+            replication.releaseEarlierRecords();
+            swim.joinProgress().onTable();
         }
-        if ((sync.flags() & 1) != 0 && parts.memberSync.onRequest(member, nowNs)) {
-            parts.antiEntropy.meet(member);
+        if ((sync.flags() & SYNC_REQUEST_FLAG) != 0 && swim.onSyncRequest(member)) {
+            replication.compareWith(member);
         }
     }
 
@@ -450,73 +329,15 @@ final class PacketReceiver implements MessageHandler {
     public void onDeclaration(final PacketOrigin from, final DeclarationMessage message) {
         final Member member = isFirst(DeclarationDecoder.TEMPLATE_ID) ? presentSender(from) : null;
         if (member != null) {
-            parts.quorum.onDeclaration(member, message, nowNs);
+            quorum.onDeclaration(member, message, nowNs);
         }
     }
 
     @Override
     public void onDigest(final PacketOrigin from, final DigestDecoder digest) {
         final Member member = isFirst(DigestDecoder.TEMPLATE_ID) ? presentSender(from) : null;
-        if (member == null) {
-            return;
-        }
-        if (digest.kind() == DigestKind.OFFER.code()) {
-            onMembersHash(member, digest.membersHash());
-        }
-        parts.antiEntropy.onDigest(member, digest, nowNs);
-    }
-
-    private void onMembersHash(final Member member, final long membersHash) {
-        if (membersHash == parts.table.hash()) {
-            parts.joinProgress.onTable();
-            return;
-        }
-        parts.antiEntropy.onOtherMembers(nowNs);
-        if (parts.news.isEmpty()) {
-            parts.memberSync.onDifference(member.address(), nowNs);
-        }
-    }
-
-    @Override
-    public void onChunk(final PacketOrigin from, final ChunkSource chunk) {
-        senderHash = from.senderHash();
-        writes.onChunk(senderHash, chunk);
-    }
-
-    @Override
-    public void onRumorIds(final PacketOrigin from, final RumorIdsDecoder rumors) {
-        if (isFirst(RumorIdsDecoder.TEMPLATE_ID)) {
-            senderHash = from.senderHash();
-            writes.onRumorIds(senderHash, rumors);
-        }
-    }
-
-    @Override
-    public void onShare(final PacketOrigin from, final ShareDecoder share) {
-        parts.broadcastReceiver.onRange(false, share.rangeFrom(), share.rangeTo(), (int) share.token());
-    }
-
-    @Override
-    public void onZoneShare(final PacketOrigin from, final ZoneShareDecoder share) {
-        parts.broadcastReceiver.onRange(true, share.rangeFrom(), share.rangeTo(), (int) share.token());
-    }
-
-    @Override
-    public void onTaken(final PacketOrigin from, final TakenDecoder taken) {
-        final Member member = presentSender(from);
         if (member != null) {
-            isAnswer = true;
-            for (final TakenDecoder.TokensDecoder one : taken.tokens()) {
-                parts.broadcaster.onTaken(member, from.lane(), (int) one.token(), nowNs);
-            }
-        }
-    }
-
-    @Override
-    public void onLetter(final PacketOrigin from, final LetterDecoder letter) {
-        final Member member = isFirst(LetterDecoder.TEMPLATE_ID) ? sender(from) : null;
-        if (member != null) {
-            letters.onLetter(Letter.read(letter), member, nowNs);
+            replication.onDigest(member, digest);
         }
     }
 
@@ -524,25 +345,87 @@ final class PacketReceiver implements MessageHandler {
     public void onSketch(final PacketOrigin from, final SketchDecoder sketch) {
         final Member member = isFirst(SketchDecoder.TEMPLATE_ID) ? presentSender(from) : null;
         if (member != null) {
-            onMembersHash(member, sketch.membersHash());
-            parts.antiEntropy.onSketch(member, sketch, nowNs);
+            replication.onSketch(member, sketch);
+        }
+    }
+
+    @Override
+    public void onChunk(final PacketOrigin from, final ChunkSource chunk) {
+        senderHash = from.senderHash();
+        replication.onChunk(senderHash, chunk);
+    }
+
+    @Override
+    public void onRumorIds(final PacketOrigin from, final RumorIdsDecoder rumors) {
+        if (isFirst(RumorIdsDecoder.TEMPLATE_ID)) {
+            senderHash = from.senderHash();
+            replication.onRumorIds(senderHash, rumors);
+        }
+    }
+
+    @Override
+    public void onShare(final PacketOrigin from, final ShareDecoder share) {
+        replication.onRange(false, share.rangeFrom(), share.rangeTo(), (int) share.token());
+    }
+
+    @Override
+    public void onZoneShare(final PacketOrigin from, final ZoneShareDecoder share) {
+        replication.onRange(true, share.rangeFrom(), share.rangeTo(), (int) share.token());
+    }
+
+    @Override
+    public void onTaken(final PacketOrigin from, final TakenDecoder taken) {
+        final Member member = presentSender(from);
+        if (member != null) {
+            isAnswer = true;
+            replication.onTaken(member, from.lane(), taken);
         }
     }
 
     @Override
     public void onPart(final PacketOrigin from, final PartDecoder part) {
-        if (isFirst(PartDecoder.TEMPLATE_ID) && presentSender(from) != null) {
-            whole = parts.assembly.addOrNull(from.senderHash(), part, nowNs);
-            if (whole != null && part.count() > 1) {
-                parts.paths.onFragmented(presentSender(from), nowNs);
+        final Member member = isFirst(PartDecoder.TEMPLATE_ID) ? presentSender(from) : null;
+        if (member != null) {
+            reassembled = assembly.addOrNull(from.senderHash(), part, nowNs);
+            if (reassembled != null && part.count() > 1) {
+                replication.onFragmented(member);
             }
         }
     }
 
-    /** @return the packet that has come in parts, the last one in the packet before; else null */
-    NioBuffer takeWholeOrNull() {
-        final NioBuffer taken = whole;
-        whole = null;
-        return taken;
+    /** The sender of a letter is its source or a relay. Only for a handshake may it have failed or left. */
+    @Override
+    public void onLetter(final PacketOrigin from, final LetterDecoder message) {
+        final Member neighbor = isFirst(LetterDecoder.TEMPLATE_ID) ? sender(from) : null;
+        if (neighbor == null) {
+            return;
+        }
+        final Letter letter = Letter.read(message);
+        final boolean isForSelf = letter.way().target() == context.self().hash();
+        if (letter.kind().isHandshake()) {
+            if (isForSelf) {
+                onHandshake(letter, neighbor);
+            } else {
+                swim.handshakes().forward(letter);
+            }
+        } else if (neighbor.isPresent()) {
+            // Members of older releases confirm the last writes of a leave with an ordinary answer.
+            if (!isForSelf || letter.kind() != LetterKind.ANSWER || !leave.tryReply(letter, nowNs)) {
+                messaging.onLetter(letter, neighbor, isForSelf, nowNs);
+            }
+        }
+    }
+
+    private void onHandshake(final Letter letter, final Member neighbor) {
+        final Member source = table.find(letter.way().source());
+        if (source == null) {
+            return;
+        }
+        switch (letter.kind()) {
+            case LEAVING -> leaveResponder.onNotice(letter, source, neighbor);
+            case LEAVE_STATE -> leave.tryReply(letter, nowNs);
+            case JOINED -> messaging.onBoundaryRequest(letter, source, neighbor, nowNs);
+            default -> messaging.onBoundaryReply(letter, nowNs);
+        }
     }
 }

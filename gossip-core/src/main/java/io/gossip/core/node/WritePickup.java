@@ -1,6 +1,7 @@
 package io.gossip.core.node;
 
 import io.gossip.Generation;
+import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.task.TimedTask;
 import io.gossip.store.SelfWriter;
 
@@ -18,10 +19,10 @@ final class WritePickup implements TimedTask {
     /** A poll that finds this many writes is followed by another one. */
     private static final int MIN_BATCH_WRITES = 4;
 
-    private final NodeParts parts;
+    private final LocalIdentity identity;
+    private final Replication replication;
     private final SelfWriter self;
     private final WriteSignal signal;
-    private final boolean sendsImmediately;
 
     // Null until the first pick-up.
     private Generation generation;
@@ -30,11 +31,11 @@ final class WritePickup implements TimedTask {
     private long pollNs = NEVER;
     private boolean isStream;
 
-    WritePickup(final NodeMemory memory, final NodeParts parts) {
-        this.parts = parts;
+    WritePickup(final NodeMemory memory, final LocalIdentity identity, final Replication replication) {
+        this.identity = identity;
+        this.replication = replication;
         this.self = memory.self();
         this.signal = memory.writeSignal;
-        this.sendsImmediately = memory.config.immediateSends();
     }
 
     @Override
@@ -77,12 +78,13 @@ final class WritePickup implements TimedTask {
                 && (isStream || nowNs - lastPickupNs <= POLL_NS);
         final boolean isBatch = nowNs >= pollNs && !isNewGeneration && latest - version >= MIN_BATCH_WRITES;
         if (isChanged) {
-            spread(isNewGeneration, nowNs);
-            generation = parts.self.incarnation().generation();
+            signal.announce();
+            replication.onOwnWrites(isNewGeneration ? 0 : version, isNewGeneration, nowNs);
+            generation = identity.incarnation().generation();
             version = latest;
             lastPickupNs = nowNs;
         }
-        final boolean isHeldBack = parts.broadcaster.isHoldingBack() && nowNs - lastPickupNs < POLL_NS;
+        final boolean isHeldBack = replication.isHoldingBack() && nowNs - lastPickupNs < POLL_NS;
         // Set together with its poll: if an error came between the two, no later cycle would pick up writes.
         isStream = isStreaming;
         pollNs = !isFolded || isStream || isBatch || isHeldBack ? nowNs + POLL_NS : NEVER;
@@ -93,24 +95,7 @@ final class WritePickup implements TimedTask {
     }
 
     private boolean isNewGeneration() {
-        return !parts.self.incarnation().generation().equals(generation);
-    }
-
-    private void spread(final boolean isNewGeneration, final long nowNs) {
-        final long fromVersionExclusive = isNewGeneration ? 0 : version;
-        signal.announce();
-        parts.eventRetention.onWrite(nowNs);
-        parts.boundaryServer.onWrite(nowNs);
-        if (parts.zones.lookAtSelf()) {
-            parts.broadcaster.onJoined(nowNs);
-        }
-        parts.broadcaster.onPublish(parts.self.hash(), fromVersionExclusive, isNewGeneration, nowNs);
-        if (sendsImmediately && parts.broadcaster.hasPeers()) {
-            parts.broadcaster.spread(parts.self.hash(), nowNs);
-        } else {
-            parts.rumorQueue.onWrite(parts.self.hash(), fromVersionExclusive, isNewGeneration);
-            parts.rumors.onWrite(nowNs);
-        }
+        return !identity.incarnation().generation().equals(generation);
     }
 
     /** Leaves the announcements to the writers again. */

@@ -1,7 +1,6 @@
 /**
- * Assembles a node from the packages below.
- * {@link io.gossip.core.node.GossipNode#doWork} is its duty cycle, on an agent's thread over
- * sockets as in virtual time. Three files are lists: {@code PacketReceiver} of messages, {@code NodeParts} of what acts by time, {@code
- * NodeReactions} of what follows from a change; {@code Protocol} has the steps of a cycle. The store and the view are for any thread.
+ * Assembles a node from the packages below. {@link io.gossip.core.node.GossipNode} has the states and the duty cycle, which are the same on
+ * a real thread and in virtual time. While the node is online, {@code Protocol} owns the subsystems {@code Swim}, {@code Replication} and
+ * {@code Messaging}, and {@code PacketReceiver} passes each message to one of them.
  */
 package io.gossip.core.node;

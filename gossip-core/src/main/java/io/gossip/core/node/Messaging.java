@@ -1,0 +1,115 @@
+package io.gossip.core.node;
+
+import io.gossip.GossipIntervals;
+import io.gossip.NodeId;
+import io.gossip.core.join.Handshakes;
+import io.gossip.core.membership.Member;
+import io.gossip.core.messenger.event.EventBoundaryClient;
+import io.gossip.core.messenger.event.EventBoundaryServer;
+import io.gossip.core.messenger.event.EventRetention;
+import io.gossip.core.messenger.unicast.UnicastProtocol;
+import io.gossip.core.send.ProtocolContext;
+import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
+import java.util.List;
+
+/**
+ * The subsystem for the application's direct messages, queries and events. {@link Replication} carries the events themselves, as part of
+ * their publisher's record. This class decides which of them a new member receives, and how long they are kept. Protocol thread only.
+ */
+final class Messaging {
+    private final EventBoundaryClient boundaryClient;
+    private final EventBoundaryServer boundaryServer;
+    private final UnicastProtocol unicast;
+    private final EventRetention retention;
+
+    Messaging(final NodeMemory memory, final ProtocolContext context, final Handshakes handshakes, final long nowNs) {
+        final GossipIntervals intervals = memory.config.intervals();
+        boundaryClient =
+                new EventBoundaryClient(memory.messenger.events(), context, handshakes, intervals.tickNs(), nowNs);
+        boundaryServer = new EventBoundaryServer(memory.self().events(), handshakes, nowNs);
+        unicast = memory.messenger.unicast().startProtocol(context, intervals.probeTimeoutNs());
+        retention = new EventRetention(
+                memory.self(),
+                unicast,
+                intervals.tickNs(),
+                memory.messageLimits().keepEvents().toNanos());
+    }
+
+    List<TimedTask> tasks() {
+        return List.of(retention, boundaryClient, unicast);
+    }
+
+    /** Returns whether a publisher's events are held back, because it has not yet said which of them this node should receive. */
+    boolean isWaitingFor(final long publisherHash) {
+        return boundaryClient.isWaitingFor(publisherHash);
+    }
+
+    /** Handles or forwards a direct message, a query or a response. */
+    void onLetter(final Letter letter, final Member neighbor, final boolean isForSelf, final long nowNs) {
+        // Confirming events that are held back would let their publisher reuse the slots.
+        if (!isForSelf
+                || letter.kind() != LetterKind.HELD
+                || !isWaitingFor(letter.way().source())) {
+            unicast.onLetter(letter, neighbor, nowNs);
+        }
+    }
+
+    void onBoundaryRequest(final Letter letter, final Member source, final Member neighbor, final long nowNs) {
+        boundaryServer.onRequest(letter, source, neighbor, nowNs);
+    }
+
+    void onBoundaryReply(final Letter letter, final long nowNs) {
+        boundaryClient.onReply(letter, nowNs);
+    }
+
+    /** Handles a member whose root hash equals this node's, and which therefore has this node's writes up to a version. */
+    void onAgreement(final Member member, final long version) {
+        boundaryClient.onAgreement();
+        unicast.onAgreement(member, version);
+    }
+
+    void onOwnWrite(final long nowNs) {
+        retention.onWrite(nowNs);
+        boundaryServer.onWrite(nowNs);
+    }
+
+    void onRecord(final NodeId owner, final long ownerHash, final long counter, final long nowNs) {
+        boundaryClient.onRecord(owner, ownerHash, counter, nowNs);
+    }
+
+    void onJoined(final Member member, final long ownJoinNs, final long nowNs) {
+        boundaryClient.onJoined(member, ownJoinNs, nowNs);
+        boundaryServer.onUp(member);
+    }
+
+    /** Handles a present member that may be in a new generation. */
+    void onPresent(final Member member) {
+        boundaryServer.onUp(member);
+    }
+
+    /** Handles a claim about an absent member that arrives before this node has the whole table. */
+    void onDeparted(final Member member, final boolean isFromTable, final long nowNs) {
+        boundaryClient.onDeparted(member, isFromTable, nowNs);
+    }
+
+    void onLeft(final Member member) {
+        unicast.onLeft(member);
+    }
+
+    void onFailed(final Member member) {
+        unicast.onFailed(member);
+    }
+
+    void onRemoved(final Member member, final long nowNs) {
+        unicast.onRemoved(member);
+        boundaryClient.onRemoved(member);
+        boundaryServer.onRemoved(member, nowNs);
+    }
+
+    void end(final String reason) {
+        unicast.end(reason);
+        boundaryClient.end();
+    }
+}
