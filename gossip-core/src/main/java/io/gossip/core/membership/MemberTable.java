@@ -18,17 +18,21 @@ import java.util.List;
 public final class MemberTable {
     private final KeyedHash keyedHash;
     private final LocalIdentity self;
-    private final SlotHash placeHash;
     private final ByHash<Member> byHash;
     private final List<Member> all = new ArrayList<>();
     private final List<Member> readOnlyAll = Collections.unmodifiableList(all);
-    private final SnapshotArray snapshots = new SnapshotArray(all);
+    /** The members that have changed since the last {@link #snapshot}, up to one more than a list patches. */
+    private final List<Member> changed = new ArrayList<>();
     /** Those that have been probed in the present round, then those that wait for it. */
     private final List<Member> peers = new ArrayList<>();
 
     private final List<Member> readOnlyPeers = Collections.unmodifiableList(peers);
     private final List<Member> suspects = new ArrayList<>();
     private final List<Member> readOnlySuspects = Collections.unmodifiableList(suspects);
+    private final MemberList emptyList;
+    /** The list that the next snapshot patches. It is empty after a removal, which shifts the positions. */
+    private MemberList baseList;
+
     private int probedCount;
     private long peersHash;
     private int absentCount;
@@ -36,7 +40,6 @@ public final class MemberTable {
     private long changeCount;
     private long reportCount;
     private long schemaCount;
-    private MemberPlaces places;
     private short ownZone;
     private boolean isZoned;
     private long zonedAtChange = -1;
@@ -47,9 +50,10 @@ public final class MemberTable {
      * @param indexSeed known to nobody else
      */
     public MemberTable(final KeyedHash keyedHash, final LocalIdentity self, final long indexSeed) {
-        this.placeHash = new SlotHash(indexSeed);
-        this.byHash = new ByHash<>(placeHash);
-        this.places = new MemberPlaces(placeHash);
+        final SlotHash slotHash = new SlotHash(indexSeed);
+        this.byHash = new ByHash<>(slotHash);
+        this.emptyList = new MemberList(List.of(), 0, 0, slotHash);
+        this.baseList = emptyList;
         this.keyedHash = keyedHash;
         this.self = self;
         this.ownZone = Zones.of(self.id(), keyedHash);
@@ -77,14 +81,17 @@ public final class MemberTable {
         return readOnlyAll;
     }
 
-    /** @return what is held of every known member now, in order of arrival; never changed */
-    public List<MemberSnapshot> snapshots() {
-        return snapshots.toList();
+    /** Returns the current state of all known members, for any thread to read. */
+    public MemberList snapshot() {
+        baseList = baseList.patch(all, changed, peers.size(), all.size() - absentCount);
+        changed.clear();
+        return baseList;
     }
 
-    /** @return known members that do not count, see {@link MemberSnapshot#counts} */
-    public int absentCount() {
-        return absentCount;
+    private void markChanged(final Member member) {
+        if (changed.size() <= MemberList.MAX_PATCHES && !changed.contains(member)) {
+            changed.add(member);
+        }
     }
 
     /** @return the present members, in no meaningful order; live and read-only */
@@ -133,11 +140,6 @@ public final class MemberTable {
         return changeCount;
     }
 
-    /** @return where each is in {@link #all} and {@link #snapshots}, until somebody comes or goes */
-    public MemberPlaces places() {
-        return places;
-    }
-
     /** @return rises whenever a member reports another status than before, or the way to it is another */
     public long reportCount() {
         return reportCount;
@@ -161,9 +163,8 @@ public final class MemberTable {
                 member.snapshot().schemaVersion() == Math.min(schemaVersion, MessageHeaderDecoder.SCHEMA_VERSION);
         final boolean isSame = isSameSchema && member.reportedStatus() == status;
         if (!isSame && byHash.get(member.hash()) == member) {
-            final MemberSnapshot before = member.snapshot();
             member.report(status, schemaVersion);
-            snapshots.onChange(member, before);
+            markChanged(member);
             reportCount++;
             schemaCount += isSameSchema ? 0 : 1;
         }
@@ -181,9 +182,8 @@ public final class MemberTable {
         if (member.link().isShownBy(member.shownLink()) || byHash.get(member.hash()) != member) {
             return;
         }
-        final MemberSnapshot before = member.snapshot();
         member.show(member.link().toView(floorNs, ceilingNs));
-        snapshots.onChange(member, before);
+        markChanged(member);
         reportCount++;
     }
 
@@ -283,7 +283,6 @@ public final class MemberTable {
 
     void add(final Member member) {
         member.zone(Zones.of(member.id(), keyedHash));
-        places = new MemberPlaces(placeHash);
         byHash.add(member);
         all.add(member);
         count(member);
@@ -297,14 +296,13 @@ public final class MemberTable {
         if (byHash.get(member.hash()) != member) {
             return false;
         }
-        places = new MemberPlaces(placeHash);
         uncount(member);
         if (member.isPresent()) {
             removePeer(member);
         }
         byHash.remove(member);
         all.remove(member);
-        snapshots.onRemoval();
+        baseList = emptyList;
         return true;
     }
 
@@ -315,7 +313,7 @@ public final class MemberTable {
         uncount(member);
         action.run();
         count(member);
-        snapshots.onChange(member, before);
+        markChanged(member);
         // In another life it is another process: whether that lives no earlier probe has told.
         if (member.snapshot().turn() != before.turn()) {
             if (wasPresent) {

@@ -2,6 +2,7 @@ package io.gossip.core.view;
 
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.core.membership.MemberList;
 import io.gossip.core.membership.MemberSnapshot;
 import java.util.Collection;
 import java.util.Collections;
@@ -67,7 +68,7 @@ public record Opinions(Map<NodeId, Opinion> ofPeers, Optional<NodeStatus> ofSelf
     }
 
     /** Only what is about members as they are; the same object where that is all. */
-    Opinions about(final KnownMembers members) {
+    Opinions about(final MemberList members) {
         final Map<NodeId, Opinion> next = new TreeMap<>(ofPeers);
         final boolean isLess =
                 next.entrySet().removeIf(entry -> !entry.getValue().isAbout(members.find(entry.getKey())));

@@ -8,6 +8,7 @@ import io.gossip.NodeStatus;
 import io.gossip.StateEvent;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberList;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.membership.SuspicionTimeouts;
 import io.gossip.core.probe.CheckPinger;
@@ -326,7 +327,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
                 isDecisiveSame ? last.decisiveNumber() : number,
                 status,
                 online.parts.self().incarnation(),
-                isTableSame && areReportsSame ? last.members() : KnownMembers.of(table),
+                isTableSame && areReportsSame ? last.members() : table.snapshot(),
                 online.parts.membership().gone().failedCount(),
                 online.domains.suspected(),
                 online.silence.isOn() ? Optional.of(last.silentSince().orElse(snapshots.now())) : Optional.empty(),
@@ -336,7 +337,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
 
     @SuppressWarnings("ReferenceEquality") // NONE differs from the list of an empty table
     private void publishAlone(final TableSnapshot last) {
-        if (last.members() != KnownMembers.NONE) {
+        if (last.members() != MemberList.NONE) {
             begin = snapshots.now();
         } else if (last.selfStatus() == status) {
             return;

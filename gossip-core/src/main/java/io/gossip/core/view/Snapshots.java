@@ -8,6 +8,7 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.core.membership.MemberList;
 import io.gossip.core.membership.MemberSnapshot;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +35,7 @@ public final class Snapshots implements Supplier<ClusterView> {
     private volatile TableSnapshot table;
     private volatile Cached cached;
     /** Those known before this node ceased to take part. */
-    private volatile KnownMembers lastMembers = KnownMembers.NONE;
+    private volatile MemberList lastMembers = MemberList.NONE;
 
     /** Lives of members that only the application knows. */
     private final Map<NodeId, Generation> vouched = new ConcurrentHashMap<>();
@@ -242,8 +243,8 @@ public final class Snapshots implements Supplier<ClusterView> {
 
     /** @return addresses of the members published last, also if none are now, but for those that left; sorted */
     public List<NodeAddress> knownPeers(final int max) {
-        final KnownMembers present = table.members();
-        return (present == KnownMembers.NONE ? lastMembers : present)
+        final MemberList present = table.members();
+        return (present == MemberList.NONE ? lastMembers : present)
                 .all().stream()
                         .filter(member -> !member.hasLeft() && member.address().port() != 0)
                         .map(MemberSnapshot::address)
@@ -271,7 +272,7 @@ public final class Snapshots implements Supplier<ClusterView> {
 
     /** Replaces the published table. Protocol thread only. */
     void publish(final TableSnapshot next) {
-        if (next.members() == KnownMembers.NONE && table.members() != KnownMembers.NONE) {
+        if (next.members() == MemberList.NONE && table.members() != MemberList.NONE) {
             lastMembers = table.members();
         }
         table = next;

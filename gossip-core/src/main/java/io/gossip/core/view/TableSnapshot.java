@@ -3,6 +3,7 @@ package io.gossip.core.view;
 import io.gossip.Incarnation;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.core.membership.MemberList;
 import io.gossip.core.membership.MemberSnapshot;
 import java.time.Instant;
 import java.util.Map;
@@ -28,7 +29,7 @@ public record TableSnapshot(
         long decisiveNumber,
         NodeStatus selfStatus,
         Incarnation selfIncarnation,
-        KnownMembers members,
+        MemberList members,
         int buriedFailures,
         Set<NodeId> suspected,
         Optional<Instant> silentSince,
@@ -43,7 +44,7 @@ public record TableSnapshot(
                 number,
                 selfStatus,
                 selfIncarnation,
-                KnownMembers.NONE,
+                MemberList.NONE,
                 0,
                 Set.of(),
                 Optional.empty(),

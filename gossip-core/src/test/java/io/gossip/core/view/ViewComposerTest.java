@@ -14,7 +14,7 @@ import io.gossip.NodeUpdate;
 import io.gossip.PeerLink;
 import io.gossip.QuorumProvider;
 import io.gossip.core.fixture.Cluster;
-import io.gossip.core.membership.MemberPlaces;
+import io.gossip.core.membership.MemberList;
 import io.gossip.core.membership.MemberSnapshot;
 import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
@@ -71,12 +71,12 @@ class ViewComposerTest {
         return new ViewComposer(config, Cluster.address(0)).compose(table, declaration);
     }
 
-    private KnownMembers members() {
+    private MemberList members() {
         final int present =
                 (int) known.values().stream().filter(MemberSnapshot::isPresent).count();
         final int left =
                 (int) known.values().stream().filter(MemberSnapshot::hasLeft).count();
-        return new KnownMembers(List.copyOf(known.values()), present, left, new MemberPlaces(new SlotHash(7)));
+        return new MemberList(List.copyOf(known.values()), present, known.size() - left, new SlotHash(7));
     }
 
     private ClusterView managed() {
