@@ -7,23 +7,31 @@ import io.gossip.NodeStatus;
 import io.gossip.PeerLink;
 import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
+import io.gossip.core.wire.sbe.MessageHeaderDecoder;
 
 /**
- * What is held of one member at one moment, for any thread. Each change of the member makes another one, so that publishing
- * a table costs references only. Nothing in it changes but when it was heard of last, for as long as it is the latest.
- * A simulation holds one for each pair of nodes.
+ * The state of one member at one moment, for any thread to read. Each change creates a new snapshot, so that publishing the table copies
+ * only references. Only the two timestamps of a member's latest snapshot change. A simulation holds one snapshot for each pair of nodes.
  */
 public final class MemberSnapshot {
-    /** The {@link #turn} of a member that is not known. */
+    /** The {@link #turn} of an unknown member. */
     public static final int NO_TURN = 0;
+
+    /** The {@link #schemaVersion} of a member from which no message has arrived. */
+    static final int UNKNOWN_SCHEMA = -1;
 
     private static final long NOT_YET = 0;
 
     private final NodeId id;
     private final Incarnation incarnation;
     private final NodeAddress address;
-    private final Standing standing;
+    private final MemberState state;
     private final int turn;
+    private final NodeStatus reportedStatus;
+    private final short schemaVersion;
+    private final PeerLink link;
+    private final boolean isWrittenOff;
+    private final boolean isFailureUnconfirmed;
     private volatile long heardMs;
     private volatile long sinceMs;
 
@@ -31,25 +39,87 @@ public final class MemberSnapshot {
             final NodeId id,
             final Incarnation incarnation,
             final NodeAddress address,
-            final Standing standing,
-            final int turn) {
+            final MemberState state,
+            final int turn,
+            final NodeStatus reportedStatus,
+            final int schemaVersion,
+            final PeerLink link,
+            final boolean isWrittenOff,
+            final boolean isFailureUnconfirmed) {
         this.id = id;
         this.incarnation = incarnation;
         this.address = address;
-        this.standing = standing;
+        this.state = state;
         this.turn = turn;
+        this.reportedStatus = reportedStatus;
+        this.schemaVersion = (short) Math.min(schemaVersion, MessageHeaderDecoder.SCHEMA_VERSION);
+        this.link = link;
+        this.isWrittenOff = isWrittenOff;
+        this.isFailureUnconfirmed = isFailureUnconfirmed;
     }
 
-    /**
-     * @param claim who, where and in which incarnation
-     * @param state in which state
-     * @param turn number of its first turn
-     * @return the first one of a member
-     */
+    /** Returns the first snapshot of the member that a claim names. */
     public static MemberSnapshot first(final MemberClaim claim, final MemberState state, final int turn) {
-        final Standing standing =
-                Standing.of(state, NodeStatus.INVALID, Standing.UNHEARD, false, false, PeerLink.UNKNOWN);
-        return new MemberSnapshot(claim.id(), claim.incarnation(), claim.address(), standing, turn);
+        return new MemberSnapshot(
+                claim.id(),
+                claim.incarnation(),
+                claim.address(),
+                state,
+                turn,
+                NodeStatus.INVALID,
+                UNKNOWN_SCHEMA,
+                PeerLink.UNKNOWN,
+                false,
+                false);
+    }
+
+    /** Returns the snapshot after a change of state, incarnation or address. It takes {@code nextTurn} if the change begins a turn. */
+    MemberSnapshot become(final MemberState next, final Incarnation inc, final NodeAddress where, final int nextTurn) {
+        final boolean isSameGeneration = inc.generation().equals(incarnation.generation());
+        final boolean isPresenceSame = isPresent() == next.isPresence();
+        final boolean isArrival = !isSameGeneration || (!isPresenceSame && next.isPresence());
+        final boolean isTurn = !isSameGeneration || (isPresent() ? !isPresenceSame : next != state);
+        return new MemberSnapshot(
+                        id,
+                        inc,
+                        where,
+                        next,
+                        isTurn ? nextTurn : turn,
+                        isArrival ? NodeStatus.INVALID : reportedStatus,
+                        isArrival ? UNKNOWN_SCHEMA : schemaVersion,
+                        where.equals(address) ? link : PeerLink.UNKNOWN,
+                        isWrittenOff && !next.isPresence(),
+                        isFailureUnconfirmed && next == MemberState.DEAD)
+                .at(heardMs, isPresenceSame ? sinceMs : NOT_YET);
+    }
+
+    /** Returns a copy with the status that the member has reported in a message of this schema version. */
+    public MemberSnapshot reporting(final NodeStatus status, final int schema) {
+        return with(status, schema, link, isWrittenOff, isFailureUnconfirmed);
+    }
+
+    /** Returns a copy with another link. */
+    public MemberSnapshot linkedBy(final PeerLink other) {
+        return with(reportedStatus, schemaVersion, other, isWrittenOff, isFailureUnconfirmed);
+    }
+
+    /** Returns a copy that does not {@linkplain #counts count} until the member returns. */
+    MemberSnapshot writtenOff() {
+        return with(reportedStatus, schemaVersion, link, true, isFailureUnconfirmed);
+    }
+
+    MemberSnapshot withUnconfirmedFailure(final boolean isUnconfirmed) {
+        return with(reportedStatus, schemaVersion, link, isWrittenOff, isUnconfirmed);
+    }
+
+    private MemberSnapshot with(
+            final NodeStatus status,
+            final int schema,
+            final PeerLink path,
+            final boolean writtenOff,
+            final boolean unconfirmed) {
+        return new MemberSnapshot(id, incarnation, address, state, turn, status, schema, path, writtenOff, unconfirmed)
+                .at(heardMs, sinceMs);
     }
 
     private MemberSnapshot at(final long ofHeardMs, final long ofSinceMs) {
@@ -58,129 +128,84 @@ public final class MemberSnapshot {
         return this;
     }
 
-    /** @return the same, with what it says of its own status in messages of that schema version */
-    public MemberSnapshot reporting(final NodeStatus status, final int schemaVersion) {
-        return standing(
-                Standing.of(state(), status, schemaVersion, standing.isWrittenOff(), isFailureUnconfirmed(), link()));
-    }
-
-    /** @return the same, reached in another way */
-    public MemberSnapshot linkedBy(final PeerLink other) {
-        return standing(Standing.of(
-                state(), reportedStatus(), schemaVersion(), standing.isWrittenOff(), isFailureUnconfirmed(), other));
-    }
-
-    private MemberSnapshot standing(final Standing next) {
-        return new MemberSnapshot(id, incarnation, address, next, turn).at(heardMs, sinceMs);
-    }
-
-    /** @return what is held of it next; its turn is that number if this is another one */
-    MemberSnapshot become(final MemberState next, final Incarnation inc, final NodeAddress where, final int nextTurn) {
-        final boolean isThisLife = inc.generation().equals(incarnation.generation());
-        final boolean isPresenceSame = isPresent() == next.isPresence();
-        final boolean isArrival = !isThisLife || (!isPresenceSame && next.isPresence());
-        final boolean isTurn = !isThisLife || (isPresent() ? !isPresenceSame : next != state());
-        final Standing nextStanding = Standing.of(
-                next,
-                isArrival ? NodeStatus.INVALID : reportedStatus(),
-                isArrival ? Standing.UNHEARD : schemaVersion(),
-                standing.isWrittenOff() && !next.isPresence(),
-                isFailureUnconfirmed() && next == MemberState.DEAD,
-                where.equals(address) ? link() : PeerLink.UNKNOWN);
-        return new MemberSnapshot(id, inc, where, nextStanding, isTurn ? nextTurn : turn)
-                .at(heardMs, isPresenceSame ? sinceMs : NOT_YET);
-    }
-
-    /** @return who */
     public NodeId id() {
         return id;
     }
 
     public MemberState state() {
-        return standing.state();
+        return state;
     }
 
     public Incarnation incarnation() {
         return incarnation;
     }
 
-    /** @return where it is reached */
     public NodeAddress address() {
         return address;
     }
 
-    /** @return what it last said of its own status in this life since it came, for display; INVALID: nothing */
+    /** Returns the status that the member last reported for itself since it arrived, or INVALID. For display. */
     public NodeStatus reportedStatus() {
-        return standing.reportedStatus();
+        return reportedStatus;
     }
 
-    /** @return the version of the messages it sends in this life; -1 until one has come. Later ones than are known here count as the last */
+    /** Returns the schema version of the member's messages, but at most this node's own, or -1 until one has arrived. */
     public int schemaVersion() {
-        return standing.schemaVersion();
+        return schemaVersion;
     }
 
-    /** @return how this node reaches it, for display */
+    /** Returns how this node reaches the member, for display. */
     public PeerLink link() {
-        return standing.link();
+        return link;
     }
 
     /**
-     * @return number of the present turn, that is from its coming, failing or leaving to the next of these or to a new life:
-     *     whoever keeps it can tell whether the member has turned since. No two turns have the same in one run of a node
+     * Returns a number that changes when the member joins, fails, leaves or begins a new generation. Each such turn has its own number
+     * within a run of this node.
      */
     public int turn() {
         return turn;
     }
 
-    /** @return whether it counts as reachable: alive, or under a suspicion not yet confirmed */
+    /** Returns whether the member is alive or suspected. */
     public boolean isPresent() {
-        return state().isPresence();
+        return state.isPresence();
     }
 
     public boolean isSuspected() {
-        return state() == MemberState.SUSPECT;
+        return state == MemberState.SUSPECT;
     }
 
     public boolean hasLeft() {
-        return state() == MemberState.LEFT;
+        return state == MemberState.LEFT;
     }
 
-    /** @return whether it counts in open membership, where everybody does who has not left, for a time after failing, too */
+    /** Returns whether the member counts for the quorum of open membership. A failed one does until it is written off. */
     public boolean counts() {
-        return !hasLeft() && !standing.isWrittenOff();
-    }
-
-    /** @return the same, which does not count until it is back */
-    MemberSnapshot writtenOff() {
-        return standing(Standing.of(state(), reportedStatus(), schemaVersion(), true, isFailureUnconfirmed(), link()));
+        return !hasLeft() && !isWrittenOff;
     }
 
     /** Returns whether the member was declared dead although the fault may be in this node's own network. */
     public boolean isFailureUnconfirmed() {
-        return standing.isFailureUnconfirmed();
+        return isFailureUnconfirmed;
     }
 
-    MemberSnapshot withUnconfirmedFailure(final boolean isUnconfirmed) {
-        return standing(Standing.of(
-                state(), reportedStatus(), schemaVersion(), standing.isWrittenOff(), isUnconfirmed, link()));
-    }
-
-    /** @return when it was heard of last, in epoch milliseconds, for display */
+    /** Returns when the member was last heard from, in epoch milliseconds, for display. */
     public long heardMs() {
         return heardMs;
     }
 
-    /** @return when it came or went, in epoch milliseconds, for display */
+    /** Returns when the member became present or absent, in epoch milliseconds, for display. */
     public long sinceMs() {
         return sinceMs;
     }
 
-    /** It was heard of. Protocol thread only. */
+    /** Sets {@link #heardMs}. Protocol thread only. */
     public void hear(final long epochMs) {
         heardMs = epochMs;
     }
 
-    /** It has come or gone, unless that was noted. Protocol thread only. */
+    /** Sets {@link #sinceMs} unless it is set. Protocol thread only. */
     public void begin(final long epochMs) {
         if (sinceMs == NOT_YET) {
             sinceMs = epochMs;
