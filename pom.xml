@@ -533,7 +533,7 @@
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
         </plugin>
-        <!-- Compares what two builds made; see "What a release promises" in CONTRIBUTING.md. -->
+        <!-- Compares what two builds made; see "Promises of a release" in CONTRIBUTING.md. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-artifact-plugin</artifactId>

@@ -11,8 +11,6 @@ enum PagePart {
     AERON_COUNTERS,
     AERON_OPTIONS,
     BOUNDS,
-    COMMAND_OPTIONS,
-    COMMANDS,
     COUNTERS,
     FINDINGS,
     MESSAGES,
@@ -39,8 +37,6 @@ enum PagePart {
                     case AERON_COUNTERS -> CounterTable.make(AeronCounter.class, "");
                     case AERON_OPTIONS -> OptionTable.aeron();
                     case BOUNDS -> SettingTables.bounds();
-                    case COMMAND_OPTIONS -> CommandTables.options();
-                    case COMMANDS -> CommandTables.commands();
                     case COUNTERS -> CounterTable.make(NodeCounter.class, "");
                     case FINDINGS -> FindingTable.make();
                     case MESSAGES -> MessageTables.make();

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The Java of "Step by step" in docs/from-go.md is {@link FromGoExample}, every step of it, and does what the page says. */
+/** Runs every step of {@link FromGoExample}, to which docs/from-go.md links. */
 @Timeout(120)
 class FromGoExampleTest {
     private static final String ANYWHERE = "127.0.0.1:0";

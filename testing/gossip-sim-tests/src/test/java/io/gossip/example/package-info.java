@@ -1,2 +1,2 @@
-/** The examples of docs/messages.md, as classes that tests run in virtual time. */
+/** The examples to which docs/messages.md links, as classes that tests run in virtual time. */
 package io.gossip.example;

@@ -1,7 +1,8 @@
 /**
  * The lease protocol, as state machines without clock, thread or network: time is passed as an argument. A {@link
  * io.gossip.duties.vote.Voter} grants leases, and a {@link io.gossip.duties.vote.Holder} requests, renews and releases them. The design follows
- * PaxosLease (Trencséni, Gazsó and Reinhardt, arXiv 1209.4187). The rules and the safety argument are in {@code docs/leases.md}.
+ * PaxosLease (Trencséni, Gazsó and Reinhardt, arXiv 1209.4187). Messages may be lost, duplicated, reordered and delayed without bound.
+ * {@code docs/leases.md} states the assumptions.
  *
  * <p>Members and voters may have been started with different duty times. Three durations follow from them, each measured by the clock of
  * the process that it binds:
@@ -12,10 +13,49 @@
  * S   a voter refuses all requests after its start       the longest T of this run and the previous ones
  * </pre>
  *
- * <p>A lease that was granted at time x ends by x + H, which is before x + T, and a voter that restarts in between grants nothing until then.
- * A voter with a durable directory reads its earlier T from its own record, and grants nothing before that record is stored. Otherwise it uses
+ * <h2>Rules</h2>
+ *
+ * <p>A requester is identified by a random number that is new at each start, so two processes with one node id are different requesters. A
+ * grant is <i>live</i> until it expires or is released.
+ *
+ * <ul>
+ *   <li>Acquire: a voter grants the lease for T if no other requester has a live grant, the token is higher than all that it has granted for
+ *       the name, no reservation is running, and no waiter is ahead.
+ *   <li>Renew: it grants the lease for another T, unless another requester has a live grant, this token has been released or replaced, a
+ *       reservation has a higher token, or the name was released by force.
+ *   <li>Release: it ends the grant if that belongs to the requester and its token is not higher than the one named.
+ * </ul>
+ *
+ * <p>The holder counts each voter once, and only replies to its latest request. With a majority, the lease is valid until H after that request.
+ * The holder always invalidates a lease before it sends the release. One message to each voter renews all of a member's leases: it carries
+ * their count and a digest, and the names follow only if the voter's grants do not match.
+ *
+ * <h2>Why there are never two holders</h2>
+ *
+ * <p>Suppose that X and Z both hold a valid lease at time t. Their majorities share a voter. Say that it granted X's request first, at time x,
+ * and Z's at time z, which is no later than t. X sent its request before x, so t is earlier than x + H. X has not released the lease, because
+ * it is still valid. If the voter did not restart in between, its grant to X was live until x + T. That is later than t, so it refused Z. If it
+ * restarted in between, it granted nothing before x + S, which is later than t as well. The margin of 5% keeps H below T and S in real time.
+ *
+ * <p>A voter with a durable directory reads its earlier T from its own record, and grants nothing before that record is stored. Otherwise it uses
  * the longest duty time in the other members' records: every voter publishes its own, and so does every member from its first lease on. The
  * earlier T is lost only if all members that know it restart together without disks, or if there is a single voter and the holder was cut off
  * just after its first lease.
+ *
+ * <h2>Tokens across restarts</h2>
+ *
+ * <p>A requester draws its token from the {@code TokenClock}. If a voter refuses it as too low, the requester retries at once with a higher
+ * one. A voter stores an upper bound one hour ahead of the tokens, and accepts none above the stored bound, so requests normally do not wait
+ * for its disk. After a restart it accepts only tokens above its own and the other voters' bounds. Without a stored bound it also requires
+ * {@code TokenClock.initialFloor}.
+ *
+ * <h2>Reservations and waiters</h2>
+ *
+ * <p>The holder sends a {@code Reservation} in a second round, after a majority has granted the lease, so a failed attempt leaves none behind.
+ * A voter writes it to its own keys of the store, and replies after the write to disk. A restarted voter votes only after it has seen the
+ * records of enough voters to form a majority with them. {@code ReservationTable} has the rules for deadlines.
+ *
+ * <p>{@code WaitQueues} orders the waiters of a lock. On a release, each voter notifies the first waiter, which then requests the lock, and
+ * the {@code QueuePoller} covers lost notifications.
  */
 package io.gossip.duties.vote;

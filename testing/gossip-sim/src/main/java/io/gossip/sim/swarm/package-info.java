@@ -5,6 +5,25 @@
  *
  * <p>{@link io.gossip.sim.swarm.Swarm} runs a seed through each {@link io.gossip.sim.swarm.Phase}. To test another feature, implement
  * {@link io.gossip.sim.swarm.Workload}.
+ *
+ * <p>A seed draws the store limits, encryption, the membership mode, the number of seed nodes, {@code expectedMembers}, failure domains that
+ * are declared or learned, and each member's latency and bandwidth. One seed in four has two or three regions, whose shared links become
+ * congested. In every other seed, allocations of direct memory for packets fail at random. Record sizes lie on both sides of the limits of a
+ * datagram, a burst of fragments and a bulk message.
+ *
+ * <p>In every phase, replicas must show only states that their owner has published, in order, and listeners must be called only after a
+ * change. {@code QuorumCheck} and {@code TransitionWorkload} describe their own checks, which also apply throughout. The phases add these:
+ *
+ * <ul>
+ *   <li>Rejoin: the repaired members find each other.
+ *   <li>Progress: no repaired member is DOWN, and each replica advances within 5 s plus three transfer times. A node that stays behind
+ *       reports it, once it has heard from the owner.
+ *   <li>Drain: the repaired members have all writes and events, and their listeners agree with their stores.
+ *   <li>Healed: all replicas are equal, and traffic returns to idle. Idle traffic is the median of ten windows of 4 s. A window is measured
+ *       again if an owner deletes its events or purges tombstones in it.
+ *   <li>Healed, with cuts: in turn, a group can only receive or only send; there is a partition, or random one-way cuts; and a failure domain
+ *       is cut off and deactivated. A node with paths to a majority is UP, and after each cut the members find each other again.
+ * </ul>
  */
 @NullMarked
 package io.gossip.sim.swarm;
