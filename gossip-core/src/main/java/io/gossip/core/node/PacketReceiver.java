@@ -48,8 +48,9 @@ import org.agrona.DirectBuffer;
  * unknown peer gets nothing but an ack or the verdict on its join request. Most messages count only once in a packet, because each copy would
  * cause an answer. Protocol thread only.
  *
- * <p>To add a message, declare it in the SBE schema as docs/wire.md prescribes, and give it a method in {@code PacketEncoder}, a case in
- * {@link PacketDecoder} and a method in {@link MessageHandler}. Implement that method here: check the sender, and call the subsystem.
+ * <p>To add a message, declare it in the SBE schema as docs/wire.md prescribes. Give it a method in {@code PacketEncoder}, an entry in {@code
+ * Block.OF_MESSAGES}, a case in {@code MessageDecoder.dispatch} and a method in {@link MessageHandler}. Implement that method here: check the
+ * sender, and call the subsystem.
  */
 final class PacketReceiver implements PacketHandler, MessageHandler {
     /** The maximum number of packets that one duty cycle reads. */
@@ -78,7 +79,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
     /** The hash of the sender, once a message has been attributed to it, otherwise 0. */
     private long senderHash;
 
-    /** A bit for each template that has been read. */
+    /** A bit for each template that has been read, which requires template ids below 32. */
     private int seenTemplates;
 
     /** Whether the packet has a nack. One before the ack of the same ping means that the sender considers this node DOWN. */

@@ -383,10 +383,8 @@ final class Replication implements ReplicaListener {
             if (isBroadcast) {
                 broadcastReceiver.onWrite(owner, generationTag, version, true, senderHash, nowNs);
             }
-            // Generation tags are not ordered, so the receiver of the pull decides which generation is newer. This
-            // node's own record
-            // is pulled too: a peer with an unknown write of it replies with that write, which this node then
-            // supersedes.
+            // Generation tags are not ordered, so the receiver of the pull decides which generation is newer.
+            // This node's own record is pulled too, so that it can supersede an unknown write of it.
             if (!replica.visible(owner, visible)
                     || (generationTag == visible.lifeTag() && version - (int) visible.frontier() <= 0)) {
                 continue;
@@ -499,8 +497,8 @@ final class Replication implements ReplicaListener {
             broadcaster.onBroadcastMissed(ownerHash, nowNs);
         }
         if (fromVersionExclusive == 0 && swim.isMassJoin(nowNs)) {
-            // A rumor for each new record would cost every node several packets per member. Anti-entropy fetches dozens
-            // in one.
+            // A rumor for each new record would cost every node several packets per member.
+            // Anti-entropy fetches dozens of records in one packet.
             antiEntropy.onRepaired(nowNs);
         } else if (arrival == Arrival.RUMOR) {
             rumorQueue.onWrite(ownerHash, fromVersionExclusive, isNewGeneration);

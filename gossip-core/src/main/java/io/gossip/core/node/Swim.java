@@ -71,8 +71,8 @@ import java.util.function.Supplier;
 
 /**
  * The membership subsystem: joins, probes, suspicions and the gossip about them. It creates its components, handles their messages, and
- * reports the changes of members to the application and to its {@link Listener}. It does not depend on the other subsystems. Protocol
- * thread only.
+ * reports the changes of members to the application and to its {@link Listener}. It does not use {@link Replication} or
+ * {@link Messaging}. Protocol thread only.
  */
 final class Swim implements MembershipListener, SelfDefence.Listener {
     /** The changes that concern other subsystems. See {@link MembershipListener} for their meaning. */
@@ -418,8 +418,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
             table.report(member, ReportedStatus.fromCode(status), from.schemaVersion());
             member.isOnlooker(status == ReportedStatus.ONLOOKER);
         } else if (order > 0) {
-            // The member has restarted unnoticed. A ping lacks its address, which may be new, so the tables are
-            // exchanged.
+            // The member has restarted unnoticed, perhaps at a new address, which only its table contains.
             memberSync.onDifference(member.address(), nowNs);
         }
     }

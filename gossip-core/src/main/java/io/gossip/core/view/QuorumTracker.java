@@ -265,8 +265,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
         evaluatedNumber = snapshots.table().decisiveNumber();
         publish();
         seenDeclaration = snapshots.dropPastOpinions(seenDeclaration);
-        // The new status can change the verdict again. Waiting for a tick keeps an unstable provider from occupying the
-        // thread.
+        // The new status can change the verdict again. The delay keeps an unstable provider from spinning.
         reviewNs = snapshots.table().decisiveNumber() == evaluatedNumber
                 ? NEVER
                 : nowNs + config.intervals().tickNs();

@@ -34,10 +34,10 @@ public final class Snapshots implements Supplier<ClusterView> {
     private final AtomicReference<Declaration> declaration;
     private volatile TableSnapshot table;
     private volatile Cached cached;
-    /** Those known before this node ceased to take part. */
+    /** The members at the time when this node last went offline. */
     private volatile MemberList lastMembers = MemberList.NONE;
 
-    /** Lives of members that only the application knows. */
+    /** The generations of imported records that are newer than those of their members. */
     private final Map<NodeId, Generation> vouched = new ConcurrentHashMap<>();
 
     public Snapshots(
@@ -59,12 +59,12 @@ public final class Snapshots implements Supplier<ClusterView> {
     }
 
     /**
-     * Any thread.
+     * Changes the declaration atomically, and returns whether it has changed.
      *
-     * @param change makes the next declaration of the last; the same one where nothing changes. May be called again
-     * @return whether something changed
-     * @throws InvalidValueException when the change is not sound
+     * @param change returns the next declaration, or its argument if nothing changes. It may be called more than once
+     * @throws InvalidValueException if the change is invalid
      */
+    @SuppressWarnings("ReferenceEquality") // each change creates a new object
     public boolean declare(final UnaryOperator<Declaration> change) {
         while (true) {
             final Declaration last = declaration.get();
@@ -79,21 +79,19 @@ public final class Snapshots implements Supplier<ClusterView> {
         return declaration.get();
     }
 
-    /** @return what is held of a node, as published last; null when nothing is */
+    /** Returns a member as last published, or null. */
     public MemberSnapshot member(final NodeId id) {
         return table.members().find(id);
     }
 
-    /** @return whether a node is shown under a declaration */
+    /** Returns whether a node is in the view under a declaration. */
     public boolean isShown(final NodeId id, final Declaration under) {
         return composer.isShown(id, table.members().find(id), under);
     }
 
     /**
-     * Any thread.
-     *
-     * @return whether a record of that life goes with the status that its owner is shown with: either may be news here before the other, and
-     *     what a dead process wrote would pass for the word of the living
+     * Returns whether a record of this generation belongs with its owner's status in the view. The record or the status of a restarted member
+     * may arrive first, and the values of the dead process must not appear as those of the live one.
      */
     public boolean isShownIn(final NodeId id, final long counter, final long nonce) {
         final MemberSnapshot member =
@@ -101,7 +99,7 @@ public final class Snapshots implements Supplier<ClusterView> {
         return member == null || isShownIn(id, member.incarnation().generation(), counter, nonce);
     }
 
-    /** {@return whether a node is shown now, and in that generation; looks the member up once; any thread} */
+    /** Returns whether a node is in the view and its record of this generation is visible. Looks the member up only once. */
     public boolean isRecordShown(final NodeId id, final long counter, final long nonce) {
         if (id.equals(composer.self)) {
             return true;
@@ -111,65 +109,64 @@ public final class Snapshots implements Supplier<ClusterView> {
                 && (member == null || isShownIn(id, member.incarnation().generation(), counter, nonce));
     }
 
-    /** @return whether a record of that generation goes with the status in a view */
-    public boolean isShownIn(final ClusterView.Member member, final Generation life) {
+    /** Returns whether a record of this generation belongs with a member of a view. */
+    public boolean isShownIn(final ClusterView.Member member, final Generation generation) {
         final Generation shown = member.incarnation().generation();
-        // There is nothing to compare where it never came.
+        // A declared node that has never joined has no generation to compare.
         return member.id().equals(composer.self)
                 || shown.equals(Generation.NONE)
-                || isShownIn(member.id(), shown, life.counter(), life.nonce());
+                || isShownIn(member.id(), shown, generation.counter(), generation.nonce());
     }
 
-    /** @return the same for a member that is shown in that life from now on */
-    public boolean isShownIn(final NodeId id, final Generation shown, final Generation life) {
-        return isShownIn(id, shown, life.counter(), life.nonce());
+    /** Returns whether a record of a generation belongs with a member that is about to be shown in the given one. */
+    public boolean isShownIn(final NodeId id, final Generation shown, final Generation generation) {
+        return isShownIn(id, shown, generation.counter(), generation.nonce());
     }
 
     private boolean isShownIn(final NodeId id, final Generation shown, final long counter, final long nonce) {
         return isSame(shown, counter, nonce)
                 || isSame(vouched.getOrDefault(id, shown), counter, nonce)
-                // Of one that is DOWN, a later record was brought by an application, or it is back: nobody takes it for
-                // the word of the dead.
+                // A newer record of a member that is DOWN cannot be mistaken for that of a live process.
                 || (Generation.compare(counter, nonce, shown.counter(), shown.nonce()) > 0
                         && !status(id).countsAsUp());
     }
 
-    private static boolean isSame(final Generation life, final long counter, final long nonce) {
-        return life.counter() == counter && life.nonce() == nonce;
+    private static boolean isSame(final Generation generation, final long counter, final long nonce) {
+        return generation.counter() == counter && generation.nonce() == nonce;
     }
 
-    /** The application brings the record of a later life than its owner was met in: that is shown, too. */
-    public void vouch(final NodeId owner, final Generation life) {
+    /** Makes an imported record visible although its generation is newer than that of its member. */
+    public void vouch(final NodeId owner, final Generation generation) {
         final MemberSnapshot member = table.members().find(owner);
-        if (member != null && life.compareTo(member.incarnation().generation()) > 0) {
-            vouched.put(owner, life);
+        if (member != null && generation.compareTo(member.incarnation().generation()) > 0) {
+            vouched.put(owner, generation);
         }
     }
 
-    /** @return how a node is shown now, INVALID when it is not; costs no view */
+    /** Returns a node's status, or INVALID if it is not in the view, without composing the view. */
     public NodeStatus status(final NodeId id) {
         return id.equals(composer.self)
                 ? selfStatus()
                 : shownStatus(id, table.members().find(id), declaration.get());
     }
 
-    /** Tells how each node is shown now, this one first; costs no view. */
+    /** Visits the status of each node, this one first, without composing the view. */
     public void forEachStatus(final BiConsumer<NodeId, NodeStatus> visitor) {
         visitor.accept(composer.self, selfStatus());
         composer.forEachPeer(table, declaration.get(), visitor);
     }
 
-    /** @return how this node is shown */
+    /** Returns this node's status in the view. */
     public NodeStatus selfStatus() {
         return declaration.get().opinions().ofSelf().orElse(table.selfStatus());
     }
 
-    /** @return how a peer is shown, INVALID when it is not */
+    /** Returns a peer's status under a declaration, or INVALID if it is not in the view. */
     NodeStatus shownStatus(final NodeId id, final MemberSnapshot member, final Declaration under) {
         return composer.shownStatus(id, member, table, under);
     }
 
-    /** The state machine had its say: what the application thought of this node is over. */
+    /** Removes the status that the application has set for this node. */
     public void dropOpinionOfSelf() {
         if (declaration.get().opinions().ofSelf().isPresent()) {
             declare(last -> last.withOpinions(last.opinions().withSelf(Optional.empty())));
@@ -177,36 +174,38 @@ public final class Snapshots implements Supplier<ClusterView> {
     }
 
     /**
-     * What was thought of members that have turned since is over. Protocol thread, after it has published.
+     * Removes the statuses that the application has set for members that have changed since. Protocol thread only, after publishing.
      *
-     * @param seen the declaration picked up last
-     * @return the one that counts as picked up now
+     * @param seen the declaration that the caller has taken last
+     * @return the declaration that now counts as taken
      */
+    @SuppressWarnings("ReferenceEquality") // each change creates a new object
     public Declaration dropPastOpinions(final Declaration seen) {
         final Declaration last = declaration.get();
         if (last.opinions().ofPeers().isEmpty()) {
             return seen;
         }
         final Declaration next = last.withOpinions(last.opinions().about(table.members()));
-        // Where somebody declares meanwhile, there is another cycle to come.
+        // A concurrent declaration causes another cycle, which repeats this.
         return next != last && declaration.compareAndSet(last, next) && seen == last ? next : seen;
     }
 
-    /** @return what was declared before anything was */
+    /** Returns the declaration that the configuration implies. */
     public Declaration firstDeclaration() {
         return firstDeclaration;
     }
 
-    /** @return what was published last; another one after each change */
+    /** Returns the table that was published last. Each change replaces it. */
     public TableSnapshot table() {
         return table;
     }
 
-    /** @return the view of what is published and declared now; composed once per change, whoever asks first */
+    /** Returns the current view. The first call after a change composes it. */
     public ClusterView view() {
         return view(table, declaration.get());
     }
 
+    @SuppressWarnings("ReferenceEquality") // each change creates a new object
     private ClusterView view(final TableSnapshot tableNow, final Declaration declarationNow) {
         final Cached last = cached;
         if (last != null && last.table() == tableNow && last.declaration() == declarationNow) {
@@ -224,9 +223,8 @@ public final class Snapshots implements Supplier<ClusterView> {
     }
 
     /**
-     * For the state machine, which goes by what it said itself.
-     *
-     * @return whether the quorum holds in one and the same view, without making one where counting is enough
+     * Returns whether the quorum holds, after removing any status that the application has set for this node. Composes the view only if
+     * counting the members is not enough.
      */
     public boolean inQuorum() {
         dropOpinionOfSelf();
@@ -235,13 +233,13 @@ public final class Snapshots implements Supplier<ClusterView> {
         return composer.inQuorum(tableNow, declarationNow, () -> view(tableNow, declarationNow));
     }
 
-    /** @return epoch milliseconds of the last sign of life of a peer, 0 when there was none */
+    /** Returns when a peer was last heard from, in epoch milliseconds, or 0 if it is unknown. */
     public long lastUpdateMs(final NodeId id) {
         final MemberSnapshot member = table.members().find(id);
         return member == null ? 0 : member.heardMs();
     }
 
-    /** @return addresses of the members published last, also if none are now, but for those that left; sorted */
+    /** Returns the sorted addresses of the members that have not left. For an offline node, they are those of its last members. */
     public List<NodeAddress> knownPeers(final int max) {
         final MemberList present = table.members();
         return (present == MemberList.NONE ? lastMembers : present)
@@ -254,23 +252,24 @@ public final class Snapshots implements Supplier<ClusterView> {
                         .toList();
     }
 
-    /** @return where this node is shown */
+    /** Returns this node's address in the view. */
     public NodeAddress selfAddress() {
         return composer.selfAddress();
     }
 
-    /** This node is somewhere else now. */
+    /** Changes this node's address in the view. */
     public void showAt(final NodeAddress address) {
         composer.selfAddress(address);
         cached = null;
     }
 
-    /** A member is not in the table any more. Protocol thread only. */
+    /** Handles the removal of a member from the table. */
     void onRemoved(final NodeId id) {
         vouched.remove(id);
     }
 
     /** Replaces the published table. Protocol thread only. */
+    @SuppressWarnings("ReferenceEquality") // each change creates a new object
     void publish(final TableSnapshot next) {
         if (next.members() == MemberList.NONE && table.members() != MemberList.NONE) {
             lastMembers = table.members();
@@ -281,9 +280,9 @@ public final class Snapshots implements Supplier<ClusterView> {
     }
 
     /**
-     * No run is going on: this node is DOWN, the others stay as they were last seen.
+     * Publishes the end of a run: this node is DOWN, and its peers stay as they were last seen.
      *
-     * @return this node's status as it was shown until now
+     * @return this node's previous status
      */
     public NodeStatus publishStopped() {
         final NodeStatus shown = selfStatus();
