@@ -27,7 +27,8 @@ import org.openjdk.jmh.annotations.State;
  * store, or of a store that nobody writes to while the other thread writes to a second one: the baseline, with the same load on
  * the machine. With one owner reader and writer meet all the time.
  *
- * <p>A read is one call here, and a write one chunk; each thread's figure is its own.
+ * <p>A read is one call here, and a write one chunk; each thread's figure is its own. If {@code writesPerSecond} limits the writer,
+ * its score is only the interval between its writes.
  */
 @GarbageFree
 @BenchmarkMode(Mode.AverageTime)

@@ -27,6 +27,9 @@ import org.openjdk.jmh.annotations.TearDown;
  * A simulated cluster of real nodes: each writes its eight keys in one publish, all in the same moment; measured is the
  * time of one thread until all stores are equal, that of all nodes and of the simulator together. The baseline is the same
  * cluster over as much virtual time without a write. Beside it: the virtual time that took, and the bytes that were sent.
+ *
+ * <p>The report shows {@code virtualMs} and {@code kibPerNode} as means per convergence, whereas JMH's own output shows their sums over
+ * all iterations and forks.
  */
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

@@ -28,6 +28,9 @@ import org.openjdk.jmh.annotations.State;
 /**
  * Cutting deltas into packets, sealed with their checksum, per entry: askers that lack all eight keys of an owner, and
  * askers that lack the last one only. Owners are asked for in any order.
+ *
+ * <p>The baselines {@code copy} and {@code checksum} process as many bytes as the encoder writes. Like the encoder, they read the same
+ * owners repeatedly, and {@code copy} reuses one packet buffer.
  */
 @GarbageFree
 @BenchmarkMode(Mode.AverageTime)
