@@ -9,12 +9,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs the experiments on a cluster that has just formed. */
+/** Measures latency, traffic and detection times on a cluster that has just formed. */
 final class ClusterRun {
     private static final int COLD_SAMPLES = 10;
     private static final int MAX_WARM_SAMPLES = 200;
@@ -39,8 +38,6 @@ final class ClusterRun {
      */
     record Durations(Duration settle, Duration warmUp, Duration compilation, Duration sampling, Duration idle) {}
 
-    record Result(String version, Map<Metric, Samples> samples) {}
-
     private final Map<Metric, Samples> samples = new EnumMap<>(Metric.class);
     private final PeerCluster cluster;
     private final Network network;
@@ -58,7 +55,7 @@ final class ClusterRun {
         this.progress = progress;
     }
 
-    Map<Metric, Samples> run(final Set<Experiment> experiments) throws IOException, InterruptedException {
+    Map<Metric, Samples> run(final List<Experiment> experiments) throws IOException, InterruptedException {
         for (final Experiment experiment : experiments) {
             progress.accept("measuring " + experiment);
             Thread.sleep(durations.settle().toMillis());
@@ -67,6 +64,7 @@ final class ClusterRun {
                 case IDLE -> measureIdleTraffic();
                 case KILL -> measureDetection(Metric.KILL_DETECTION, cluster.size() - 2 * VICTIMS);
                 case FREEZE -> measureDetection(Metric.FREEZE_DETECTION, cluster.size() - VICTIMS);
+                case PAUSE, STARVE -> throw new IllegalArgumentException("PauseRun runs it, experiment=" + experiment);
             }
         }
         return samples;

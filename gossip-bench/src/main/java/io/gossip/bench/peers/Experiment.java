@@ -7,7 +7,14 @@ enum Experiment {
     LATENCY,
     IDLE,
     KILL,
-    FREEZE;
+    FREEZE,
+    PAUSE,
+    STARVE;
+
+    /** Returns whether {@link PauseRun} runs the experiment. It gets a new cluster, because killed and frozen nodes do not return. */
+    boolean measuresAccuracy() {
+        return this == PAUSE || this == STARVE;
+    }
 
     /** Returns the name on the command line. */
     @Override

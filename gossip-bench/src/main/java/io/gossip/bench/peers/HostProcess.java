@@ -54,13 +54,23 @@ final class HostProcess implements AutoCloseable {
         process.destroyForcibly();
     }
 
-    /** Sends SIGSTOP, by the shell's own command because minimal systems have no program {@code kill}. */
+    /** Sends SIGSTOP. */
     void freeze() throws IOException, InterruptedException {
-        if (new ProcessBuilder("sh", "-c", "kill -STOP " + process.pid())
+        signal("STOP");
+    }
+
+    /** Sends SIGCONT. */
+    void resume() throws IOException, InterruptedException {
+        signal("CONT");
+    }
+
+    /** Uses the shell's own command, because minimal systems have no program {@code kill}. */
+    private void signal(final String name) throws IOException, InterruptedException {
+        if (new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                         .start()
                         .waitFor()
                 != 0) {
-            throw new IOException("cannot freeze a process, pid=" + process.pid());
+            throw new IOException("cannot signal a process, signal=" + name + " pid=" + process.pid());
         }
     }
 

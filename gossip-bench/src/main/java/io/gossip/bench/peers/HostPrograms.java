@@ -2,6 +2,7 @@ package io.gossip.bench.peers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossip.GossipIntervals;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -28,6 +29,15 @@ record HostPrograms(Path jars, String go, Path out) {
     List<String> command(final Library library) throws IOException, InterruptedException {
         if (library == Library.MEMBERLIST) {
             return List.of(buildGoProgram().toString());
+        }
+        if (library == Library.MEMBERLIST_EQUAL) {
+            final GossipIntervals lan = GossipIntervals.lan();
+            return List.of(
+                    buildGoProgram().toString(),
+                    "-probe-interval=" + lan.probeInterval().toMillis() + "ms",
+                    "-probe-timeout=" + lan.probeTimeout().toMillis() + "ms",
+                    "-suspicion-mult=" + lan.suspicionAlpha(),
+                    "-suspicion-max-mult=" + lan.suspicionBeta());
         }
         final List<String> command =
                 PeerJars.javaCommand(JVM_FLAGS, library == Library.GOSSIP ? Optional.empty() : Optional.of(jars));

@@ -6,6 +6,8 @@ import java.util.Locale;
 enum Library {
     GOSSIP("gossip"),
     MEMBERLIST("memberlist"),
+    /** memberlist with this library's probe interval, probe timeout and suspicion multipliers. */
+    MEMBERLIST_EQUAL("memberlist, equal timers"),
     SCALECUBE("scalecube"),
     JGROUPS("JGroups");
 
@@ -27,6 +29,6 @@ enum Library {
     /** Returns the name on the command line. */
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -9,7 +9,10 @@ enum Metric {
     REQUEST_WARM("Request and response, warm", "ms"),
     IDLE_TRAFFIC("Traffic of an idle node", "bytes/s"),
     KILL_DETECTION("Detection of a killed process", "s"),
-    FREEZE_DETECTION("Detection of a frozen process", "s");
+    FREEZE_DETECTION("Detection of a frozen process", "s"),
+    TOLERATED_PAUSE("Longest tolerated pause", "s"),
+    VERDICTS_ON_HEALTHY("False verdicts on healthy members", "reports"),
+    VERDICTS_ON_STARVED("False verdicts on starved members", "reports");
 
     private final String title;
 

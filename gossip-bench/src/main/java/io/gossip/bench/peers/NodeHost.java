@@ -99,7 +99,8 @@ final class NodeHost {
                     case GOSSIP -> new GossipNode(name, seed, listener);
                     case SCALECUBE -> new ScalecubeNode(name, seed, listener);
                     case JGROUPS -> new JGroupsNode(name, seed, listener);
-                    case MEMBERLIST -> throw new IllegalArgumentException("memberlist runs in a Go program");
+                    case MEMBERLIST, MEMBERLIST_EQUAL ->
+                        throw new IllegalArgumentException("memberlist runs in a Go program");
                 };
         nodes.put(name, node);
         report(Event.VERSION, name, version());

@@ -50,6 +50,10 @@ final class PeerCluster implements AutoCloseable {
         return names.size();
     }
 
+    String nameOf(final int node) {
+        return names.get(node);
+    }
+
     String version() {
         return events.awaitSubject(Event.VERSION, names.get(0), JOIN_TIMEOUT);
     }
@@ -95,6 +99,24 @@ final class PeerCluster implements AutoCloseable {
     double awaitDetectionNs(final int node, final long failureNs, final Duration timeout) {
         final List<String> observers = names.subList(0, size() - separateNodes);
         return elapsedNs(failureNs, events.await(Event.FAILED, names.get(node), observers, timeout));
+    }
+
+    /** Returns every node's reports of failures from the given time on. */
+    List<EventLog.Verdict> verdictsSince(final long beginNs) {
+        return events.verdictsSince(beginNs);
+    }
+
+    /** Waits until any node has reported a failure since the given time, or until the timeout. */
+    void awaitVerdict(final long beginNs, final Duration timeout) {
+        events.tryAwait(() -> !verdictsSince(beginNs).isEmpty(), timeout);
+    }
+
+    /** Waits until every node that reported a member as failed has added it again. */
+    void awaitRecovery() {
+        if (!events.tryAwait(() -> names.stream().noneMatch(events::isFailed), JOIN_TIMEOUT)) {
+            throw new IllegalStateException("nodes did not rejoin after a pause, nodes="
+                    + names.stream().filter(events::isFailed).toList() + " timeout=" + JOIN_TIMEOUT);
+        }
     }
 
     private static double elapsedNs(final long beginNs, final OptionalLong endNs) {

@@ -27,8 +27,9 @@ import picocli.CommandLine.Spec;
 /** Measures one library after the other, and writes a report. */
 @Command(
         name = "peers",
-        description = "Compares this library with memberlist, scalecube and JGroups on loopback: latency, cold and"
-                + " warm, idle traffic, and the detection of killed and frozen processes.",
+        description =
+                "Compares this library with memberlist, scalecube and JGroups on loopback: latency, cold and"
+                        + " warm, idle traffic, the detection of killed and frozen processes, and false verdicts on paused ones.",
         sortOptions = false,
         footer = {"", "Exit codes: 0 done, 1 a library failed or one named by --only cannot run, 2 wrong usage."})
 public final class PeersCommand implements Callable<Integer> {
@@ -39,6 +40,11 @@ public final class PeersCommand implements Callable<Integer> {
     private static final ClusterRun.Durations FULL = durations(2, 10, 60, 8, 30);
 
     private static final ClusterRun.Durations QUICK = durations(1, 1, 1, 1, 2);
+
+    private static final PauseRun.Profile FULL_PAUSES =
+            new PauseRun.Profile(4, Duration.ofSeconds(3), Duration.ofMinutes(1));
+    private static final PauseRun.Profile QUICK_PAUSES =
+            new PauseRun.Profile(1, Duration.ofSeconds(1), Duration.ofSeconds(3));
 
     @Spec
     private CommandSpec spec;
@@ -53,7 +59,8 @@ public final class PeersCommand implements Callable<Integer> {
             names = "--only",
             split = ",",
             paramLabel = "LIBRARY",
-            description = "The libraries to measure (default: ${COMPLETION-CANDIDATES}).")
+            description =
+                    "The libraries to measure (default: ${COMPLETION-CANDIDATES}). memberlist-equal has this library's probe and suspicion timers.")
     private Set<Library> libraries = EnumSet.allOf(Library.class);
 
     @Option(
@@ -63,10 +70,14 @@ public final class PeersCommand implements Callable<Integer> {
             description = "What to measure (default: ${COMPLETION-CANDIDATES}).")
     private Set<Experiment> experiments = EnumSet.allOf(Experiment.class);
 
-    @Option(names = "--nodes", paramLabel = "N", description = "The size of each cluster (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description =
+                    "The size of each cluster, " + MIN_NODES + " to " + MAX_NODES + " (default: ${DEFAULT-VALUE}).")
     private int nodes = 64;
 
-    @Option(names = "--quick", description = "Warm up and sample for a second each. Too short for warm figures.")
+    @Option(names = "--quick", description = "Shorten each phase to a few seconds. Too short for reliable figures.")
     private boolean isQuick;
 
     @Option(
@@ -179,21 +190,33 @@ public final class PeersCommand implements Callable<Integer> {
         final Consumer<String> progress = text -> console.println(library.title() + ": " + text);
         final Path logFile = out.resolve("peers-" + library + ".log");
         final ClusterRun.Durations durations = isQuick ? QUICK : FULL;
-        final Map<Metric, Samples> samples = new EnumMap<>(Metric.class);
         try {
             Files.deleteIfExists(logFile);
             if (possible.contains(Experiment.LATENCY)) {
                 try (PeerCluster cluster = new PeerCluster(nodes, 0)) {
                     progress.accept("starting " + nodes + " nodes in one process");
                     cluster.start(network.enter(command), logFile);
-                    samples.putAll(new ClusterRun(cluster, network, durations, progress).runBroadcasts());
+                    report.add(
+                            library,
+                            cluster.version(),
+                            new ClusterRun(cluster, network, durations, progress).runBroadcasts());
                 }
             }
-            try (PeerCluster cluster = new PeerCluster(nodes, PeerCluster.SEPARATE_NODES)) {
-                progress.accept("starting " + nodes + " nodes");
-                cluster.start(network.enter(command), logFile);
-                samples.putAll(new ClusterRun(cluster, network, durations, progress).run(possible));
-                report.add(library, new ClusterRun.Result(cluster.version(), samples));
+            for (final boolean isAccuracy : List.of(false, true)) {
+                final List<Experiment> group = possible.stream()
+                        .filter(experiment -> experiment.measuresAccuracy() == isAccuracy)
+                        .toList();
+                if (group.isEmpty()) {
+                    continue;
+                }
+                try (PeerCluster cluster = new PeerCluster(nodes, PeerCluster.SEPARATE_NODES)) {
+                    progress.accept("starting " + nodes + " nodes");
+                    cluster.start(network.enter(command), logFile);
+                    final Map<Metric, Samples> samples = isAccuracy
+                            ? new PauseRun(cluster, isQuick ? QUICK_PAUSES : FULL_PAUSES, progress).run(group)
+                            : new ClusterRun(cluster, network, durations, progress).run(group);
+                    report.add(library, cluster.version(), samples);
+                }
             }
             return true;
         } catch (final IOException | UncheckedIOException | IllegalStateException e) {

@@ -4,15 +4,19 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Formats the results as Markdown tables with a column for each library. */
 final class PeersReport {
-    private final Map<Library, ClusterRun.Result> results = new EnumMap<>(Library.class);
+    private final Map<Library, Map<Metric, Samples>> results = new EnumMap<>(Library.class);
+    private final Map<Library, String> versions = new EnumMap<>(Library.class);
 
-    void add(final Library library, final ClusterRun.Result result) {
-        results.put(library, result);
+    /** Adds the samples of one cluster to the library's column. */
+    void add(final Library library, final String version, final Map<Metric, Samples> samples) {
+        results.computeIfAbsent(library, key -> new EnumMap<>(Metric.class)).putAll(samples);
+        versions.put(library, version);
     }
 
     List<String> toMarkdown() {
@@ -21,7 +25,7 @@ final class PeersReport {
             addTable(lines, "Median", samples -> samples.percentile(50));
             addTable(lines, "99th percentile", samples -> samples.percentile(99));
             addTable(lines, "Samples", Samples::count);
-            lines.add(row("Version", library -> results.get(library).version()));
+            lines.add(row("Version", versions::get));
         }
         return lines;
     }
@@ -29,11 +33,11 @@ final class PeersReport {
     private void addTable(final List<String> lines, final String title, final Function<Samples, String> statistic) {
         lines.addAll(List.of("", row(title, Library::title), "|---" + "|---:".repeat(results.size()) + "|"));
         for (final Metric metric : Metric.values()) {
-            if (results.values().stream().allMatch(result -> result.samples().containsKey(metric))) {
-                lines.add(row(
-                        metric.title(),
-                        library ->
-                                statistic.apply(results.get(library).samples().get(metric))));
+            if (results.values().stream().anyMatch(result -> result.containsKey(metric))) {
+                lines.add(row(metric.title(), library -> Optional.ofNullable(
+                                results.get(library).get(metric))
+                        .map(statistic)
+                        .orElse("failed")));
             }
         }
     }

@@ -14,11 +14,18 @@ record Samples(List<Double> values) {
         values = values.stream().sorted().toList();
     }
 
-    /** Formats a percentile by the nearest-rank method, with three significant digits. */
+    static Samples of(final double value) {
+        return new Samples(List.of(value));
+    }
+
+    /** Formats a percentile by the nearest-rank method. A whole number is exact, and any other has three significant digits. */
     String percentile(final int percent) {
         final double value = values.get((values.size() * percent + 99) / 100 - 1);
-        return Double.isInfinite(value)
-                ? "timeout"
+        if (Double.isInfinite(value)) {
+            return "timeout";
+        }
+        return value == Math.rint(value)
+                ? Long.toString((long) value)
                 : BigDecimal.valueOf(value).round(new MathContext(3)).toPlainString();
     }
 

@@ -3,6 +3,7 @@ package main
 
 import (
 	"bufio"
+	"flag"
 	"fmt"
 	"log"
 	"os"
@@ -18,6 +19,9 @@ type event struct {
 	kind, node, subject string
 	timeNs              int64
 }
+
+// defaults is the configuration of every node. Flags can change its timers.
+var defaults = memberlist.DefaultLANConfig()
 
 var events = make(chan event, 1<<16)
 
@@ -56,12 +60,12 @@ type node struct {
 
 func start(name, seed string) *node {
 	n := &node{name: name}
-	config := memberlist.DefaultLANConfig()
+	config := *defaults
 	config.Name, config.BindAddr, config.BindPort = name, "127.0.0.1", 0
 	config.Delegate, config.Events = n, n
 	n.queue.RetransmitMult, n.queue.NumNodes = config.RetransmitMult, n.memberCount
 	var err error
-	n.list, err = memberlist.Create(config)
+	n.list, err = memberlist.Create(&config)
 	if err == nil && seed != "-" {
 		_, err = n.list.Join([]string{seed})
 	}
@@ -141,6 +145,11 @@ func (n *node) LocalState(bool) []byte        { return nil }
 func (n *node) MergeRemoteState([]byte, bool) {}
 
 func main() {
+	flag.DurationVar(&defaults.ProbeInterval, "probe-interval", defaults.ProbeInterval, "the time between two probes")
+	flag.DurationVar(&defaults.ProbeTimeout, "probe-timeout", defaults.ProbeTimeout, "the wait for a direct ack")
+	flag.IntVar(&defaults.SuspicionMult, "suspicion-mult", defaults.SuspicionMult, "scales the shortest suspicion")
+	flag.IntVar(&defaults.SuspicionMaxTimeoutMult, "suspicion-max-mult", defaults.SuspicionMaxTimeoutMult, "the longest suspicion over the shortest")
+	flag.Parse()
 	go printEvents()
 	nodes := map[string]*node{}
 	for in := bufio.NewScanner(os.Stdin); in.Scan(); {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -50,10 +51,46 @@ class PeersCommandTest {
     }
 
     @Test
+    void shouldAcceptMemberlistWithEqualTimers() {
+        assertEquals(
+                1,
+                execute(
+                        "--only",
+                        "memberlist-equal",
+                        "--go",
+                        folder.resolve("go").toString()));
+        assertTrue(err.toString().contains("memberlist, equal timers is skipped: no Go toolchain"), err::toString);
+    }
+
+    @Test
+    void shouldKeepTheOtherFiguresAndExactCountsWhenAnExperimentOfOneLibraryFailed() {
+        final PeersReport report = new PeersReport();
+        report.add(Library.GOSSIP, "1", Map.of(Metric.KILL_DETECTION, Samples.of(0.5)));
+        report.add(Library.GOSSIP, "1", Map.of(Metric.VERDICTS_ON_STARVED, Samples.of(1234)));
+        report.add(Library.JGROUPS, "2", Map.of(Metric.KILL_DETECTION, Samples.of(2.5)));
+        final List<String> lines = report.toMarkdown();
+        assertTrue(lines.contains("| Detection of a killed process (s) | 0.5 | 2.5 |"), lines::toString);
+        assertTrue(lines.contains("| False verdicts on starved members (reports) | 1234 | failed |"), lines::toString);
+    }
+
+    @Test
+    void shouldCountEveryVerdictAlthoughTheMemberCameBack() {
+        final EventLog events = new EventLog();
+        List.of("FAILED n0 n7 10", "JOINED n0 n7 20", "FAILED n0 n7 30", "FAILED n1 n7 40", "JOINED n0 n7 50")
+                .forEach(events::add);
+        assertEquals(3, events.verdictsSince(10).size());
+        assertEquals(List.of(new EventLog.Verdict("n7", 40)), events.verdictsSince(31));
+        assertTrue(events.isFailed("n7"));
+        events.add("JOINED n1 n7 60");
+        assertFalse(events.isFailed("n7"));
+    }
+
+    @Test
     @Tag("long")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no SIGSTOP")
     void shouldReportEveryTimeOfARealClusterAndLeaveNoProcess() throws IOException {
-        final int exitCode = execute("--only", "gossip", "--nodes", "8", "--quick", "--measure", "latency,kill,freeze");
+        final int exitCode =
+                execute("--only", "gossip", "--nodes", "8", "--quick", "--measure", "latency,kill,freeze,pause,starve");
         assertEquals(0, exitCode, err::toString);
         final String report = Files.readString(folder.resolve("peers.md"));
         final String medians = report.substring(0, report.indexOf("99th percentile"));
@@ -61,6 +98,8 @@ class PeersCommandTest {
             assertEquals(metric != Metric.IDLE_TRAFFIC, medians.contains(metric.title()), report);
         }
         assertFalse(medians.matches("(?s).*Detection[^\n]*(timeout|-\\d).*"), report);
+        assertTrue(out.toString().contains("ended in a verdict"), out::toString);
+        assertFalse(medians.matches("(?s).*tolerated pause[^\n]*timeout.*"), report);
         assertFalse(out.toString().contains("INFO"), out::toString);
         assertFalse(ProcessHandle.current()
                 .descendants()
