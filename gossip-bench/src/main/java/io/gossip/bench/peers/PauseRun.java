@@ -66,22 +66,22 @@ final class PauseRun {
         return IntStream.range(first, first + VICTIMS).boxed().toList();
     }
 
-    /** Ends the pause early at the first verdict, and returns when the cluster is whole again. */
+    /** Ends the pause early at the first verdict on a victim, and returns when the cluster is whole again. */
     private OptionalLong pause(final long pauseMs) throws IOException, InterruptedException {
         final List<Integer> victims = nextVictims();
         final long beginNs = Event.nowNs();
         freeze(victims);
-        cluster.awaitVerdict(beginNs, Duration.ofMillis(pauseMs));
+        cluster.awaitVerdictOn(victims, beginNs, Duration.ofMillis(pauseMs));
         resume(victims);
         Thread.sleep(profile.recovery().toMillis());
-        final OptionalLong verdictMs = cluster.verdictsSince(beginNs).stream()
+        final OptionalLong verdictMs = cluster.verdictsOn(victims, beginNs).stream()
                 .mapToLong(verdict -> TimeUnit.NANOSECONDS.toMillis(verdict.timeNs() - beginNs))
                 .min();
         if (verdictMs.isPresent()) {
             progress.accept(
                     "a pause of up to " + pauseMs + " ms ended in a verdict after " + verdictMs.getAsLong() + " ms");
-            cluster.awaitRecovery();
         }
+        cluster.awaitRecovery();
         return verdictMs;
     }
 
@@ -90,14 +90,11 @@ final class PauseRun {
         final long beginNs = Event.nowNs();
         starve(victims);
         Thread.sleep(profile.recovery().toMillis());
-        final List<String> starved = victims.stream().map(cluster::nameOf).toList();
-        final List<EventLog.Verdict> verdicts = cluster.verdictsSince(beginNs);
-        final long onStarved = verdicts.stream()
-                .filter(verdict -> starved.contains(verdict.subject()))
-                .count();
+        final int onStarved = cluster.verdictsOn(victims, beginNs).size();
+        final int onHealthy = cluster.verdictsSince(beginNs).size() - onStarved;
         return Map.of(
-                Metric.VERDICTS_ON_HEALTHY, Samples.of((double) (verdicts.size() - onStarved)),
-                Metric.VERDICTS_ON_STARVED, Samples.of((double) onStarved));
+                Metric.VERDICTS_ON_HEALTHY, Samples.of(onHealthy),
+                Metric.VERDICTS_ON_STARVED, Samples.of(onStarved));
     }
 
     /** Lets each victim run for one time slice after each exponentially distributed wait. The waits are the same for every library. */

@@ -14,7 +14,7 @@ final class PauseSearch {
     /** One pause of the cluster under test. */
     @FunctionalInterface
     interface Trial {
-        /** Returns the time from the start of the pause to the first report of a failure, or nothing if there was none. */
+        /** Returns the time from the start of the pause to the first verdict on a paused node, or nothing if there was none. */
         OptionalLong firstVerdictMs(long pauseMs) throws IOException, InterruptedException;
     }
 

@@ -50,10 +50,6 @@ final class PeerCluster implements AutoCloseable {
         return names.size();
     }
 
-    String nameOf(final int node) {
-        return names.get(node);
-    }
-
     String version() {
         return events.awaitSubject(Event.VERSION, names.get(0), JOIN_TIMEOUT);
     }
@@ -106,9 +102,17 @@ final class PeerCluster implements AutoCloseable {
         return events.verdictsSince(beginNs);
     }
 
-    /** Waits until any node has reported a failure since the given time, or until the timeout. */
-    void awaitVerdict(final long beginNs, final Duration timeout) {
-        events.tryAwait(() -> !verdictsSince(beginNs).isEmpty(), timeout);
+    /** Returns the reports from the given time on whose subject is one of the nodes. */
+    List<EventLog.Verdict> verdictsOn(final List<Integer> nodes, final long beginNs) {
+        final List<String> subjects = nodes.stream().map(names::get).toList();
+        return verdictsSince(beginNs).stream()
+                .filter(verdict -> subjects.contains(verdict.subject()))
+                .toList();
+    }
+
+    /** Waits until one of the nodes has been reported as failed since the given time, or until the timeout. */
+    void awaitVerdictOn(final List<Integer> nodes, final long beginNs, final Duration timeout) {
+        events.tryAwait(() -> !verdictsOn(nodes, beginNs).isEmpty(), timeout);
     }
 
     /** Waits until every node that reported a member as failed has added it again. */

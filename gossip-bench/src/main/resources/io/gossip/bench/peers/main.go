@@ -67,7 +67,7 @@ func start(name, seed string) *node {
 	var err error
 	n.list, err = memberlist.Create(&config)
 	if err == nil && seed != "-" {
-		_, err = n.list.Join([]string{seed})
+		err = n.join(seed)
 	}
 	if err != nil {
 		log.Fatal(err)
@@ -76,6 +76,22 @@ func start(name, seed string) *node {
 	n.report("COMPILED", "0")
 	n.report("STARTED", n.list.LocalNode().Address())
 	return n
+}
+
+// join also contacts every member that the seed knows. A member that missed the gossip about the new node would otherwise learn of it
+// only from a periodic state exchange, up to a minute later.
+func (n *node) join(seed string) error {
+	if _, err := n.list.Join([]string{seed}); err != nil {
+		return err
+	}
+	var others []string
+	for _, member := range n.list.Members() {
+		if member.Name != n.name {
+			others = append(others, member.Address())
+		}
+	}
+	_, err := n.list.Join(others)
+	return err
 }
 
 func version() string {
