@@ -67,8 +67,9 @@ public final class PeersCommand implements Callable<Integer> {
             names = "--measure",
             split = ",",
             paramLabel = "EXPERIMENT",
-            description = "What to measure (default: ${COMPLETION-CANDIDATES}).")
-    private Set<Experiment> experiments = EnumSet.allOf(Experiment.class);
+            description =
+                    "What to measure: ${COMPLETION-CANDIDATES} (default: all but pause and starve, which take minutes for each library).")
+    private Set<Experiment> experiments = EnumSet.range(Experiment.LATENCY, Experiment.FREEZE);
 
     @Option(
             names = "--nodes",
