@@ -321,6 +321,10 @@ final class NodeAgent implements Runnable, UserCode.Steps {
         if (!isEndRequested) {
             return false;
         }
+        if (!commands.isEmpty() && !isEnding) {
+            // A caller that does not wait for its leave can queue it and request the end within one cycle.
+            cycle();
+        }
         end();
         return true;
     }

@@ -209,6 +209,14 @@ class NodeAgentTest {
         assertStopped(join);
     }
 
+    @Test
+    void shouldLeaveWhenTheLeaveAndTheEndAreRequestedAfterTheCommandsOfACycle() {
+        final CompletableFuture<Boolean> left = run.leave(TimeUnit.SECONDS.toNanos(2));
+        agent.requestEnd();
+        assertTrue(agent.endIfRequested());
+        assertTrue(left.join());
+    }
+
     /** A stop asked for meanwhile ends the run with that cycle: what was handed over in it was run, and is under way. */
     @Test
     void shouldFailWhatIsHandedOverInTheLastCycle() {
