@@ -151,6 +151,11 @@ public final class EventDispatch implements GossipListener, KeyListener {
                 queue.onDeclarationChanged();
             }
         }
+        if (haveMembersChanged) {
+            for (final EventQueue queue : queues.snapshot()) {
+                queue.onMembersChanged();
+            }
+        }
         router.routeChanges(haveMembersChanged || hasDeclarationChanged);
     }
 

@@ -8,6 +8,7 @@ import io.gossip.NodeInfo;
 import io.gossip.core.callback.ListenerKind;
 import io.gossip.core.callback.SerialSubscription;
 import io.gossip.core.node.OwnerValues;
+import io.gossip.spi.MemberStateListener;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
@@ -41,6 +42,7 @@ final class EventQueue extends SerialSubscription {
     private long dropped;
     private long droppedSinceResync;
     private volatile boolean isDeclarationChanged;
+    private volatile boolean haveMembersChanged;
 
     // Confined to the delivery.
     private boolean hasBegun;
@@ -146,6 +148,13 @@ final class EventQueue extends SerialSubscription {
         }
     }
 
+    void onMembersChanged() {
+        if (listener instanceof MemberStateListener) {
+            haveMembersChanged = true;
+            signal();
+        }
+    }
+
     @Override
     protected boolean deliverNext() {
         final long lost;
@@ -157,13 +166,26 @@ final class EventQueue extends SerialSubscription {
         }
         if (hasBegun && lost == 0 && item == null && !fromStore.hasNext() && !isDeclarationChanged) {
             fromStore = Collections.emptyIterator();
-            return false;
+            return tryDeliverMemberState();
         }
         final GossipEvent event = prepareOrNull(item, lost);
         try {
             if (event != null) {
                 listener.onEvent(event);
             }
+        } catch (final Throwable e) {
+            onFailure(e);
+        }
+        return true;
+    }
+
+    private boolean tryDeliverMemberState() {
+        if (!haveMembersChanged) {
+            return false;
+        }
+        haveMembersChanged = false;
+        try {
+            ((MemberStateListener) listener).onMemberStateChanged();
         } catch (final Throwable e) {
             onFailure(e);
         }
