@@ -407,6 +407,7 @@ final class PeerReplica implements Replica, Merger.Publisher {
 
     @Override
     public void onRound(final LongPredicate isConverging) {
+        owners.memory().onRound();
         if (isSettled()) {
             return;
         }

@@ -9,6 +9,7 @@ import static io.gossip.store.memory.BlockDescriptor.SIZE_OFFSET;
 
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Blocks of memory outside the heap, given out and taken back in constant time. Free neighbours become one block, so
@@ -66,6 +67,16 @@ public final class Memory {
      */
     public void mayWait(final boolean next) {
         system.mayWait(next);
+    }
+
+    /** Counts a gossip round, which bounds the time for which a refusal of the JVM is remembered. */
+    public void onRound() {
+        system.onRound();
+    }
+
+    /** For tests: treats each request for direct memory as refused by the JVM while the condition holds. */
+    public void refuseWhile(final BooleanSupplier condition) {
+        system.refuseWhile(condition);
     }
 
     /** Returns what {@link #mayWait(boolean)} has set. */

@@ -1,5 +1,6 @@
 package io.gossip.store.memory;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -11,12 +12,17 @@ final class SystemMemory {
     /** Requests between two that the JVM hears of, at the most. */
     static final int MAX_PASSED_OVER = (1 << 10) - 1;
 
+    /** Gossip rounds after which the JVM is asked again however few requests there were: 30 s with the default intervals. */
+    static final int MAX_ROUNDS = 150;
+
     private boolean mayWait;
     /** What there was no memory for, lately. */
     private long refusedLength = Long.MAX_VALUE;
 
     private int passedOver;
     private int toPassOver;
+    private int roundsLeft;
+    private BooleanSupplier isRefusalSimulated = () -> false;
 
     /** @param mayWait as in {@link #mayWait} */
     SystemMemory(final boolean mayWait) {
@@ -32,6 +38,15 @@ final class SystemMemory {
         return mayWait;
     }
 
+    void refuseWhile(final BooleanSupplier condition) {
+        isRefusalSimulated = condition;
+    }
+
+    /** Counts a gossip round. A replica that waits for memory is requested only a few times a second. */
+    void onRound() {
+        roundsLeft = Math.max(0, roundsLeft - 1);
+    }
+
     /** @return whether the JVM has recently refused that many bytes, or fewer */
     boolean wasRefused(final long length) {
         return length >= refusedLength;
@@ -44,11 +59,14 @@ final class SystemMemory {
      */
     Segment tryGet(final long length, final Supplier<Segment> source) {
         final boolean isKnown = wasRefused(length);
-        if (isKnown && !mayWait && passedOver < toPassOver) {
+        if (isKnown && !mayWait && passedOver < toPassOver && roundsLeft > 0) {
             passedOver++;
             return null;
         }
         try {
+            if (isRefusalSimulated.getAsBoolean()) {
+                throw new OutOfMemoryError("simulated shortage of direct memory");
+            }
             final Segment segment = source.get();
             if (isKnown) {
                 refusedLength = Long.MAX_VALUE;
@@ -58,6 +76,7 @@ final class SystemMemory {
         } catch (final OutOfMemoryError e) {
             refusedLength = Math.min(refusedLength, length);
             passedOver = 0;
+            roundsLeft = MAX_ROUNDS;
             toPassOver = Math.min(MAX_PASSED_OVER, 2 * toPassOver + 1);
             return null;
         }

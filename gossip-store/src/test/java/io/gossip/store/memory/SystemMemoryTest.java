@@ -36,6 +36,23 @@ final class SystemMemoryTest {
     }
 
     @Test
+    void shouldAskAgainAfterSomeRoundsWhenRequestsAreRare() {
+        final SystemMemory memory = new SystemMemory(false);
+        while (asked < 10) {
+            assertNull(memory.tryGet(64, this::source));
+        }
+        isFull = false;
+        for (int round = 1; round < SystemMemory.MAX_ROUNDS; round++) {
+            memory.onRound();
+            assertNull(memory.tryGet(64, this::source));
+        }
+
+        memory.onRound();
+
+        assertNotNull(memory.tryGet(64, this::source));
+    }
+
+    @Test
     void shouldAskEachTimeWhenTheCallerMayWait() {
         final SystemMemory memory = new SystemMemory(true);
         for (int i = 0; i < 10; i++) {
