@@ -16,8 +16,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Reports peers whose declared members differ from this node's enough to allow two majorities. The node compares with several peers after
- * its start and after each change of its own declaration, and with one peer periodically. A conflict with a peer that has failed stays
- * reported, because a partition is when it matters. Protocol thread only.
+ * its start and after each change of its own declaration, and with one peer periodically. As in the Trickle algorithm (RFC 6206), that
+ * interval doubles while all agree, and starts again when a member arrives or a declaration differs. A conflict with a peer that has
+ * failed stays reported, because a partition is when it matters. Protocol thread only.
  */
 final class DeclarationComparison implements TimedTask {
     /** The number of peers that are asked after a change, and of conflicts that are tracked. */
@@ -25,7 +26,8 @@ final class DeclarationComparison implements TimedTask {
     /** Gives the application time to make the same change on all nodes. */
     private static final long SETTLE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long MAX_INTERVAL_NS = TimeUnit.MINUTES.toNanos(10);
 
     private record Conflict(Generation generation, int size, long sinceNs) {}
 
@@ -34,6 +36,7 @@ final class DeclarationComparison implements TimedTask {
     private final DeclarationExchange exchange;
     private final Map<NodeId, Conflict> conflicts = new LinkedHashMap<>();
     private long nextNs = NEVER;
+    private long intervalNs = MIN_INTERVAL_NS;
     private boolean isSampleDue;
     private int cursor;
 
@@ -49,21 +52,35 @@ final class DeclarationComparison implements TimedTask {
         scheduleSample(nowNs);
     }
 
-    /** In a large cluster the sample of the arriving member is enough. */
+    /** In a large cluster the sample of a new member is enough, but one that returns from a partition takes none. */
     void onArrived(final long nowNs) {
         if (table.peers().size() <= SAMPLE_SIZE) {
             scheduleSample(nowNs);
+        } else {
+            resetInterval(nowNs);
+        }
+    }
+
+    private void resetInterval(final long nowNs) {
+        if (exchange.members().size() > 0) {
+            intervalNs = MIN_INTERVAL_NS;
+            nextNs = Math.min(nextNs, nowNs + MIN_INTERVAL_NS);
         }
     }
 
     private void scheduleSample(final long nowNs) {
         if (exchange.members().size() > 0) {
             isSampleDue = true;
+            intervalNs = MIN_INTERVAL_NS;
             nextNs = Math.min(nextNs, nowNs + SETTLE_NS);
         }
     }
 
     void onMessage(final Member sender, final MemberSetSummary theirs, final long nowNs) {
+        if (theirs.size() > 0 && !theirs.equals(exchange.members())) {
+            // Even a safe difference shows that a change is under way, which may have gone further on other members.
+            resetInterval(nowNs);
+        }
         final Conflict known = conflicts.get(sender.id());
         if (!exchange.members().allowsDisjointMajorities(theirs)) {
             if (conflicts.remove(sender.id()) != null) {
@@ -87,7 +104,8 @@ final class DeclarationComparison implements TimedTask {
             nextNs = NEVER;
             return;
         }
-        nextNs = nowNs + INTERVAL_NS;
+        nextNs = nowNs + intervalNs;
+        intervalNs = conflicts.isEmpty() ? Math.min(MAX_INTERVAL_NS, 2 * intervalNs) : MIN_INTERVAL_NS;
         final List<Member> peers = table.peers();
         for (int left = Math.min(peers.size(), isSampleDue ? SAMPLE_SIZE : 1); left > 0; left--) {
             cursor = (cursor + 1) % peers.size();

@@ -51,6 +51,15 @@ class QuietSimulation {
         assertEquals(PROBE_BYTES_PER_SECOND, perNode, 0.5, "bytes per node and second");
     }
 
+    @Test
+    void shouldCompareDeclarationsRarelyWhileAllAgree() {
+        final VirtualCluster cluster =
+                settled(VirtualCluster.builder().nodes(12).seed(1).membershipMode(MembershipMode.MANAGED));
+        cluster.run(Duration.ofMinutes(11));
+
+        assertEquals(PROBE_BYTES_PER_SECOND, bytesPerSecond(cluster, Duration.ofMinutes(10)), 0.5);
+    }
+
     /** 40 bytes a packet more, once each has probed each other: until then there is a question to answer. */
     @ParameterizedTest(name = "N = {0}")
     @ValueSource(ints = {3, 64})

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.MembershipMode;
+import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,6 +102,56 @@ class QuorumProblemsSimulation {
         cluster.heal();
         cluster.nodes().forEach(node -> node.gossiper().updateCluster(first(cluster, 5)));
         cluster.await("no node reports it", () -> reporting(cluster, DIFFER).isEmpty(), Duration.ofMinutes(2));
+    }
+
+    private static VirtualCluster longInAgreement(final long seed) {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(21)
+                .seed(seed)
+                .membershipMode(MembershipMode.MANAGED)
+                .start();
+        cluster.run(Duration.ofMinutes(6));
+        return cluster;
+    }
+
+    private static void declareTwoMore(final VirtualCluster cluster, final Predicate<String> isChanged) {
+        final Map<NodeId, NodeUpdate> members = first(cluster, 21);
+        members.put(NodeId.of("x0"), NodeUpdate.member(new NodeAddress("x0", VirtualCluster.PORT)));
+        members.put(NodeId.of("x1"), NodeUpdate.member(new NodeAddress("x1", VirtualCluster.PORT)));
+        cluster.nodes().stream()
+                .filter(node -> isChanged.test(node.id().value()))
+                .forEach(node -> node.gossiper().updateCluster(members));
+    }
+
+    @Test
+    void shouldFindTheOneMemberThatMissedAChangeAfterALongAgreement() {
+        for (final long seed : Seeds.few(1)) {
+            final VirtualCluster cluster = longInAgreement(seed);
+
+            declareTwoMore(cluster, id -> !id.equals("n20"));
+
+            cluster.await("n20 reports it", () -> reporting(cluster, DIFFER).contains("n20"), SOON);
+        }
+    }
+
+    /** Both sides are larger than a sample, and the partition lasts until their comparisons have become rare again. */
+    @Test
+    void shouldFindAChangeDuringAPartitionSoonAfterItHasHealed() {
+        for (final long seed : Seeds.few(1)) {
+            final VirtualCluster cluster = longInAgreement(seed);
+            final List<String> island =
+                    IntStream.range(0, 10).mapToObj(i -> "n" + i).toList();
+            cluster.partition(island.toArray(String[]::new));
+            cluster.run(Duration.ofMinutes(1));
+            declareTwoMore(cluster, island::contains);
+            cluster.run(Duration.ofMinutes(6));
+
+            cluster.heal();
+            cluster.await("all are back", cluster.views()::allSeeTheLive, Duration.ofMinutes(3));
+
+            cluster.await(
+                    "a member reports it", () -> !reporting(cluster, DIFFER).isEmpty(), SOON.plusSeconds(10));
+        }
     }
 
     private static VirtualCluster partitioned(final int size) {
