@@ -62,7 +62,9 @@ public final class PeerFlows {
     boolean onLate(final LinkTracker link, final long sentNs, final long nowNs) {
         final boolean isOvertaken = local.hasOvertaken(link, sentNs) || remote.hasOvertaken(link, sentNs);
         // The node's rate does not fall low enough for a link between regions, so a remote path always reacts itself.
-        if (isOvertaken || isThrottled(link, nowNs) || (link.isFar() && !roundTrips.areMachinesBusy(nowNs))) {
+        if (isOvertaken
+                || isThrottled(link, nowNs)
+                || (roundTrips.isRemote(link, nowNs) && !roundTrips.areMachinesBusy(nowNs))) {
             of(link).broadcasts.onLate(link, sentNs, nowNs);
         }
         return isOvertaken && isThrottled(link, nowNs);

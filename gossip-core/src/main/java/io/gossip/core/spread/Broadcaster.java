@@ -387,7 +387,10 @@ public final class Broadcaster implements TimedTask {
         return Math.max(MIN_FAN_OUT, Math.min(MAX_FAN_OUT, outbox.flow().affordable(TrafficClass.BROADCAST, length)));
     }
 
-    /** Members that do not understand broadcasts get a direct copy, or rumors if there are many of them. */
+    /**
+     * Members that do not understand broadcasts get a direct copy, or rumors if there are many of them. No window limits those copies, so
+     * a congested path is left to anti-entropy.
+     */
     private void tellLeftOut(final long owner, final BroadcastTree tree, final long nowNs) {
         final int count = tree.leftOutCount();
         if (count > MAX_FAN_OUT) {
@@ -395,7 +398,9 @@ public final class Broadcaster implements TimedTask {
         } else if (count > 0 && encoder.tryTell(owner)) {
             for (int i = 0; i < count; i++) {
                 final Member member = tree.leftOut(i);
-                outbox.sendPacket(member);
+                if (!outbox.isCongested(member)) {
+                    outbox.sendPacket(member);
+                }
             }
         }
     }

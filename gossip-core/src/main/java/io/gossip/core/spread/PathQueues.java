@@ -1,6 +1,8 @@
 package io.gossip.core.spread;
 
+import io.gossip.core.flow.FlowControl;
 import io.gossip.core.flow.PeerFlows;
+import io.gossip.core.flow.RoundTripEstimator;
 import io.gossip.core.flow.SendWindow;
 import io.gossip.core.membership.LinkTracker;
 import io.gossip.core.membership.Member;
@@ -24,6 +26,7 @@ final class PathQueues {
 
     private final MemberTable table;
     private final PeerFlows peers;
+    private final RoundTripEstimator roundTrips;
     private final int capacity;
 
     /**
@@ -39,9 +42,10 @@ final class PathQueues {
     private final Long2ObjectHashMap<UnackedBroadcast> byKey = new Long2ObjectHashMap<>();
 
     /** Creates empty queues that together hold at most {@code capacity} broadcasts. */
-    PathQueues(final MemberTable table, final PeerFlows peers, final int capacity) {
+    PathQueues(final MemberTable table, final FlowControl flow, final int capacity) {
         this.table = table;
-        this.peers = peers;
+        this.peers = flow.peers();
+        this.roundTrips = flow.roundTrips();
         this.capacity = capacity;
     }
 
@@ -60,10 +64,12 @@ final class PathQueues {
         if (table.isInRemoteZone(member)) {
             return peers.zoneWindow(member.zone());
         }
-        // A throttle can expire while the member's broadcasts wait. A single timeout may be random loss.
+        // A throttle can expire while the member's broadcasts wait, or be evicted. A single timeout may be random loss.
         final LinkTracker link = member.link();
-        final boolean isStillLate = link.isLate() && link.unansweredCount() != 1 && unzoned.isLimited(nowNs);
-        return link.isFar() && (isStillLate || peers.isThrottled(link, nowNs)) ? unzoned : null;
+        final boolean isStillLate = link.isLate()
+                && link.unansweredCount() != 1
+                && (unzoned.isLimited(nowNs) || roundTrips.isCongested(link, nowNs));
+        return !link.isNear() && (isStillLate || peers.isThrottled(link, nowNs)) ? unzoned : null;
     }
 
     /** Adds the round trip of a broadcast to the window that the member shares. Flow control updates the member's own window. */

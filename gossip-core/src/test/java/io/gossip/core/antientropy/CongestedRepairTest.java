@@ -5,9 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.StoreKey;
+import io.gossip.core.finding.Findings;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
+import io.gossip.core.flow.FlowControl;
 import io.gossip.core.membership.Member;
+import io.gossip.core.probe.Pinger;
 import io.gossip.core.send.Outbox;
 import io.gossip.core.wire.PacketRoom;
 import io.gossip.spi.NioBuffer;
@@ -15,6 +18,8 @@ import io.gossip.store.OwnerDigest;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests and their answers are sent on a congested path, and an error does not end a transfer. */
 class CongestedRepairTest {
@@ -68,6 +73,34 @@ class CongestedRepairTest {
             sender.end();
             assertEquals(1, parts.transport.take().size());
         }
+    }
+
+    private boolean startsPathCheck() {
+        final PathCheck check = new PathCheck(
+                parts.context(),
+                new Pinger(parts.probeParts(), TICK_NS),
+                new Findings(),
+                parts.identity.hash(),
+                TICK_NS);
+        check.onAskedInVain(peer, nowNs);
+        return check.deadlineNs() == nowNs;
+    }
+
+    /** The long packets of a check would take the room of the records that are late. Missing acks may be due to a path fault. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCheckThePathOfAThrottledLocalPeerOnlyIfItsAcksAreNotDelayed(final boolean isDelayed) {
+        final FlowControl flow = parts.outbox.flow();
+        flow.onPingAck(peer.link(), Cluster.MS, nowNs);
+        for (int i = 0; i < 100; i++) {
+            nowNs += 10 * Cluster.MS;
+            flow.onPingAck(parts.member(2).link(), Cluster.MS, nowNs);
+            flow.onBroadcastTimeout(peer.link(), nowNs);
+        }
+        flow.onPingAck(peer.link(), (isDelayed ? 400 : 1) * Cluster.MS, nowNs);
+
+        assertTrue(flow.peers().isThrottled(peer.link(), nowNs));
+        assertEquals(!isDelayed, startsPathCheck());
     }
 
     /** The error stands for a full heap, to which the buffer cannot move either. */

@@ -165,6 +165,31 @@ class RemoteCongestionTest {
         }
     }
 
+    /** In a cluster of dozens, most members have answered fewer probes than it takes to be known as remote. */
+    @Test
+    void shouldThrottleAPeerBehindTheQueueThatHasRarelyAnswered() {
+        beginFar();
+        final LinkTracker rare = new LinkTracker();
+        answer(rare, 80);
+        answer(far, 880);
+
+        flow.onBroadcastTimeout(rare, nowNs);
+        flow.onBroadcastTimeout(rare, nowNs);
+
+        assertFalse(rare.isFar());
+        assertTrue(flow.peers().isThrottled(rare, nowNs));
+    }
+
+    @Test
+    void shouldLearnOfAQueueFromTheLateAcknowledgementOfARetransmittedBroadcast() {
+        beginFar();
+
+        flow.onBroadcastAck(far, 580 * Cluster.MS, false, 0, nowNs);
+
+        assertTrue(flow.isCongested(alsoFar, nowNs));
+        assertFalse(flow.isCongested(near, nowNs));
+    }
+
     @Test
     void shouldNotThrottleWhenALostAnswerIsAmongTimelyOnes() {
         beginFar();

@@ -121,6 +121,34 @@ class CongestedRegionSimulation {
         }
     }
 
+    /** Each write crosses the link many times, and most members behind it have answered too rarely to be known as remote. */
+    @Tag("long")
+    @Test
+    void shouldRecoverSoonWhenWritesOverloadALinkWithinOneZone() {
+        final StoreKey<String> key = StoreKey.utf8("value");
+        for (final long seed : Seeds.few(2)) {
+            final String[] ids = Regions.ids(30, 3);
+            final VirtualCluster cluster =
+                    VirtualCluster.builder().nodes(ids).seed(seed).start();
+            final Regions regions = Regions.connect(cluster, oneWay(40));
+            for (final String id : ids) {
+                cluster.write(id, StoreKey.utf8("gossip.zone"), "one");
+            }
+            cluster.run(Duration.ofSeconds(60));
+            regions.narrow(Bandwidth.ofKilobits(256));
+
+            for (int i = 0; i < 1_200; i++) {
+                cluster.write(ids[7 * i % ids.length], key, i + "x".repeat(96));
+                cluster.run(Duration.ofSeconds(1).dividedBy(60));
+            }
+
+            cluster.await(
+                    "all are up and have all writes",
+                    () -> cluster.views().allSeeTheLive() && cluster.views().allHoldTheSame(),
+                    Duration.ofSeconds(5));
+        }
+    }
+
     private static void writeRecord(final VirtualNode owner, final int values) {
         owner.store().updateSelf(batch -> {
             for (int i = 0; i < values; i++) {
