@@ -44,6 +44,10 @@ jobs:
         if: runner.os == 'Windows'
         shell: cmd
         run: .\mvnw.cmd -B --no-transfer-progress -pl gossip-transport-udp -am verify
+      - name: Test whole nodes on Windows
+        if: runner.os == 'Windows'
+        shell: cmd
+        run: .\mvnw.cmd -B --no-transfer-progress -pl gossip-it -am test "-Dtest=io/gossip/gossiper/*Test" -Dsurefire.failIfNoSpecifiedTests=false
       - name: Run the demo on Windows
         if: runner.os == 'Windows'
         shell: cmd

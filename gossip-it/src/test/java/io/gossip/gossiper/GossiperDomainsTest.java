@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static io.gossip.ClusterDomainState.ACTIVE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,11 +33,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node whose failure domain is not active has no socket; it opens one, and shuts it again, as the map of domains says. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(UdpByDefault.class)
 class GossiperDomainsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final GossipStartConfiguration BY_DOMAINS =

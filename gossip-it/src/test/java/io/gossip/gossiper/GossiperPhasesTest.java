@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -14,7 +14,7 @@ import io.gossip.GossiperBuilder;
 import io.gossip.LifecycleException;
 import io.gossip.MembershipMode;
 import io.gossip.NodeStatus;
-import io.gossip.transport.udp.GossiperCall.Column;
+import io.gossip.gossiper.GossiperCall.Column;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -30,11 +30,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every call in every phase, and from every place it may come from: the outcome that {@link GossiperCall} lists, and no hang. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(UdpByDefault.class)
 class GossiperPhasesTest {
     private static final int PATIENCE_S = 60;
     private static final Set<GossiperCall> NOT_IN_INVOKER_MODE = EnumSet.of(GossiperCall.DO_WORK);

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,9 +21,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Listeners given to the builder hear all there is, from the first event on. */
 @Timeout(60)
+@ExtendWith(UdpByDefault.class)
 class GossiperListenerTest {
     private final BlockingQueue<GossipEvent> events = new LinkedBlockingQueue<>();
 

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,9 +18,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What becomes of addresses whose join somebody has thought better of. */
 @Timeout(60)
+@ExtendWith(UdpByDefault.class)
 class CancelledJoinTest {
     /** Longer than the pause between two joins of a node that knows nobody. */
     private static final int SILENCE_MS = 3_000;

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,11 +17,13 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A record of 10,000 keys on real nodes with a journal. */
 @Tag("long")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(UdpByDefault.class)
 class ManyKeysTest {
     private static final int KEYS = 10_000;
     private static final NodeId OWNER = NodeId.of("owner");

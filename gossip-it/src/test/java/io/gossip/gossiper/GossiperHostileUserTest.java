@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -46,12 +46,14 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a user brings along may block, throw, interrupt and close as it likes: the node goes on, or ends as asked. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(UdpByDefault.class)
 class GossiperHostileUserTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final GossipStartConfiguration ALONE = GossipStartConfiguration.alone();

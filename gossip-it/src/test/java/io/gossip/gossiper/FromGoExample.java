@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import io.gossip.ClusterDomainState;
 import io.gossip.GossipEvent;

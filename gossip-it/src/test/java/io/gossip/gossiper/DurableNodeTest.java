@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -31,10 +31,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Durable nodes in a cluster: they come back, find the others, and outlive their disk. */
 @Timeout(120)
+@ExtendWith(UdpByDefault.class)
 class DurableNodeTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Duration LONG = Duration.ofSeconds(30);

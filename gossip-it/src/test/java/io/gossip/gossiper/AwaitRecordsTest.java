@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,8 +19,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A node that waits for the first records of the members, on real sockets. */
+@ExtendWith(UdpByDefault.class)
 class AwaitRecordsTest {
     private static final StoreKey<String> ENDPOINT = StoreKey.utf8("endpoint");
     private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,9 +14,11 @@ import io.gossip.core.shell.counters.CountersReading;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The counters file of a node that runs: the protocol thread writes it, and it tells when that thread last did. */
+@ExtendWith(UdpByDefault.class)
 class CountersFileRunTest {
     @TempDir
     private Path folder;

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,10 +25,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes say a lot about their keys, and show none of them. */
 @Timeout(120)
+@ExtendWith(UdpByDefault.class)
 class UntoldKeysTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     /** Characters in a row that are no accident. */

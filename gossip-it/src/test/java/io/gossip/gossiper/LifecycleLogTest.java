@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -19,9 +19,11 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The log lines of real nodes around a join and a close. */
+@ExtendWith(UdpByDefault.class)
 class LifecycleLogTest {
     private static final StoreKey<Long> KEY = StoreKey.int64("key");
 

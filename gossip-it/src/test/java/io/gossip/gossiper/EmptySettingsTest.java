@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,11 +21,13 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A variable that a deployment template left empty must not weaken a node silently. */
+@ExtendWith(UdpByDefault.class)
 class EmptySettingsTest {
     private final Map<String, String> environment =
             new HashMap<>(Map.of("GOSSIP_NODE_ID", "a", "GOSSIP_BIND", "127.0.0.1:0", "GOSSIP_LEAVE_TIMEOUT", "0s"));

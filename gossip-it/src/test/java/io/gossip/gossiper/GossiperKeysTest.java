@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -31,9 +31,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Subscriptions to keys: what there is first, then each change, and nothing of other keys. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ExtendWith(UdpByDefault.class)
 class GossiperKeysTest {
     private static final int PATIENCE_S = 60;
     private static final NodeId B = NodeId.of("b");

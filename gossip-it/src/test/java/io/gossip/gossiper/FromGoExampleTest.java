@@ -1,4 +1,4 @@
-package io.gossip.transport.udp;
+package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,9 +17,11 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs every step of {@link FromGoExample}, to which docs/from-go.md links. */
 @Timeout(120)
+@ExtendWith(UdpByDefault.class)
 class FromGoExampleTest {
     private static final String ANYWHERE = "127.0.0.1:0";
     private static final NodeId FIRST = NodeId.of("node-1");
