@@ -36,11 +36,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Batching, tunnels, unresponsive destinations and unusual source addresses. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Isolated("a test that retries a bind invokes every driver of this JVM, which sends the frames of a batch early")
 class NetworkPathTest {
     /** The UDP payload of an IPv6 packet of 1,280 bytes. */
     private static final int TUNNEL_LENGTH = 1_232;
