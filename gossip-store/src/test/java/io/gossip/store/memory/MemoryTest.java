@@ -1,6 +1,7 @@
 package io.gossip.store.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -162,6 +163,20 @@ final class MemoryTest {
             early = step == 40_000 ? memory.reserved() : early;
         }
         assertEquals(early, memory.reserved());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 1_000_000})
+    void shouldNotBlameItsLimitWhenTheJvmRefuses(final int length) {
+        final Memory memory = new Memory(PLENTY, true);
+        memory.refuseWhile(() -> true);
+
+        assertEquals(Memory.NONE, memory.allocate(length));
+        assertFalse(memory.isAtLimit());
+        assertEquals(0, memory.reserved());
+
+        memory.refuseWhile(() -> false);
+        assertNotEquals(Memory.NONE, memory.allocate(length));
     }
 
     @Test
