@@ -2,7 +2,6 @@ package io.gossip.sim.swarm;
 
 import io.gossip.ClusterView;
 import io.gossip.GossipEvent;
-import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.sim.ObservedEvent;
 import io.gossip.sim.VirtualNode;
@@ -18,7 +17,7 @@ record MembershipCheck(SwarmRun run) implements Workload {
         for (final VirtualNode observer : run.repaired()) {
             final ClusterView view = observer.store().view();
             for (final VirtualNode member : run.repaired()) {
-                if (!member.equals(observer) && !isUp(view, member.id())) {
+                if (!member.equals(observer) && !isUp(view, member)) {
                     return Optional.of(observer.id() + " does not see " + member.id() + " as up");
                 }
             }
@@ -26,8 +25,12 @@ record MembershipCheck(SwarmRun run) implements Workload {
         return Optional.empty();
     }
 
-    static boolean isUp(final ClusterView view, final NodeId id) {
-        return view.members().containsKey(id) && view.members().get(id).status() == NodeStatus.UP;
+    /** An entry with another address stands for another process with the member's id, whose end the observer has not noticed yet. */
+    static boolean isUp(final ClusterView view, final VirtualNode member) {
+        final ClusterView.Member entry = view.members().get(member.id());
+        return entry != null
+                && entry.status() == NodeStatus.UP
+                && entry.address().equals(Optional.of(member.address()));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.gossip.sim.swarm;
 
 import io.gossip.ClusterView;
+import io.gossip.NodeValue;
 import io.gossip.Retention;
 import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
@@ -62,7 +63,7 @@ final class ReplicaCheck {
                 || sequence > highest
                 || sequence == history.latest()
                 || run.phase() == Phase.FAULTS
-                || !MembershipCheck.isUp(view, owner.id())) {
+                || !MembershipCheck.isUp(view, owner)) {
             stalledSinceMillis = nowMillis;
         }
         highest = Math.max(highest, sequence);
@@ -95,12 +96,19 @@ final class ReplicaCheck {
             lastContact = null;
             hasHeard = false;
         } else if (!hasHeard) {
-            final Instant contact = reader.store().localNodeInfo(owner.id()).lastUpdate();
+            final Instant contact = readLastContact();
             hasHeard = lastContact != null && !contact.equals(lastContact);
             lastContact = contact;
             return !hasHeard;
         }
         return false;
+    }
+
+    /** Reads one key, because {@code localNodeInfo} would copy a record of megabytes. */
+    private Instant readLastContact() {
+        final NodeValue<Long> found =
+                reader.store().storeKeyValue(RecordHistory.SEQUENCE).get(owner.id());
+        return found == null ? Instant.EPOCH : found.lastUpdate();
     }
 
     /** An isolated node cannot learn of writes, so the time to report a lag begins when it is connected again. */
