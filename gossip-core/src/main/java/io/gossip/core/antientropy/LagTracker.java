@@ -8,6 +8,7 @@ import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Member;
 import io.gossip.core.send.ProtocolContext;
+import io.gossip.core.task.TimedTask;
 import io.gossip.store.OwnerDigest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,6 +29,12 @@ public final class LagTracker {
     /** An owner is asked for its missing writes for this long after it has reported them. */
     private static final long PULL_WITHIN_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /**
+     * A lower version than the one reported before is believed when the owner has reported nothing else for this long. A single one may
+     * have waited in a queue. If they persist, the higher one was forged or came from another process with the same id.
+     */
+    private static final long RETRACTION_NS = PROBLEM_NS / 2;
+
     /** The oldest and the newest version that an owner has reported and that are not visible yet. */
     private static final class Lag {
         final OwnerDigest oldest = new OwnerDigest();
@@ -36,6 +43,8 @@ public final class LagTracker {
         long newestNs;
         /** How late the previous version was. A replica that advances may still stay behind. */
         long previousLagNs;
+        /** When the owner began to report versions below the newest one, or {@link TimedTask#NEVER}. */
+        long lowerSinceNs;
     }
 
     private final ProtocolContext parts;
@@ -79,6 +88,12 @@ public final class LagTracker {
             final long ownerHash, final long counter, final long nonce, final long version, final long nowNs) {
         reported.set(ownerHash, counter, nonce, version, 0, false, false);
         Lag lag = byOwner.get(ownerHash);
+        if (lag != null && isBefore(reported, lag.newest)) {
+            lag.lowerSinceNs = Math.min(lag.lowerSinceNs, nowNs);
+            if (nowNs - lag.lowerSinceNs < RETRACTION_NS) {
+                return;
+            }
+        }
         if (isVisible(reported)) {
             pulls.onUpToDate(ownerHash, nowNs);
         } else if (lag == null) {
@@ -93,15 +108,17 @@ public final class LagTracker {
         if (lag != null) {
             lag.newest.copy(reported);
             lag.newestNs = nowNs;
+            lag.lowerSinceNs = TimedTask.NEVER;
         }
     }
 
     private boolean isVisible(final OwnerDigest version) {
-        if (!parts.replica().visible(version.ownerHash(), visible)) {
-            return true;
-        }
-        final int order = Generation.compare(visible.counter(), visible.nonce(), version.counter(), version.nonce());
-        return order > 0 || (order == 0 && visible.frontier() >= version.frontier());
+        return !parts.replica().visible(version.ownerHash(), visible) || !isBefore(visible, version);
+    }
+
+    private static boolean isBefore(final OwnerDigest one, final OwnerDigest other) {
+        final int order = Generation.compare(one.counter(), one.nonce(), other.counter(), other.nonce());
+        return order < 0 || (order == 0 && one.frontier() < other.frontier());
     }
 
     /** Updates the gauge and the problem, at most twice a second. */
