@@ -16,7 +16,7 @@ import java.util.List;
  *
  * <ul>
  *   <li>It remembers the relay that has worked, which probes and checks then ask too, also about other silent members.
- *   <li>While several suspects are silent, or a member that has refuted this node before, it asks all other members in turn.
+ *   <li>While several suspects are silent, or after a silent one has refuted without answering, it asks all other members in turn.
  *   <li>It pings a relayed member directly until that answers or counts as {@linkplain LinkTracker#isUnreachable unreachable}.
  * </ul>
  *
@@ -34,6 +34,10 @@ public final class RelayTracker implements TimedTask {
     /** The hash of the member that answered through a relay most recently. */
     private long lastRelayed = Probe.NOBODY;
 
+    /** The hash of the member that a check found silent most recently, until it answers directly or through a relay. */
+    private long lastSilent = Probe.NOBODY;
+
+    private int candidatesLeft;
     private long nextPingNs = NEVER;
     private long nextSearchNs = NEVER;
     private int searches;
@@ -66,18 +70,10 @@ public final class RelayTracker implements TimedTask {
                 : null;
     }
 
-    /**
-     * Asks the known relay to ping the member, or the next candidate if the member has refuted this node before. This does not wait for
-     * tokens, because the direct pings of the checks would take them all.
-     */
+    /** Asks the known relay to ping the member. This does not wait for tokens, because the direct pings of the checks would take them all. */
     void ask(final Member target) {
-        Member relay = relayOrNull(target);
-        if (relay == null
-                && !isBehindQueue(target)
-                && target.link().refutedLately(parts.outbox().nowNs()) > 0) {
-            relay = nextCandidateOrNull();
-        }
-        if (relay != null && relay != target) {
+        final Member relay = relayOrNull(target);
+        if (relay != null) {
             pinger.pingThrough(relay, target, intervalNs);
         }
     }
@@ -101,8 +97,17 @@ public final class RelayTracker implements TimedTask {
     }
 
     /** Notes that a check has found a member silent, which may start a search for a relay. */
-    void onSilent(final long nowNs) {
+    void onSilent(final Member member, final long nowNs) {
+        lastSilent = member.hash();
+        candidatesLeft = parts.table().peers().size();
         nextSearchNs = Math.min(nextSearchNs, nowNs + stepNs);
+    }
+
+    /** Ends the search for a relay to the member with that hash, which has answered, and returns whether there was one. */
+    boolean tryEndSearch(final long member) {
+        final boolean isSought = member == lastSilent;
+        lastSilent = isSought ? Probe.NOBODY : lastSilent;
+        return isSought;
     }
 
     /** A full link explains the silence, and the pings of relays would keep it full. */
@@ -129,14 +134,32 @@ public final class RelayTracker implements TimedTask {
             nextPingNs = undecided.isEmpty() ? NEVER : nowNs + intervalNs;
         }
         if (nowNs >= nextSearchNs) {
-            final Member suspect = nextSuspectOrNull();
-            final Member relay = suspect == null ? null : nextCandidateOrNull();
-            if (relay != null) {
-                // One request per step is too little to need tokens, which the checks of so many members have spent.
-                pinger.pingThrough(relay, suspect, intervalNs);
-            }
-            nextSearchNs = relay == null ? NEVER : nowNs + stepNs;
+            search(nowNs);
         }
+    }
+
+    private void search(final long nowNs) {
+        final Member silent = parts.table().findPresent(lastSilent);
+        Member target = nextSuspectOrNull();
+        if (target == null && silent != null && needsRelay(silent)) {
+            target = silent;
+            candidatesLeft--;
+        }
+        final Member relay = target == null ? null : nextCandidateOrNull();
+        if (relay != null && relay != target) {
+            // One request per step is too little to need tokens, which the checks of so many members have spent.
+            pinger.pingThrough(relay, target, intervalNs);
+        }
+        final boolean mayRefute = silent != null && silent.state() == MemberState.SUSPECT;
+        nextSearchNs = relay != null || mayRefute ? nowNs + stepNs : NEVER;
+    }
+
+    /** A member that refutes without answering this node is reachable from somewhere. Without a relay, its next probe would accuse it again. */
+    private boolean needsRelay(final Member silent) {
+        return silent.state() == MemberState.ALIVE
+                && candidatesLeft > 0
+                && !isBehindQueue(silent)
+                && relayOrNull(silent) == null;
     }
 
     private void pingUndecided() {

@@ -223,7 +223,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         checks.finish(check);
         if (evidence == Evidence.SILENT) {
             check.scheduleFollowUp(Math.max(nowNs + stepNs, finalPingsNs(check.member)));
-            relays.onSilent(nowNs);
+            relays.onSilent(check.member, nowNs);
         }
     }
 
@@ -263,6 +263,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         pinger.measureRoundTrip(sender, sequence, nowNs);
         final Member member = parts.table().find(sender);
         ports.onCheckAck(sender, sequence);
+        relays.tryEndSearch(sender);
         if (member != null) {
             member.link().forgetRelay();
         }
@@ -286,9 +287,12 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
 
     private void onRelayedAck(final Member target, final long relay, final int sequence, final long nowNs) {
         final MemberCheck check = checks.findOrNull(target);
-        if (check != null && check.covers(sequence)) {
+        final boolean isChecked = check != null && check.covers(sequence);
+        if (isChecked) {
             checks.remove(check);
             parts.membership().acquit(target);
+        }
+        if (relays.tryEndSearch(target.hash()) || isChecked) {
             relays.onRelayed(target, relay, nowNs);
         }
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.GossipEvent;
+import io.gossip.NodeCounter;
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
@@ -49,6 +50,12 @@ class PartialPartitionSimulation {
                 + cluster.totalTraffic(Lane.RELIABLE).bytesSent();
     }
 
+    private static long refutations(final VirtualCluster cluster) {
+        return cluster.nodes().stream()
+                .mapToLong(node -> node.node().counters().value(NodeCounter.REFUTATIONS))
+                .sum();
+    }
+
     private static List<NodeHealth.Problem> problems(final VirtualNode node) {
         return node.gossiper().health().problems();
     }
@@ -65,10 +72,13 @@ class PartialPartitionSimulation {
             final long idle = bytesIn(cluster, Duration.ofSeconds(20));
 
             cut(cluster, side);
-            cluster.run(Duration.ofSeconds(30));
+            cluster.run(Duration.ofSeconds(20));
+            final long refutations = refutations(cluster);
+            cluster.run(Duration.ofSeconds(10));
 
             final long bytes = bytesIn(cluster, Duration.ofSeconds(20));
             assertTrue(bytes <= 5 * idle, "seed=" + seed + " idle=" + idle + " bytes=" + bytes);
+            assertEquals(refutations, refutations(cluster), "all members have found the bridge, seed=" + seed);
             assertTrue(
                     cluster.nodes().stream()
                             .flatMap(node -> node.events().stream())
