@@ -13,7 +13,6 @@ import java.util.random.RandomGenerator;
  */
 public final class CheckPinger {
     private static final int SAMPLE_CANDIDATES = 16;
-    private static final int SAMPLE_SIZE = 3;
 
     private final ProbeParts parts;
     private final RandomGenerator random;
@@ -92,14 +91,14 @@ public final class CheckPinger {
         }
     }
 
-    /** Pings a few random members, local ones if possible. Called when this node has received nothing for a while. */
-    public void pingSample() {
+    /** Pings up to {@code count} random members, local ones if possible. */
+    public void pingSample(final int count) {
         final List<Member> drawn = List.copyOf(parts.sampler().draw(SAMPLE_CANDIDATES));
         final boolean hasLocal =
                 drawn.stream().anyMatch(member -> !member.link().isFar());
         drawn.stream()
                 .filter(member -> !hasLocal || !member.link().isFar())
-                .limit(SAMPLE_SIZE)
+                .limit(count)
                 .forEach(this::ping);
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.MembershipMode;
+import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
@@ -92,6 +93,41 @@ class SilenceTest {
         net.run(BOUND.plusSeconds(1));
         assertFalse(peers.get(0).node.store().view().quorum().inQuorum());
         assertTrue(peers.get(1).node.store().view().quorum().inQuorum());
+    }
+
+    @Test
+    void shouldSendNoMoreThanWhenIdleWhileLocalHealthSlowsTheProbes() {
+        start(MembershipMode.OPEN, NODES);
+        final Net.Peer slowed = peers.get(0);
+        final Duration window = Duration.ofSeconds(15);
+        net.run(Duration.ofMinutes(1));
+        final long idle = countDuring(window, NodeCounter.PACKETS_SENT);
+
+        // All nodes pause together, so that none is suspected.
+        for (int i = 0; i < 3; i++) {
+            peers.forEach(peer -> peer.isFrozen = true);
+            net.run(Duration.ofSeconds(10));
+            peers.forEach(peer -> peer.isFrozen = false);
+            net.run(Duration.ofMillis(100));
+        }
+        final long probes = slowed.node.counters().value(NodeCounter.PROBES);
+        final long sent = countDuring(window, NodeCounter.PACKETS_SENT);
+
+        assertTrue(slowed.node.counters().value(NodeCounter.PROBES) - probes < window.toSeconds() / 2);
+        assertTrue(sent <= idle, "sent=" + sent + " idle=" + idle);
+        assertTrue(peers.stream().allMatch(SilenceTest::seesAll));
+    }
+
+    private long countDuring(final Duration window, final NodeCounter counter) {
+        final long before = total(counter);
+        net.run(window);
+        return total(counter) - before;
+    }
+
+    private long total(final NodeCounter counter) {
+        return peers.stream()
+                .mapToLong(peer -> peer.node.counters().value(counter))
+                .sum();
     }
 
     @Test
