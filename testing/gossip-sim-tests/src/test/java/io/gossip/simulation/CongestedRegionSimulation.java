@@ -210,6 +210,30 @@ class CongestedRegionSimulation {
                 Duration.ofSeconds(10));
     }
 
+    /** Each member of the zone survives once, so one of the runs has it as the last to fetch the write. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3, 4})
+    void shouldFetchALargeWriteWithoutWaitingForTheTurnsOfNeighboursThatHaveCrashed(final int survivor) {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().nodes(Regions.ids(10, 2)).seed(1).start();
+        Regions.connect(cluster, oneWay(40));
+        cluster.run(Duration.ofSeconds(15));
+        final VirtualNode owner = cluster.node("r0/n0");
+        final VirtualNode reader = cluster.node("r1/n" + survivor);
+        final List<String> others = cluster.nodes().stream()
+                .filter(node -> region(node) == 1 && !node.equals(reader))
+                .map(node -> node.id().value())
+                .toList();
+        // They answer probes, but cannot load the record, so the reader receives its first chunk from the other zone.
+        others.forEach(id -> cluster.bandwidth(id, Bandwidth.ofKilobits(2_000)));
+
+        writeRecord(owner, 200);
+        cluster.run(Duration.ofMillis(2_500));
+        others.forEach(cluster::crash);
+
+        cluster.await("the reader has the write", () -> hasRecord(reader, owner), Duration.ofSeconds(6));
+    }
+
     @Test
     void shouldNotSlowDownANearReaderWhenFarOnesReadToo() {
         final long alone = loadMillis(2);
