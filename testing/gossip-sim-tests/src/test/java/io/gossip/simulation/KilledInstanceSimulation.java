@@ -7,6 +7,7 @@ import io.gossip.services.Services;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -53,11 +54,16 @@ class KilledInstanceSimulation {
         cluster.run(Duration.ofSeconds(30));
         cluster.crash("server");
         cluster.run(Duration.ofMinutes(10));
+        // The confirmation causes no event, and the watcher of a gossiper does not poll.
+        final List<Integer> watched = new ArrayList<>();
+        Services.of(cluster.node("caller").gossiper()).watch(SERVICE, instances -> watched.add(instances.size()));
         assertFalse(services.instances(SERVICE).isEmpty(), "the failure is unconfirmed");
 
         cluster.heal();
 
         cluster.await(
                 "the instance is dropped", () -> services.instances(SERVICE).isEmpty(), Duration.ofSeconds(31));
+        cluster.run(Duration.ofMillis(10));
+        assertEquals(List.of(1, 0), watched);
     }
 }
