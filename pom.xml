@@ -35,8 +35,8 @@
   </scm>
 
   <modules>
-    <module>gossip-modules-bom</module>
-    <module>gossip-bom</module>
+    <module>bom/gossip-modules-bom</module>
+    <module>bom/gossip-bom</module>
     <module>testing/gossip-jqwik</module>
     <module>gossip-api</module>
     <module>gossip-store</module>
@@ -514,7 +514,7 @@
           <configuration>
             <doclint>all,-missing</doclint>
             <!-- Generated, or for modules of this build only. -->
-            <excludePackageNames>io.gossip.core.wire.sbe:io.gossip.core.monitoring.*:io.gossip.core.net.*:io.gossip.core.seal:io.gossip.core.shell.*:io.gossip.store.file:io.gossip.store.journal:io.gossip.spi.address:io.gossip.spi.duty:io.gossip.spi.file:io.gossip.spi.service</excludePackageNames>
+            <excludePackageNames>io.gossip.core.wire.sbe:io.gossip.core.monitoring.*:io.gossip.core.net.*:io.gossip.core.seal:io.gossip.core.shell.*:io.gossip.store.file:io.gossip.store.journal:io.gossip.spi.address:io.gossip.spi.annotation:io.gossip.spi.duty:io.gossip.spi.file:io.gossip.spi.name:io.gossip.spi.service</excludePackageNames>
             <!-- For javadoc:aggregate: programs, test code, and the starter, which has no module descriptor. -->
             <skippedModules>gossip-bench,gossip-cli,gossip-it,gossip-jqwik,gossip-sim-tests,gossip-spring-boot-starter,gossip-stress</skippedModules>
             <bottom/>

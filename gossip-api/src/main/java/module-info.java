@@ -12,6 +12,19 @@ module io.gossip.api {
             io.gossip.core,
             io.gossip.transport.aeron,
             io.gossip.transport.udp;
+    exports io.gossip.spi.annotation to
+            io.gossip.core,
+            io.gossip.duties,
+            io.gossip.grpc,
+            io.gossip.http,
+            io.gossip.memberlist,
+            io.gossip.micrometer,
+            io.gossip.services,
+            io.gossip.sim,
+            io.gossip.store,
+            io.gossip.testkit,
+            io.gossip.transport.aeron,
+            io.gossip.transport.udp;
     exports io.gossip.spi.file to
             io.gossip.cli,
             io.gossip.core,

@@ -20,8 +20,8 @@ class BomTest {
     @Test
     void shouldAgreeWithTheBuild() throws Exception {
         final Map<String, String> build = managed(GossipModule.root().resolve("pom.xml"));
-        final Map<String, String> bom = managed(GossipModule.root().resolve("gossip-bom/pom.xml"));
-        bom.putAll(managed(GossipModule.root().resolve("gossip-modules-bom/pom.xml")));
+        final Map<String, String> bom = managed(GossipModule.root().resolve("bom/gossip-bom/pom.xml"));
+        bom.putAll(managed(GossipModule.root().resolve("bom/gossip-modules-bom/pom.xml")));
         final Map<String, String> same = new TreeMap<>(build);
         same.keySet().retainAll(bom.keySet());
         assertEquals(bom, same);
@@ -29,7 +29,7 @@ class BomTest {
 
     @Test
     void shouldNameEveryLibraryAndNothingElse() throws Exception {
-        final Map<String, String> bom = managed(GossipModule.root().resolve("gossip-modules-bom/pom.xml"));
+        final Map<String, String> bom = managed(GossipModule.root().resolve("bom/gossip-modules-bom/pom.xml"));
         assertEquals(
                 Stream.of(GossipModule.values())
                         .filter(GossipModule::isLibrary)

@@ -2,6 +2,8 @@ package io.gossip.architecture;
 
 import io.gossip.core.finding.FindingCode;
 import io.gossip.spi.LabelledCounters;
+import io.gossip.spi.annotation.Internal;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -96,6 +98,23 @@ final class PublicType implements ApiPart {
                 && !(member instanceof Constructor<?> constructor && isGiven(constructor)));
     }
 
+    @Override
+    public Collection<ApiLine> internals() {
+        if (isInternal(type)) {
+            return Stream.concat(Stream.of(head()), members().stream()).toList();
+        }
+        return Stream.concat(
+                        supertypes().stream().filter(PublicType::isInternal).map(PublicType::line),
+                        visibleMembers().stream()
+                                .filter(member -> ((AnnotatedElement) member).isAnnotationPresent(Internal.class))
+                                .map(this::line))
+                .toList();
+    }
+
+    private static boolean isInternal(final Class<?> type) {
+        return type != null && (type.isAnnotationPresent(Internal.class) || isInternal(type.getEnclosingClass()));
+    }
+
     /** What the JDK declares and users have to write. */
     private boolean isLeftToUsers(final Member member) {
         return isExtensible && isOfJdk(member.getDeclaringClass()) && Modifier.isAbstract(member.getModifiers());
@@ -130,11 +149,11 @@ final class PublicType implements ApiPart {
     private Collection<ApiLine> members(final Predicate<Member> isWanted) {
         final Map<String, ApiLine> byName = new TreeMap<>();
         for (final Class<?> supertype : supertypes()) {
-            byName.put("0" + ApiText.of(supertype), line(0, IS_A + ApiText.of(supertype)));
+            byName.put("0" + ApiText.of(supertype), line(supertype));
         }
         for (final Member member : visibleMembers()) {
             if (isWanted.test(member)) {
-                final ApiLine line = line(limitsOf(member), ApiText.of(member));
+                final ApiLine line = line(member);
                 final int order = member instanceof Field ? 1 : member instanceof Constructor ? 2 : 3;
                 byName.put(order + member.getName() + " " + line, line);
             }
@@ -145,6 +164,14 @@ final class PublicType implements ApiPart {
     /** Whether a method may be overridden, or must be, matters to those who extend the class. */
     private int limitsOf(final Member member) {
         return isExtensible || member instanceof Field ? member.getModifiers() : 0;
+    }
+
+    private ApiLine line(final Member member) {
+        return line(limitsOf(member), ApiText.of(member));
+    }
+
+    private static ApiLine line(final Class<?> supertype) {
+        return line(0, IS_A + ApiText.of(supertype));
     }
 
     private static ApiLine line(final int modifiers, final String text) {

@@ -24,7 +24,7 @@ class PublishedPomTest {
 
     /** The modules get the rest from the first of these, and gossip-bom from the second. */
     @ParameterizedTest
-    @ValueSource(strings = {".", "gossip-modules-bom"})
+    @ValueSource(strings = {".", "bom/gossip-modules-bom"})
     void shouldSayWhoseItIsAndWhereItIsFrom(final String directory) throws Exception {
         final Set<String> elements = childrenOf(directory);
         final Set<String> missing = new TreeSet<>(List.of(

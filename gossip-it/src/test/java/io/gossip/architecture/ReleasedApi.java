@@ -43,11 +43,36 @@ final class ReleasedApi {
 
     /** {@return the lines that promise what there is now} */
     static List<String> linesOf(final Collection<ApiPart> present) {
-        return present.stream()
+        return promised(present)
                 .flatMap(part -> Stream.concat(
-                        Stream.of(part.head().toString()),
-                        part.ownMembers().stream().map(member -> "  " + member)))
+                        Stream.of(part.head().toString()), promisedMembers(part).map(member -> "  " + member)))
                 .toList();
+    }
+
+    private static Stream<ApiPart> promised(final Collection<ApiPart> present) {
+        return present.stream().filter(part -> !part.internals().contains(part.head()));
+    }
+
+    private static Stream<ApiLine> promisedMembers(final ApiPart part) {
+        final Collection<ApiLine> internals = part.internals();
+        return part.ownMembers().stream().filter(member -> !internals.contains(member));
+    }
+
+    /** {@return a line for each type, command, member or option that is neither released nor internal} */
+    List<String> additions(final Collection<ApiPart> present) {
+        final List<String> additions = new ArrayList<>();
+        promised(present).forEach(now -> {
+            final String name = nameOf(now.head());
+            final Part part = released.get(name);
+            if (part == null) {
+                additions.add(now.head().toString());
+            }
+            final Set<String> known = part == null ? Set.of() : knownMembers(part);
+            promisedMembers(now)
+                    .filter(member -> !known.contains(member.text()))
+                    .forEach(member -> additions.add(name + ": " + member));
+        });
+        return additions;
     }
 
     /** {@return what is not as promised, one a line; more than was promised is fine, where users need not know all there is} */
@@ -81,6 +106,11 @@ final class ReleasedApi {
         for (final ApiLine member : members) {
             if (member.isDemand() && !known.contains(member.text())) {
                 faults.add(name + ": " + member + "\n    is new: what was written without it fails");
+            }
+        }
+        for (final ApiLine internal : now.internals()) {
+            if (internal.equals(now.head()) || known.contains(internal.text())) {
+                faults.add(name + ": " + internal + "\n    is released, and must not be marked @Internal");
             }
         }
     }

@@ -1,9 +1,11 @@
 package io.gossip.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.cli.command.RootCommand;
+import io.gossip.spi.annotation.Internal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -13,6 +15,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class ReleasedApiTest {
     private static final String LIST = "released-api.txt";
+    private static final String ADDITIONS = "api-additions.txt";
+    private static final Pattern INTERNAL = Pattern.compile("(?m)^[\\w @]*@Internal\\b");
+    private static final Pattern HIDDEN_INTERNAL = Pattern.compile("@hidden\\b[^/]*\\*/[^;/]*?@Internal\\b");
     private static final List<ApiPart> PRESENT = present();
 
     @Test
@@ -40,6 +47,75 @@ class ReleasedApiTest {
                         + "\n\nKeep the old beside the new. (Only a release takes what is public now into its promise: "
                         + now
                         + " becomes the list then.)\n");
+    }
+
+    @Test
+    void shouldAddOnlyWhatIsListed() throws IOException {
+        final List<String> added = released().additions(PRESENT);
+        final List<String> listed = read(ADDITIONS).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
+        final String unlisted = difference(added, listed);
+        assertTrue(
+                unlisted.isEmpty(),
+                "The public API has grown. Mark these @Internal, or add the lines to " + ADDITIONS + ":\n" + unlisted);
+        final String stale = difference(listed, added);
+        assertTrue(stale.isEmpty(), "These are not additions. Remove the lines from " + ADDITIONS + ":\n" + stale);
+    }
+
+    private static String difference(final List<String> lines, final List<String> others) {
+        return lines.stream().filter(line -> !others.contains(line)).collect(Collectors.joining("\n"));
+    }
+
+    @Test
+    void shouldHideWhatIsInternalFromTheJavadoc() throws IOException {
+        for (final Path file : SourceFiles.in("src/main/java").values()) {
+            assertTrue(
+                    hidesInternals(Files.readString(file)),
+                    "each @Internal needs the Javadoc tag @hidden, file=" + file);
+        }
+        assertTrue(hidesInternals("/** @hidden */\n@Override\n@Internal\nvoid a() {}"));
+        assertFalse(hidesInternals("/** Visible. */\n@Internal\nvoid a() {}"));
+        assertFalse(hidesInternals("/** @hidden */\n@Internal\nvoid a() {}\n@Internal\nvoid b() {}"));
+    }
+
+    private static boolean hidesInternals(final String source) {
+        return INTERNAL.matcher(source).results().count()
+                == HIDDEN_INTERNAL.matcher(source).results().count();
+    }
+
+    public interface Sample {
+        default void open() {}
+
+        @Internal
+        default void marked() {}
+    }
+
+    @Internal
+    public interface Marked {
+        interface Nested {}
+    }
+
+    @Test
+    void shouldPromiseOnlyWhatIsNotInternal() {
+        final List<ApiPart> present = List.of(
+                new PublicType(Sample.class), new PublicType(Marked.class), new PublicType(Marked.Nested.class));
+        final String name = ApiText.of(Sample.class);
+        final String head = "interface " + name;
+        assertEquals(List.of(head, "  void open()"), ReleasedApi.linesOf(present));
+        assertEquals(List.of(head, name + ": void open()"), new ReleasedApi(Stream.of()).additions(present));
+        assertEquals(List.of(name + ": void open()"), new ReleasedApi(Stream.of(head)).additions(present));
+    }
+
+    @Test
+    void shouldRefuseTheMarkWhenATypeOrMemberIsReleased() {
+        final List<String> faults = new ReleasedApi(Stream.of(
+                        "interface " + ApiText.of(Marked.class),
+                        "interface " + ApiText.of(Sample.class),
+                        "  void marked()"))
+                .faults(List.of(new PublicType(Sample.class), new PublicType(Marked.class)));
+        assertEquals(2, faults.size(), faults::toString);
+        assertTrue(faults.stream().allMatch(fault -> fault.endsWith("@Internal")), faults::toString);
     }
 
     @ParameterizedTest
@@ -88,9 +164,13 @@ class ReleasedApiTest {
     }
 
     private static ReleasedApi released() throws IOException {
+        return new ReleasedApi(read(LIST).stream());
+    }
+
+    private static List<String> read(final String resource) throws IOException {
         try (BufferedReader lines = new BufferedReader(
-                new InputStreamReader(ReleasedApiTest.class.getResourceAsStream(LIST), StandardCharsets.UTF_8))) {
-            return new ReleasedApi(lines.lines());
+                new InputStreamReader(ReleasedApiTest.class.getResourceAsStream(resource), StandardCharsets.UTF_8))) {
+            return lines.lines().toList();
         }
     }
 

@@ -17,7 +17,8 @@ enum Release {
     SECOND("3981d403"),
     THIRD("a519a572"),
     FOURTH("b8b1c6f9"),
-    FIFTH("cf3de54f");
+    FIFTH("cf3de54f"),
+    SIXTH("2004a7c2");
 
     private final String commit;
 

@@ -48,7 +48,7 @@ class ReleasedDutiesTest {
     private VirtualCluster cluster;
 
     static Stream<Arguments> seeds() {
-        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH)
+        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH)
                 .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", 3))
                         .mapToObj(seed -> Arguments.of(release, seed)));
     }
@@ -227,7 +227,7 @@ class ReleasedDutiesTest {
 
     /** All voters stop together, and the other build finds only what they have stored. */
     @ParameterizedTest
-    @CsvSource({"FOURTH, rrrpp", "FOURTH, ppppr", "FIFTH, rrrpp", "FIFTH, ppppr"})
+    @CsvSource({"FOURTH, rrrpp", "FOURTH, ppppr", "FIFTH, rrrpp", "FIFTH, ppppr", "SIXTH, rrrpp", "SIXTH, ppppr"})
     void shouldOpenTheStoredReservationsOfTheOtherBuild(final Release release, final String builds) throws IOException {
         load(release);
         start(builds, 1);
@@ -300,7 +300,7 @@ class ReleasedDutiesTest {
     @ParameterizedTest
     @CsvSource({"rrrppr, 0", "prrrpr, 1", "rrprrp, 2"})
     void shouldNeverHaveTwoHoldersWithVotersOfAllReleases(final String builds, final long seed) throws IOException {
-        load(Release.THIRD, Release.FOURTH, Release.FIFTH);
+        load(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH);
         playFaults(builds, seed);
     }
 

@@ -86,6 +86,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 34_601)),
                         valuesOfEachType(),
                         Duration.ofDays(3_650));
+            case SIXTH ->
+                new StoredData(
+                        "a",
+                        1_798_591_980_346L,
+                        List.of(new NodeAddress("127.0.0.1", 51_961)),
+                        valuesOfEachType(),
+                        Duration.ofDays(3_650));
         };
     }
 

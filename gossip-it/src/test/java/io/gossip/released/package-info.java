@@ -5,7 +5,7 @@
  * <p>At the next release:
  *
  * <ol>
- *   <li>{@code gossip-it/target/released-api.txt} becomes the list of what is public.
+ *   <li>{@code gossip-it/target/released-api.txt} becomes the list of what is public, and {@code api-additions.txt} is emptied.
  *   <li>The release gets a line in {@code Release}, and a folder beside those of the others in the resources. Into it go {@code
  *       gossip-it/target/json-fields.txt}, a key file {@code keys}, settings {@code cluster.properties}, and what {@code StoredData} writes
  *       when it runs with the release's jars.
