@@ -14,6 +14,7 @@ public final class DutyCycleWatch {
     private final LocalHealth health;
     private final NodeCounters counters;
     private final long toleranceNs;
+    private long cycleNs = Long.MIN_VALUE;
     private long promisedNs = NEVER;
     private long behindSinceNs = NEVER;
 
@@ -37,6 +38,7 @@ public final class DutyCycleWatch {
     public long begin(final long nowNs) {
         final long lateNs = promisedNs == NEVER ? 0 : nowNs - promisedNs;
         promisedNs = NEVER;
+        cycleNs = nowNs;
         if (lateNs <= toleranceNs) {
             return 0;
         }
@@ -67,7 +69,8 @@ public final class DutyCycleWatch {
      * @param nextNs when this node wants to run next, {@link Long#MAX_VALUE} when it need not
      */
     public void end(final long nextNs) {
-        promisedNs = nextNs;
+        // A task can become due with a deadline in the past, but the node was running until this cycle began.
+        promisedNs = Math.max(cycleNs, nextNs);
     }
 
     private void note(final long lateNs) {
