@@ -552,10 +552,10 @@ class BroadcasterTest extends BroadcastFixture {
     }
 
     @Test
-    void shouldTellByIdsTooWhileSomebodyIsNew() {
+    void shouldNotAnnounceAWriteByIdWhenAMemberHasJustJoined() {
         begin(MEMBERS, Parts.PLENTY);
         broadcaster.onJoined(NOW_NS);
         write("v", NOW_NS + 1);
-        assertFalse(rumorQueue.isEmpty());
+        assertTrue(rumorQueue.isEmpty());
     }
 }
