@@ -718,6 +718,8 @@ public final class GossiperBuilder {
      * Creates the protocol thread and the threads that run listeners and complete futures. By default they are daemon threads named
      * {@code gossip-ID} and {@code gossip-ID-callback}, which have the context class loader of the thread that built the node and inherit no
      * thread-locals.
+     *
+     * <p>The threads of gossip-duties do not come from the factory, but inherit thread-locals if one is set.
      */
     public GossiperBuilder threadFactory(final ThreadFactory value) {
         threadFactory = Optional.of(Arguments.notNull(value, "threadFactory"));

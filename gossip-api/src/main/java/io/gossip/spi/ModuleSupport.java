@@ -2,6 +2,7 @@ package io.gossip.spi;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
+import io.gossip.spi.annotation.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +100,17 @@ public interface ModuleSupport {
             thread.setContextClassLoader(loader);
             return thread;
         };
+    }
+
+    /**
+     * {@return the threads of a node in a real process; empty for any other node}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    default Optional<ModuleThreads> moduleThreads() {
+        return Optional.empty();
     }
 
     /** {@return the {@linkplain io.gossip.GossiperBuilder#voters voters} that grant leases; empty if none is configured} */

@@ -10,9 +10,11 @@ import io.gossip.StoreKey;
 import io.gossip.Subscription;
 import io.gossip.spi.ModuleListener;
 import io.gossip.spi.ModuleNode;
+import io.gossip.spi.ModuleThreads;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -48,7 +50,11 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
     }
 
     private static ThreadFactory threads(final Gossiper node, final String suffix) {
-        return node.moduleSupport().daemonThreads("gossip-" + node.nodeId() + suffix);
+        final String name = "gossip-" + node.nodeId() + suffix;
+        return node.moduleSupport()
+                .moduleThreads()
+                .map(threads -> threads.withApplicationContext(name))
+                .orElseGet(() -> node.moduleSupport().daemonThreads(name));
     }
 
     @Override
@@ -77,6 +83,11 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
     }
 
     @Override
+    public Optional<ModuleThreads> moduleThreads() {
+        return node.moduleSupport().moduleThreads();
+    }
+
+    @Override
     public long epochMs() {
         return System.currentTimeMillis();
     }
@@ -89,7 +100,7 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
     @Override
     public CompletableFuture<Void> durable() {
         return node.configuration().durableDirectory().isPresent()
-                ? node.durable()
+                ? moduleThreads().map(ModuleThreads::durable).orElseGet(node::durable)
                 : CompletableFuture.completedFuture(null);
     }
 

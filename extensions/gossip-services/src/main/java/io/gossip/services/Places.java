@@ -5,7 +5,6 @@ import io.gossip.InvalidValueException;
 import io.gossip.LifecycleException;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
-import io.gossip.Subscription;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.ModuleListener;
 import io.gossip.spi.ModuleNode;
@@ -22,7 +21,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * <p>Ownership is not exclusive: just after a change, or during a partition, two members may both consider themselves the primary. Use
  * gossip-duties for work that must not be done twice. This class moves no data.
  *
- * <p>Thread-safe. A lookup allocates only when it is the first in its hash slot since the last change.
+ * <p>Thread-safe. A lookup is never older than the event that its caller is handling. It allocates only when it is the first in its
+ * hash slot since the last change of the members or their weights.
  */
 public final class Places implements AutoCloseable {
     private static final int MAX_COPIES = 100;
@@ -31,9 +31,13 @@ public final class Places implements AutoCloseable {
     private final StoreKey<PlaceRecord> key;
     private final int copies;
     private final ReentrantLock refreshLock = new ReentrantLock();
-    private final Subscription subscription;
+    private final ServiceNode.Changes subscription;
     private volatile RendezvousTable table;
     private volatile boolean hasJoined;
+    private volatile boolean isClosed;
+
+    /** The table is at least as new as this count of the subscription. */
+    private volatile long checkedCount = -1;
 
     private Places(final ServiceNode node, final String name, final int copies) {
         Arguments.inRange(copies, 1, MAX_COPIES, "copies");
@@ -61,6 +65,16 @@ public final class Places implements AutoCloseable {
     /** As {@link #of(Gossiper, String, int)}, for a simulated node. A restarted node needs a new object. */
     public static Places of(final ModuleNode node, final String name, final int copies) {
         return new Places(new VirtualServiceNode(Arguments.notNull(node, "node")), name, copies);
+    }
+
+    /** The subscription refreshes the table on another thread, which the caller may have overtaken. */
+    private RendezvousTable currentTable() {
+        final long count = subscription.changeCount();
+        if (count != checkedCount && !isClosed) {
+            refresh();
+            checkedCount = count;
+        }
+        return table;
     }
 
     /** The lock keeps a thread that read older records from overwriting a newer table. */
@@ -112,17 +126,17 @@ public final class Places implements AutoCloseable {
      * @throws InvalidValueException if it is null
      */
     public List<NodeId> members(final String name) {
-        return table.owners(Arguments.notNull(name, "key").hashCode());
+        return currentTable().owners(Arguments.notNull(name, "key").hashCode());
     }
 
     /** As {@link #members(String)}, for a numeric key. */
     public List<NodeId> members(final long number) {
-        return table.owners(number);
+        return currentTable().owners(number);
     }
 
     /** {@return a new map with each member's fraction of all keys, replicas included; the fractions add up to 1} */
     public Map<NodeId, Double> shares() {
-        final RendezvousTable current = table;
+        final RendezvousTable current = currentTable();
         final Map<NodeId, Integer> counts = new TreeMap<>();
         int all = 0;
         for (int slot = 0; slot < RendezvousTable.SLOTS; slot++) {
@@ -141,6 +155,7 @@ public final class Places implements AutoCloseable {
     /** Stops following changes, and leaves the placement if this object has joined it. Idempotent. */
     @Override
     public void close() {
+        isClosed = true;
         subscription.close();
         if (hasJoined) {
             leave();

@@ -3,7 +3,6 @@ package io.gossip.services;
 import io.gossip.GossipStore;
 import io.gossip.Messenger;
 import io.gossip.StoreKey;
-import io.gossip.Subscription;
 import io.gossip.spi.ModuleNode;
 import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.name.ZoneRecord;
@@ -50,7 +49,7 @@ record VirtualServiceNode(ModuleNode node) implements ServiceNode {
     }
 
     @Override
-    public Subscription onChange(final StoreKey<?> key, final Runnable task) {
+    public Changes onChange(final StoreKey<?> key, final Runnable task) {
         final PollingSubscription subscription = new PollingSubscription(node, task);
         subscription.run();
         return subscription;
@@ -64,7 +63,7 @@ record VirtualServiceNode(ModuleNode node) implements ServiceNode {
     @Override
     public void onNextStart(final Runnable task) {}
 
-    private static final class PollingSubscription implements Subscription, Runnable {
+    private static final class PollingSubscription implements Changes, Runnable {
         private final ModuleNode node;
         private final Runnable task;
         private boolean isClosed;
@@ -80,6 +79,12 @@ record VirtualServiceNode(ModuleNode node) implements ServiceNode {
                 task.run();
                 node.runAfter(POLL_INTERVAL, this);
             }
+        }
+
+        /** Counts only the changes of members. Those of values are found by polling. */
+        @Override
+        public long changeCount() {
+            return node.store().view().changeNumber();
         }
 
         @Override

@@ -131,6 +131,12 @@ final class ChangeRouter implements LifePredicate {
      * @param haveStatusesChanged whether any owner may have been shown or hidden
      */
     void routeChanges(final boolean haveStatusesChanged) {
+        markChanges(haveStatusesChanged);
+        signalMarked();
+    }
+
+    /** Marks the subscriptions that the noted changes concern. The next {@link #routeChanges} signals them. */
+    void markChanges(final boolean haveStatusesChanged) {
         if (!hasSubscriptions || (firstChanged == null && !haveStatusesChanged && !hasLostChanges)) {
             return;
         }
@@ -147,7 +153,6 @@ final class ChangeRouter implements LifePredicate {
             }
             makeUpForLostChanges();
         }
-        signalMarked();
     }
 
     /** Routes what this node has written since the last call, and signals the subscriptions. The caller must hold no lock. */

@@ -112,9 +112,7 @@ public final class EventDispatch implements GossipListener, KeyListener {
 
     @Override
     public void onValues(final OwnerValues values) {
-        for (final EventQueue queue : queues.snapshot()) {
-            queue.offer(values, false);
-        }
+        offer(values, false);
     }
 
     @Override
@@ -124,8 +122,14 @@ public final class EventDispatch implements GossipListener, KeyListener {
 
     @Override
     public void onChanges(final OwnerValues changes) {
+        offer(changes, true);
+    }
+
+    private void offer(final OwnerValues values, final boolean isChanges) {
+        // A listener of these values may read a cache that relies on the change count of a watch.
+        router.markChanges(false);
         for (final EventQueue queue : queues.snapshot()) {
-            queue.offer(changes, true);
+            queue.offer(values, isChanges);
         }
     }
 

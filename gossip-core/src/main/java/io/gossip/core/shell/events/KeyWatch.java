@@ -4,6 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.core.callback.Encoding;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.ChangeCounter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -18,10 +20,12 @@ import java.util.function.Consumer;
  *
  * @param <T> the type of the values
  */
-final class KeyWatch<T> extends StoreSubscription {
+final class KeyWatch<T> extends StoreSubscription implements ChangeCounter {
     private final StoreKey<T> key;
     private final Consumer<? super Map<NodeId, T>> listener;
     private volatile boolean isStale;
+
+    private final AtomicLong markCount = new AtomicLong();
 
     /** The values of the last read, in the store's order of owners. Null before the first call of the listener. */
     private List<Value<T>> last;
@@ -46,17 +50,24 @@ final class KeyWatch<T> extends StoreSubscription {
 
     @Override
     void onWrite(final RoutedOwner owner, final long version) {
-        isStale = true;
+        markAll();
     }
 
     @Override
     void markOwner(final RoutedOwner owner) {
-        isStale = true;
+        markAll();
     }
 
     @Override
     void markAll() {
+        markCount.incrementAndGet();
         isStale = true;
+    }
+
+    /** The router marks a change of status only after its event, so this also counts the changes of the view. */
+    @Override
+    public long changeCount() {
+        return markCount.get() + memory.statusChangeCount();
     }
 
     @Override

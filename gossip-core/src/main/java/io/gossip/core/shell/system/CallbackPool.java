@@ -32,7 +32,7 @@ final class CallbackPool implements Executor {
     private final ThreadStarter starter;
     private final Object lock;
     private final ListenerScheduler listeners;
-    private final GrowthPolicy policy = new GrowthPolicy(System.nanoTime());
+    private final GrowthPolicy policy;
     private Waiting first;
     private Waiting last;
     private Worker idle;
@@ -56,6 +56,7 @@ final class CallbackPool implements Executor {
         this.lock = starter.lock;
         this.listeners = listeners;
         this.kind = kind;
+        this.policy = new GrowthPolicy(kind, System.nanoTime());
     }
 
     /** @throws RejectedExecutionException if the pool is closed, or the caller had to start a thread and could not */

@@ -1,5 +1,6 @@
 package io.gossip.core.shell.system;
 
+import io.gossip.core.callback.ListenerKind;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
  *   <li>Up to {@value #PROMPT_THREADS} threads, that is the only delay.
  *   <li>Beyond that, a pool of n threads grows once in n&sup2;/16 ms, so that its size follows the cube root of a backlog's duration.
  *   <li>If no task has finished for n ms, the threads are probably blocked, and the pool grows once in 1 ms.
+ *   <li>A pool of futures also grows once in 1 ms while a task has waited for 50 ms, because the delay adds to a request's timeout.
  * </ol>
  *
  * Not thread-safe.
@@ -18,10 +20,14 @@ final class GrowthPolicy {
     static final int PROMPT_THREADS = 16;
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final long MAX_FUTURE_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    private final boolean completesFutures;
     private long lastGrowthNs;
     private long lastFinishNs;
 
-    GrowthPolicy(final long nowNs) {
+    GrowthPolicy(final ListenerKind kind, final long nowNs) {
+        completesFutures = kind == ListenerKind.FUTURE;
         lastGrowthNs = nowNs;
         lastFinishNs = nowNs;
     }
@@ -49,7 +55,9 @@ final class GrowthPolicy {
         }
         final long sinceGrowthNs = nowNs - lastGrowthNs;
         final long gradualNs = STEP_NS * threads * threads / PROMPT_THREADS - sinceGrowthNs;
-        final long blockedNs = Math.max(STEP_NS * threads - (nowNs - lastFinishNs), STEP_NS - sinceGrowthNs);
-        return Math.max(graceNs, Math.min(gradualNs, blockedNs));
+        final long blockedNs = STEP_NS * threads - (nowNs - lastFinishNs);
+        final long overdueNs = completesFutures ? MAX_FUTURE_WAIT_NS - (nowNs - queuedNs) : Long.MAX_VALUE;
+        final long fastNs = Math.max(Math.min(blockedNs, overdueNs), STEP_NS - sinceGrowthNs);
+        return Math.max(graceNs, Math.min(gradualNs, fastNs));
     }
 }

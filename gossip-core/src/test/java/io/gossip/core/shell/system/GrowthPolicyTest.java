@@ -3,12 +3,13 @@ package io.gossip.core.shell.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.core.callback.ListenerKind;
 import org.junit.jupiter.api.Test;
 
 class GrowthPolicyTest {
     private static final long MS = 1_000_000;
 
-    private final GrowthPolicy policy = new GrowthPolicy(0);
+    private GrowthPolicy policy = new GrowthPolicy(ListenerKind.STORE, 0);
 
     /** Returns the threads after a backlog has lasted for some time, in which a task finishes at the given interval. */
     private int threadsAfter(final int millis, final int finishIntervalMs) {
@@ -46,5 +47,14 @@ class GrowthPolicyTest {
     @Test
     void shouldDelayANewTaskByOneMillisecondWhenManyThreadsHaveLongBeenBlocked() {
         assertEquals(MS, policy.delayNs(500, 1_000 * MS, 1_000 * MS));
+    }
+
+    @Test
+    void shouldAddAThreadEachMillisecondWhenAFutureHasWaitedForFiftyAlthoughTasksFinish() {
+        final int gradual = threadsAfter(49, 2);
+        policy = new GrowthPolicy(ListenerKind.FUTURE, 0);
+
+        assertEquals(gradual + 951, threadsAfter(1_000, 2));
+        assertEquals(40 * MS, policy.delayNs(500, 990 * MS, 1_000 * MS));
     }
 }

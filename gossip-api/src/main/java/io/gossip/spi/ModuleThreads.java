@@ -1,0 +1,20 @@
+package io.gossip.spi;
+
+import io.gossip.spi.annotation.Internal;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
+
+/**
+ * The threads that a node in a real process offers to modules. Thread-safe.
+ *
+ * @hidden
+ */
+@Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+public interface ModuleThreads {
+    /** Does the same as {@link io.gossip.Gossiper#durable}, but completes on a thread that the application's callbacks cannot occupy. */
+    CompletableFuture<Void> durable();
+
+    /** Does the same as {@link ModuleSupport#daemonThreads}, but the threads inherit thread-locals if the node has a thread factory. */
+    ThreadFactory withApplicationContext(String name);
+}
