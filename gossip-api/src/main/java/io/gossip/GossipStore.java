@@ -20,7 +20,8 @@ import org.agrona.DirectBuffer;
  * lock: new keys, longer values, times to live, deletions and batches. Overwrites wait while one of those runs. An overwrite also takes the
  * lock if there is no memory for the record's second log, if it is the first small write to a restored record, and in the rare case that the
  * table of overwrites has to be replaced, for example when more than 16 threads first write at once. Values of more than 8 bytes are
- * overwritten without the lock for at most 64 keys for each MiB of the JVM's maximum heap.
+ * overwritten without the lock for at most 64 keys for each MiB of the JVM's maximum heap, and for four times as many in all stores together.
+ * In a record of more than about 1 MiB that has had no value of up to 8 bytes, the first overwrite takes the lock.
  */
 public interface GossipStore {
     /**

@@ -9,13 +9,13 @@ import java.util.List;
  *
  * <p>Keys are served in the order of their first overwrite and in groups of 64, so keys with shorter values between them count
  * too. The buffers of a fold keep the size of the largest one so far, which is about 100 bytes and twice the value for each key
- * in it. Guarded by the writers' lock.
+ * in it. {@link SharedPageBudget} limits the sum over all stores. Guarded by the writers' lock.
  */
 final class CellBudget {
     private static final int HEAP_DIVISOR = 16;
 
     /** The heap that a cell takes with its wide nodes, its retained key and its part of the buffers of a fold, rounded up. */
-    private static final int BYTES_PER_WIDE_CELL = 1 << 10;
+    static final int BYTES_PER_WIDE_CELL = 1 << 10;
 
     private final int maxWideCells;
 
@@ -36,7 +36,7 @@ final class CellBudget {
     void onPublished(final List<SelfWrite> batch, final int newLiveCount, final int usedCells) {
         int newKeys = newLiveCount - liveCount;
         for (int i = 0; i < batch.size() && newKeys > 0; i++) {
-            if (batch.get(i).fitsCell() && batch.get(i).valueLength() <= CellPages.MAX_NARROW_LENGTH) {
+            if (batch.get(i).isNarrow()) {
                 demand++;
                 newKeys--;
             }

@@ -28,6 +28,7 @@ final class CellPages {
 
     private static final int POSITION_BITS = 7;
     private static final int POSITIONS = 1 << POSITION_BITS;
+    static final int CELLS_PER_PAGE = POSITIONS / 2;
     private static final int NARROW_WORDS = 1 + MAX_NARROW_LENGTH / Long.BYTES;
     private static final int WIDE_WORDS = 1 + MAX_WIDE_LENGTH / Long.BYTES;
     private static final int FIRST_BANK = POSITIONS * NARROW_WORDS;
@@ -37,8 +38,10 @@ final class CellPages {
     private final long[][] pages;
     // Threads that race for the last page may each get one.
     private final AtomicInteger widePagesLeft;
+    private final SharedPageBudget.Account account;
 
-    CellPages(final int cellCount, final int maxWideCells) {
+    CellPages(final int cellCount, final int maxWideCells, final SharedPageBudget sharedBudget) {
+        account = sharedBudget.open(this);
         widePagesLeft = new AtomicInteger(2 * maxWideCells / POSITIONS + 1);
         pages = new long[2 * (2 * cellCount / POSITIONS + 1)][];
     }
@@ -67,13 +70,14 @@ final class CellPages {
     }
 
     private long[] allocatePage(final int node) {
-        if (isWide(node) && !hasWidePagesLeft()) {
+        if (isWide(node) && !mayAddWidePage()) {
             return null;
         }
         try {
             final long[] page = new long[isWide(node) ? POSITIONS * WIDE_WORDS : FIRST_BANK + POSITIONS];
             if (PAGES.compareAndSet(pages, pageOf(node), (long[]) null, page) && isWide(node)) {
                 widePagesLeft.decrementAndGet();
+                account.chargePage();
             }
             return pages[pageOf(node)];
         } catch (final OutOfMemoryError e) {
@@ -82,13 +86,22 @@ final class CellPages {
         }
     }
 
+    SharedPageBudget.Account account() {
+        return account;
+    }
+
+    private boolean mayAddWidePage() {
+        return hasWidePagesLeft() && account.hasPagesLeft();
+    }
+
+    /** Returns whether the budget of this store allows another wide page. */
     boolean hasWidePagesLeft() {
         return widePagesLeft.get() > 0;
     }
 
     /** Returns whether the wide nodes of a cell exist or may be allocated. */
     boolean mayWiden(final int cell) {
-        return hasWidePagesLeft() || pages[pageOf(nodeOf(2 * cell, true))] != null;
+        return mayAddWidePage() || pages[pageOf(nodeOf(2 * cell, true))] != null;
     }
 
     /** Returns the page with the banks of a cell, which is that of its narrow nodes, or null if it is not allocated. */

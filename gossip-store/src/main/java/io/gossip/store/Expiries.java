@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -13,28 +15,40 @@ import java.util.concurrent.ConcurrentHashMap;
  * costs the logarithm of their number. A time to live starts when {@link #due} first sees it, so a write needs no clock.
  * The next write of the key cancels it.
  *
+ * <p>The keys of one publish form a <em>batch</em>. They start together, and those with the same deadline are due together. The
+ * journal does not record batches, so all restored keys count as one.
+ *
  * <p>Guarded by the writers' lock, except for {@link #changes} and {@link #contains}.
  */
 final class Expiries {
-    private static final int NOT_QUEUED = -1;
+    // Positions outside the heap.
+    private static final int NOT_WRITTEN = -1;
+    private static final int NOT_STARTED = -2;
+
+    private static final int MIN_STEP_KEYS = 1 << 10;
+    private static final int MAX_STEP_KEYS = 1 << 14;
 
     // By name: strings are comparable, which keeps the map fast if their hash codes collide.
     private final Map<String, Expiry> byKey = new ConcurrentHashMap<>();
-    // Those that have not started come first, then the others by deadline.
+    // Those that have started, by deadline and then by batch.
     private Expiry[] heap = {};
     private int size;
     private long nextSequence;
     // The end of a list in the order of the writes.
     private Expiry newest;
+    // From this one to the end of the list, none has started.
+    private Expiry firstUnstarted;
+    private int batch;
+    private long changesAtLastStep;
     private volatile long changes;
 
-    /** The time to live of one key. It is outside the heap between {@link #makeRoom} and {@link #onWritten}. */
+    /** The time to live of one key. It is outside the list between {@link #makeRoom} and {@link #onWritten}. */
     private static final class Expiry {
         final StoreKey<?> key;
         final long sequence;
-        int position = NOT_QUEUED;
+        int position = NOT_WRITTEN;
         long ttlNs;
-        boolean isStarted;
+        int batch;
         long deadlineNs;
         // The version of the record after the write.
         long version;
@@ -46,13 +60,23 @@ final class Expiries {
             this.sequence = sequence;
         }
 
+        boolean isStarted() {
+            return position >= 0;
+        }
+
+        int compareDue(final Expiry other) {
+            return deadlineNs == other.deadlineNs
+                    ? Integer.compare(batch, other.batch)
+                    : Long.signum(deadlineNs - other.deadlineNs);
+        }
+
         boolean isBefore(final Expiry other) {
-            return other.isStarted && (!isStarted || deadlineNs - other.deadlineNs < 0);
+            return compareDue(other) < 0;
         }
 
         /** Another thread may ask with a time from before the start, so the result is capped. */
         long leftNs(final long nowNs) {
-            return Math.max(1, isStarted ? Math.min(ttlNs, deadlineNs - nowNs) : ttlNs);
+            return Math.max(1, isStarted() ? Math.min(ttlNs, deadlineNs - nowNs) : ttlNs);
         }
     }
 
@@ -79,13 +103,14 @@ final class Expiries {
 
     /** Applies the writes of a publish, or undoes {@link #makeRoom} if it failed. Does not allocate. */
     void onWritten(final List<SelfWrite> writes, final boolean isVisible, final long version) {
+        batch++;
         for (int i = 0; i < writes.size() && !byKey.isEmpty(); i++) {
             final SelfWrite write = writes.get(i);
             final Expiry expiry =
                     write.key() == null ? null : byKey.get(write.key().name());
             if (isVisible && write.ttlNs() > 0) {
                 restart(expiry, write.ttlNs(), version);
-            } else if (expiry != null && (isVisible || expiry.position == NOT_QUEUED)) {
+            } else if (expiry != null && (isVisible || expiry.position == NOT_WRITTEN)) {
                 cancel(expiry);
             }
         }
@@ -111,16 +136,22 @@ final class Expiries {
         newest = expiry;
         expiry.version = version;
         expiry.ttlNs = ttlNs;
-        expiry.isStarted = false;
-        if (expiry.position == NOT_QUEUED) {
-            place(expiry, size++);
+        expiry.batch = batch;
+        expiry.position = NOT_STARTED;
+        if (firstUnstarted == null) {
+            firstUnstarted = expiry;
         }
-        siftUp(expiry);
         changes++;
     }
 
+    /** Takes a time to live out of the heap and the list. */
     @SuppressWarnings("ReferenceEquality")
     private void unlink(final Expiry expiry) {
+        if (expiry.isStarted()) {
+            removeFromHeap(expiry);
+        } else if (firstUnstarted == expiry) {
+            firstUnstarted = expiry.newer;
+        }
         if (expiry.older != null) {
             expiry.older.newer = expiry.newer;
         }
@@ -136,44 +167,83 @@ final class Expiries {
     private void cancel(final Expiry expiry) {
         byKey.remove(expiry.key.name());
         unlink(expiry);
-        if (expiry.position != NOT_QUEUED) {
-            final Expiry last = heap[--size];
-            place(last, expiry.position);
-            heap[size] = null;
-            if (last.position < size) {
-                siftUp(last);
-                siftDown(last);
-            }
+    }
+
+    private void removeFromHeap(final Expiry expiry) {
+        final Expiry last = heap[--size];
+        place(last, expiry.position);
+        heap[size] = null;
+        if (last.position < size) {
+            siftUp(last);
+            siftDown(last);
         }
     }
 
-    /** Starts the new times to live and returns the expired keys, oldest first. They stay queued until they are deleted. */
-    List<StoreKey<?>> due(final long nowNs) {
-        while (size > 0 && !heap[0].isStarted) {
-            heap[0].isStarted = true;
-            heap[0].deadlineNs = nowNs + heap[0].ttlNs;
-            siftDown(heap[0]);
-        }
-        if (leftNs(nowNs) > 0) {
+    /** Returns the number of keys for the next bounded step. It rises with the rate of writes, so that expiry keeps up with them. */
+    int nextStepKeys() {
+        final long written = changes - changesAtLastStep;
+        changesAtLastStep = changes;
+        return (int) Math.min(MAX_STEP_KEYS, MIN_STEP_KEYS + written);
+    }
+
+    /**
+     * Starts new times to live and returns expired keys, oldest first. They stay queued until {@link #onExpired}.
+     *
+     * @param maxKeys the most keys to start and the most to return, which are exceeded only to complete a batch
+     */
+    List<StoreKey<?>> due(final long nowNs, final int maxKeys) {
+        start(nowNs, maxKeys);
+        if (!isDue(0, nowNs)) {
             return List.of();
         }
         final List<Expiry> due = new ArrayList<>();
-        collectDue(0, nowNs, due);
+        final Queue<Expiry> candidates = new PriorityQueue<>(Expiry::compareDue);
+        for (Expiry next = heap[0]; next != null; next = candidates.poll()) {
+            if (due.size() >= maxKeys && due.get(due.size() - 1).isBefore(next)) {
+                break;
+            }
+            due.add(next);
+            for (int child = 2 * next.position + 1; child <= 2 * next.position + 2; child++) {
+                if (isDue(child, nowNs)) {
+                    candidates.add(heap[child]);
+                }
+            }
+        }
         due.sort(Comparator.comparingLong(expiry -> expiry.sequence));
         return due.stream().<StoreKey<?>>map(expiry -> expiry.key).toList();
     }
 
-    private void collectDue(final int position, final long nowNs, final List<Expiry> due) {
-        if (position < size && heap[position].deadlineNs - nowNs <= 0) {
-            due.add(heap[position]);
-            collectDue(2 * position + 1, nowNs, due);
-            collectDue(2 * position + 2, nowNs, due);
+    private void start(final long nowNs, final int maxKeys) {
+        for (int count = 0; firstUnstarted != null; count++) {
+            final Expiry expiry = firstUnstarted;
+            if (count >= maxKeys && expiry.batch != expiry.older.batch) {
+                return;
+            }
+            expiry.deadlineNs = nowNs + expiry.ttlNs;
+            place(expiry, size);
+            size++;
+            firstUnstarted = expiry.newer;
+            siftUp(expiry);
         }
     }
 
-    /** Returns the nanoseconds until the next deadline, or {@link Long#MAX_VALUE}. Valid after {@link #due}. */
+    private boolean isDue(final int position, final long nowNs) {
+        return position < size && heap[position].deadlineNs - nowNs <= 0;
+    }
+
+    /** Forgets keys that {@link #due} has returned. Does not allocate. */
+    void onExpired(final List<StoreKey<?>> keys) {
+        for (int i = 0; i < keys.size(); i++) {
+            cancel(byKey.get(keys.get(i).name()));
+        }
+    }
+
+    /** Returns the nanoseconds until {@link #due} has more to do, from 0, or {@link Long#MAX_VALUE}. */
     long leftNs(final long nowNs) {
-        return size == 0 ? Long.MAX_VALUE : heap[0].deadlineNs - nowNs;
+        if (firstUnstarted != null) {
+            return 0;
+        }
+        return size == 0 ? Long.MAX_VALUE : Math.max(0, heap[0].deadlineNs - nowNs);
     }
 
     /** Returns the remaining time to live of a key, at least 1, or 0 if it has none. */

@@ -3,13 +3,10 @@ package io.gossip.store;
 import io.gossip.store.memory.Memory;
 
 /**
- * Chooses the memory for the logs of this node's record. Guarded by the writers' lock.
+ * Allocates the logs of this node's record, by the rule that {@link SelfBlocks} states. Guarded by the writers' lock.
  *
  * <p>A JVM that has reached {@code -XX:MaxDirectMemorySize} refuses only after a full collection and a sleep of half a second.
  * After one refusal, a block that the log can do without is therefore requested only if the JVM has granted as much before.
- *
- * <p>A compaction needs the old and the new block at once. If direct memory cannot hold both, the new one goes on the heap,
- * and {@link SelfBlocks} moves it back when the old one is free. Direct memory never exceeds {@code maxMemory}.
  */
 final class LogAllocator {
     private static final long NO_REFUSAL = Long.MAX_VALUE;
@@ -74,11 +71,11 @@ final class LogAllocator {
     /**
      * Allocates a block for a planned change that must not be refused, with that free space if possible.
      *
-     * @param prefersHeap whether the heap comes before any request to the JVM, which may stall
+     * @param mayAskJvm false to try the heap before any request to the JVM, which may stall
      */
-    long allocateAnywhere(final long usualSpareLength, final boolean prefersHeap) {
+    long allocateAnywhere(final long usualSpareLength, final boolean mayAskJvm) {
         final long usual = lengthWith(usualSpareLength);
-        long block = allocateOptional(usual, !prefersHeap);
+        long block = allocateOptional(usual, mayAskJvm);
         if (block == Memory.NONE) {
             block = allocateOnHeapIfAmple(usual);
         }

@@ -111,6 +111,7 @@ final class OverwriteTable {
     private final int spareCount;
     private final int capacity;
     private final int maxWideCells;
+    private final SharedPageBudget sharedBudget;
     private final CellIndex index;
     private final CellPages pages;
     private final long[] words;
@@ -128,12 +129,17 @@ final class OverwriteTable {
 
     /** Creates a closed table for a log at that version and with that many values, all of which may be wide. */
     OverwriteTable(final Admission admission, final long version, final int keyCount) {
-        this(admission, version, keyCount, Integer.MAX_VALUE / 2);
+        this(admission, version, keyCount, Integer.MAX_VALUE / 2, SharedPageBudget.unlimited());
     }
 
     /** Creates a closed table in which about {@code maxWideCells} keys may have values of more than 8 bytes. */
-    OverwriteTable(final Admission admission, final long version, final int keyCount, final int maxWideCells) {
-        this(admission, version, keyCount, maxWideCells, MIN_SPARES);
+    OverwriteTable(
+            final Admission admission,
+            final long version,
+            final int keyCount,
+            final int maxWideCells,
+            final SharedPageBudget sharedBudget) {
+        this(admission, version, keyCount, maxWideCells, sharedBudget, MIN_SPARES);
     }
 
     private OverwriteTable(
@@ -141,16 +147,18 @@ final class OverwriteTable {
             final long version,
             final int keyCount,
             final int maxWideCells,
+            final SharedPageBudget sharedBudget,
             final int spareCount) {
         this.admission = admission;
         this.baseVersion = version;
         this.spareCount = spareCount;
         this.maxWideCells = maxWideCells;
+        this.sharedBudget = sharedBudget;
         this.capacity = reservedCells() + MIN_FREE_CELLS + keyCount + keyCount / 2;
         this.sequenceShift = NODE_SHIFT + Integer.SIZE - Integer.numberOfLeadingZeros(4 * capacity);
         this.nodeMask = (1L << sequenceShift) - (1L << NODE_SHIFT);
         this.index = new CellIndex(capacity);
-        this.pages = new CellPages(capacity, maxWideCells);
+        this.pages = new CellPages(capacity, maxWideCells, sharedBudget);
         this.words = new long[FIRST_SPARE + spareCount * STRIDE];
         this.evenDirty = new DirtyCells(capacity);
         this.oddDirty = new DirtyCells(capacity);
@@ -410,6 +418,10 @@ final class OverwriteTable {
         return Math.min(evenDirty.next(from), oddDirty.next(from));
     }
 
+    SharedPageBudget.Account account() {
+        return pages.account();
+    }
+
     boolean isClosed() {
         return (word(HEAD) & CLOSED) != 0;
     }
@@ -530,7 +542,13 @@ final class OverwriteTable {
      */
     OverwriteTable successor(final long version, final int keyCount) {
         final OverwriteTable next = new OverwriteTable(
-                admission, version, keyCount, maxWideCells, needsMoreSpares() ? 2 * spareCount : spareCount);
+                admission,
+                version,
+                keyCount,
+                maxWideCells,
+                sharedBudget,
+                needsMoreSpares() ? 2 * spareCount : spareCount);
+        account().refund();
         for (int cell = firstCell(); cell < endCell(); cell++) {
             if (pages.banksOf(cell) != null && isAdmitted(latest(cell))) {
                 final int carried = next.addCell(FIRST_SPARE, index.key(cell));

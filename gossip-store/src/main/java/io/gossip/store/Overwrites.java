@@ -10,6 +10,9 @@ import java.util.List;
  * folds it, publishes to the log, updates the table's keys and reopens it. Guarded by the writers' lock, except for {@link
  * #table} and {@link #admits}.
  *
+ * <p>A table needs a second log as its reserve. A large record therefore has a table only once overwrites are expected: if it has
+ * had a value of up to 8 bytes, which is usually a counter, or after its first overwrite.
+ *
  * <p><b>Invariants</b>
  *
  * <ol>
@@ -26,11 +29,13 @@ final class Overwrites implements OverwriteTable.Admission {
     private final SelfLog log;
     private final Writes writes;
     private final Expiries expiries;
-    private final OverwriteList folded = new OverwriteList();
     private final CellBudget budget = new CellBudget(Runtime.getRuntime().maxMemory());
 
     // Null until a small value is written, and after an error has interrupted an update.
     private volatile OverwriteTable table;
+    private OverwriteList folded = new OverwriteList();
+    private SharedPageBudget sharedBudget = SharedPageBudget.OF_JVM;
+    private boolean expectsOverwrites;
     private boolean mayBeOutdated;
     private boolean isFoldRefused;
 
@@ -74,6 +79,7 @@ final class Overwrites implements OverwriteTable.Admission {
                 writes.begin(record.memory(), record.address());
                 current.beginFold(writes.base().version(), folded.clear());
                 if (folded.size() > 0) {
+                    expectsOverwrites = true;
                     log.publishOverwrites(folded);
                 }
                 current.endFold();
@@ -89,15 +95,30 @@ final class Overwrites implements OverwriteTable.Admission {
     }
 
     /**
-     * Makes overwrites take the lock until {@link #reopen}, and folds all earlier ones. A backlog is folded before the table
-     * closes, in rounds that go on while each has less than half as many keys as the one before.
+     * Makes overwrites take the lock until {@link #reopen}, and folds all earlier ones. The long steps come before the table
+     * closes: folding a backlog, and compacting a log that has no room for the caller's entries.
+     *
+     * @param count about how many entries the caller will publish
+     * @param length their total length
      */
-    void closeAndFold() {
+    void closeAndFold(final int count, final long length) {
         dropIfOutdated();
         final OverwriteTable current = table;
         if (current == null) {
             return;
         }
+        foldBacklog(current);
+        if (!current.isClosed() && log.tryMakeRoom(count, length)) {
+            foldBacklog(current);
+        }
+        if (current.close()) {
+            fold();
+        }
+        mayBeOutdated = true;
+    }
+
+    /** Folds in rounds that go on while each has less than half as many keys as the one before. */
+    private void foldBacklog(final OverwriteTable current) {
         int previousKeys = Integer.MAX_VALUE;
         while (current.backlog() > MAX_WRITES_FOLDED_WHILE_CLOSED) {
             fold();
@@ -106,10 +127,6 @@ final class Overwrites implements OverwriteTable.Admission {
             }
             previousKeys = folded.size();
         }
-        if (current.close()) {
-            fold();
-        }
-        mayBeOutdated = true;
     }
 
     /** Makes overwrites take the lock until {@link #reopen}. */
@@ -123,15 +140,58 @@ final class Overwrites implements OverwriteTable.Admission {
     /** The log is ahead of the table if an error came between a publish and the end of {@link #onPublished}. */
     private void dropIfOutdated() {
         if (mayBeOutdated && table != null && table.isClosed() && table.version() < record.foldedVersion()) {
-            table = null;
+            dropTable();
         }
         mayBeOutdated = false;
+    }
+
+    private void dropTable() {
+        final OverwriteTable dropped = table;
+        table = null;
+        if (dropped != null) {
+            dropped.account().refund();
+        }
+    }
+
+    /** Drops a table that has drawn on the shared budget, together with the buffers of its folds. */
+    void releaseSharedHeap() {
+        if (table != null && table.account().isCharged()) {
+            closeAndFold(0, 0);
+            dropTable();
+            folded = new OverwriteList();
+        }
+    }
+
+    void ignoreSharedHeap() {
+        sharedBudget = SharedPageBudget.unlimited();
+    }
+
+    /** Notes the values of the record's image, which the writes hold. */
+    void onRestored() {
+        for (int i = 0; i < writes.end() && !expectsOverwrites; i++) {
+            expectsOverwrites = writes.kind(i) == EntryKind.SET && writes.valueLength(i) <= CellPages.MAX_NARROW_LENGTH;
+        }
+    }
+
+    /** Notes a single value that is about to be written under the lock. */
+    void onLockingWrite(final SelfWrite value) {
+        if (value.fitsCell()) {
+            expectsOverwrites = expectsOverwrites || admits(value.key());
+            sharedBudget.refundCollected();
+        }
     }
 
     /** Updates the table after writes that went directly to the log. */
     void onPublished(final List<SelfWrite> batch) {
         final OverwriteTable current = table;
         budget.onPublished(batch, log.liveCount(), current == null ? 0 : current.usedCells());
+        for (int i = 0; i < batch.size() && !expectsOverwrites; i++) {
+            expectsOverwrites = batch.get(i).isNarrow();
+        }
+        if (!expectsOverwrites && log.blocks().isLarge()) {
+            dropTable();
+            return;
+        }
         try {
             if (current != null) {
                 update(current, batch);
@@ -139,11 +199,12 @@ final class Overwrites implements OverwriteTable.Admission {
             }
             for (int i = 0; i < batch.size() && table == null; i++) {
                 if (batch.get(i).fitsCell()) {
-                    table = new OverwriteTable(this, record.foldedVersion(), keyCount(), budget.maxWideCells());
+                    table = new OverwriteTable(
+                            this, record.foldedVersion(), keyCount(), budget.maxWideCells(), sharedBudget);
                 }
             }
         } catch (final OutOfMemoryError e) {
-            table = null; // the write has succeeded, and the next small one creates a table again
+            dropTable(); // the write has succeeded, and the next small one creates a table again
         }
     }
 
@@ -198,9 +259,10 @@ final class Overwrites implements OverwriteTable.Admission {
         try {
             if (log.blocks().settle(current != null) && current != null) {
                 current.open();
+                log.shrinkIfOversized();
             }
-        } catch (final OutOfMemoryError e) {
-            // The caller's write has succeeded. The next one takes the lock and tries again.
+        } catch (final LimitExceededException | OutOfMemoryError e) {
+            close(); // The caller's write has succeeded. The next one takes the lock and tries again.
         }
     }
 }

@@ -2,6 +2,7 @@ package io.gossip.store;
 
 import io.gossip.LimitExceededException;
 import io.gossip.store.memory.Memory;
+import io.gossip.store.memory.Segment;
 import java.lang.invoke.VarHandle;
 
 /**
@@ -15,13 +16,17 @@ import java.lang.invoke.VarHandle;
  *
  * <p><b>The reserve</b> is a second block, held while lock-free overwrites are accepted. A fold that finds the log full
  * compacts it into the reserve, and the old block becomes the next reserve. A fold by the merging thread, which gives up its
- * pin first, therefore needs no new memory unless overwrites have lengthened the record. In that case it takes the heap
- * rather than wait for the JVM, and the next writer under the lock moves the record back.
+ * pin first, therefore needs no new memory unless overwrites have lengthened the record.
  *
- * <p><b>A full record.</b> Only a write that enlarges the record is refused for lack of direct memory. Any other is compacted
- * into a block on the heap, which {@link #settle} moves back once the old block is free.
+ * <p><b>The heap</b> holds a log only if its change must not be refused and direct memory is unavailable. The next writer under the
+ * lock moves it back if it can. Direct memory is unavailable beyond {@code maxMemory}, beyond what the JVM has refused, and to the
+ * merging thread for enlarging a log of up to 1 MiB, which is not worth the risk of a stall. Only a locking write that enlarges
+ * the record may be refused.
  */
 final class SelfBlocks {
+    /** A log of up to this length is cheap to hold on the heap, or to reserve in vain. */
+    private static final int MAX_SMALL_LENGTH = 1 << 20;
+
     private final OwnerRecord record;
     private final Memory memory;
     private final long maxMemory;
@@ -42,6 +47,7 @@ final class SelfBlocks {
     // The publish for which settling has failed. It is tried again when a block is replaced or freed.
     private long unsettledPublish;
     private boolean isOnHeap;
+    private boolean isLarge;
 
     // Written by the merging thread.
     private volatile long pinned = Memory.NONE;
@@ -61,6 +67,21 @@ final class SelfBlocks {
         return reserve != Memory.NONE;
     }
 
+    /** Returns whether the visible block is longer than 1 MiB. */
+    boolean isLarge() {
+        return isLarge;
+    }
+
+    /** Returns whether overwrites are accepted, and a compaction takes too long to stop them for it. */
+    boolean compactsBesideOverwrites() {
+        return reserve != Memory.NONE && reserveLength >= Memory.MIN_LARGE_LENGTH;
+    }
+
+    /** Returns whether the reserve holds the planned change with that much free space. */
+    boolean fitsReserve(final long spareLength) {
+        return CompactionPolicy.blockLength(change, spareLength) <= reserveLength;
+    }
+
     /** Returns whether the planned change may enlarge the record by an append. A block on the heap must not lift the limit. */
     boolean mayGrowInPlace() {
         return !isOnHeap || allocator.fitsBesideCompacted(record.address());
@@ -73,15 +94,15 @@ final class SelfBlocks {
         }
     }
 
-    /** Takes a reserve for a block that a fold has just replaced. The table stays open, so no {@link #settle} follows. */
-    void tryReserveAfterFold() {
+    /** Takes a reserve for a block that was just replaced while the table is open, so that no {@link #settle} follows. */
+    void tryRenewReserve() {
         final int length = allocator.length();
         beginReplacement();
         try {
-            reserveLength = length;
             reserve = isOnHeap
                     ? allocator.allocateOnHeapIfAmple(length)
-                    : allocator.allocateOptional(length, memory.mayWait());
+                    : allocator.allocateOptional(length, mayAskJvm(length));
+            reserveLength = reserve == Memory.NONE ? 0 : length;
             memory.trim();
             isReplacing = false;
         } finally {
@@ -174,7 +195,9 @@ final class SelfBlocks {
     private void makeVisible(final long block) {
         record.makeVisible(block);
         VarHandle.fullFence(); // the pin is read after the publish
-        isOnHeap = memory.segment(block).isOnHeap();
+        final Segment segment = memory.segment(block);
+        isOnHeap = segment.isOnHeap();
+        isLarge = segment.bytes().getInt(segment.offset(block) + ViewDescriptor.LENGTH_OFFSET) > MAX_SMALL_LENGTH;
     }
 
     /** Frees the reserve. All overwrites must have been folded. */
@@ -224,12 +247,11 @@ final class SelfBlocks {
     void replace(
             final long counter, final long nonce, final long version, final int minSpareLength, final boolean grows) {
         final long spareLength = CompactionPolicy.spareLength(change, minSpareLength);
-        final boolean prefersHeap = !memory.mayWait() && isOutgrown();
+        final boolean mayAskJvm = mayAskJvm(CompactionPolicy.blockLength(change, spareLength));
         beginReplacement();
         try {
             freeReserve();
-            final long next =
-                    grows ? allocateToGrow(spareLength) : allocator.allocateAnywhere(spareLength, prefersHeap);
+            final long next = grows ? allocateToGrow(spareLength) : allocator.allocateAnywhere(spareLength, mayAskJvm);
             if (next == Memory.NONE) {
                 isReplacing = false;
                 throw outOfMemory();
@@ -246,18 +268,17 @@ final class SelfBlocks {
         }
     }
 
-    /** Returns whether overwrites may have lengthened the record beyond the direct memory that it had. */
-    private boolean isOutgrown() {
-        return isOnHeap
-                || (record.overwriteTable() != null
-                        && (reserve == Memory.NONE || !CompactionPolicy.suitsFolds(reserveLength, change)));
+    /** Returns false on the merging thread for a small log that overwrites have enlarged beyond the direct memory that it had. */
+    private boolean mayAskJvm(final long length) {
+        final boolean isOutgrown = isOnHeap || (record.overwriteTable() != null && length > reserveLength);
+        return memory.mayWait() || length > MAX_SMALL_LENGTH || !isOutgrown;
     }
 
     /** The free space of the visible block is no reason to refuse a write, so the heap stands in where only that is in the way. */
     private long allocateToGrow(final long spareLength) {
         final long block = allocator.allocateToGrow(spareLength);
         return block == Memory.NONE && allocator.fitsBesideCompacted(replaced)
-                ? allocator.allocateAnywhere(spareLength, true)
+                ? allocator.allocateAnywhere(spareLength, false)
                 : block;
     }
 

@@ -18,6 +18,9 @@ final class SelfLog {
     /** An early purge takes this fraction of the tombstones beyond what it must, so that it is not needed for each key. */
     private static final int EARLY_PURGE_DIVISOR = 16;
 
+    /** This fraction of a log is left for what a writer cannot foresee, such as the last fold before its write. */
+    private static final int MARGIN_DIVISOR = 128;
+
     private final OwnerRecord record;
     private final Memory memory;
     private final StoreLimits limits;
@@ -30,6 +33,7 @@ final class SelfLog {
 
     private int liveCount;
     private long lockedVersion;
+    private boolean mustShrink;
 
     SelfLog(final OwnerRecord record, final StoreLimits limits, final SelfRules rules, final Writes writes) {
         this.record = record;
@@ -65,14 +69,58 @@ final class SelfLog {
         final long version = lastVersion();
         final boolean grows = change.growth() > 0 && writes.purge() != writes.first();
         final int minSpareLength = minSpareLength(version, blocks.hasReserve());
-        if (appender.canAppend(version, minSpareLength) && (!grows || blocks.mayGrowInPlace())) {
+        final int length = writes.base().length();
+        final boolean shrinksLater =
+                blocks.compactsBesideOverwrites() && CompactionPolicy.isOversized(length, change, minSpareLength);
+        if (appender.canAppend(version, shrinksLater ? length : minSpareLength)
+                && (!grows || blocks.mayGrowInPlace())) {
             blocks.releaseOutgrownReserve();
             append();
+            mustShrink = shrinksLater;
         } else if (memory.mayWait() || !blocks.trySwap(version, minSpareLength)) {
             blocks.replace(writes.base().counter(), writes.base().nonce(), version, minSpareLength, grows);
         }
         lockedVersion = version;
         liveCount = change.liveCount();
+    }
+
+    /**
+     * Compacts the log if it has no room for so many entries and bytes, and need not grow for them. The version stays the same, so
+     * overwrites may continue meanwhile.
+     *
+     * @return whether it has compacted the log
+     */
+    boolean tryMakeRoom(final int count, final long length) {
+        if (!blocks.compactsBesideOverwrites()) {
+            return false;
+        }
+        writes.begin(memory, record.address());
+        final View base = writes.base();
+        final long needed = length + (long) count * ViewDescriptor.ROW_LENGTH + base.length() / MARGIN_DIVISOR;
+        if (appender.hasRoom(needed, count)) {
+            return false;
+        }
+        change.plan(true);
+        // A writer enlarges a log that would soon be full again. The merging thread makes do with the reserve.
+        final long spareLength = Math.max(needed, memory.mayWait() ? CompactionPolicy.foldSpareLength(change) : 0);
+        return count <= CompactionPolicy.indexRoom(change.entryCount(), spareLength)
+                && blocks.fitsReserve(spareLength)
+                && blocks.trySwap(base.version(), base.length());
+    }
+
+    /** Moves the record to a smaller log if the last publish has left that for a time when overwrites may continue. */
+    void shrinkIfOversized() {
+        if (mustShrink) {
+            mustShrink = false;
+            writes.begin(memory, record.address());
+            change.plan(true);
+            replaceBesideOverwrites(writes.base().version());
+        }
+    }
+
+    private void replaceBesideOverwrites(final long version) {
+        blocks.replace(writes.base().counter(), writes.base().nonce(), version, minSpareLength(version, true), false);
+        blocks.tryRenewReserve();
     }
 
     private void append() {
@@ -108,9 +156,7 @@ final class SelfLog {
         if (appender.canAppend(version, anySpareLength)) {
             append();
         } else if (!blocks.trySwap(version, anySpareLength)) {
-            blocks.replace(
-                    writes.base().counter(), writes.base().nonce(), version, minSpareLength(version, true), false);
-            blocks.tryReserveAfterFold();
+            replaceBesideOverwrites(version);
         }
     }
 

@@ -10,11 +10,11 @@ import io.gossip.StoreLimits;
 import io.gossip.Topic;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.NioBuffer;
 import io.gossip.store.OverwriteTable.Outcome;
 import io.gossip.store.memory.Memory;
 import io.gossip.store.memory.Segment;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -81,6 +81,7 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         if (!ChunkEntries.read(image, limits, writes)) {
             throw new InvalidValueException("invalid image of this node's record, image=" + image);
         }
+        overwrites.onRestored();
         log.publishGeneration(image.counter(), image.nonce(), image.toVersion());
         writes.letGo();
     }
@@ -229,7 +230,8 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         if (outcome == Outcome.CLOSED && tryOverwrite(value) == Outcome.WRITTEN) {
             return;
         }
-        overwrites.closeAndFold();
+        overwrites.onLockingWrite(value);
+        overwrites.closeAndFold(1, value.length());
         final boolean isPlain = value.ttlNs() == 0 && refusal == null && !expiries.contains(value.key());
         if (isPlain && log.tryOverwrite(value)) {
             overwrites.onPublished(value.asBatch());
@@ -272,7 +274,11 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     /** Deleting a key that has no value is not a write. */
     private void assignVersions(final List<SelfWrite> batch) {
-        begin();
+        long length = 0;
+        for (int i = 0; i < batch.size(); i++) {
+            length += batch.get(i).length();
+        }
+        begin(batch.size(), length);
         events.begin();
         long version = present.version();
         for (int i = 0; i < batch.size(); i++) {
@@ -291,9 +297,13 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         events.makeRoom(writes, version);
     }
 
-    /** Stops overwrites until the lock is released, and bases the following writes on all earlier ones. */
     private void begin() {
-        overwrites.closeAndFold();
+        begin(1, 0);
+    }
+
+    /** Stops overwrites until the lock is released, and bases about so many entries and bytes on all earlier writes. */
+    private void begin(final int count, final long length) {
+        overwrites.closeAndFold(count, length);
         writes.begin(memory(), address());
     }
 
@@ -343,15 +353,22 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
 
     @Override
     public long expire(final long nowNs) {
+        return expire(nowNs, false);
+    }
+
+    @Override
+    public long expireSome(final long nowNs) {
+        return expire(nowNs, true);
+    }
+
+    private long expire(final long nowNs, final boolean isBounded) {
         if (!tryLock()) {
             return RETRY_NS;
         }
         try {
-            final List<StoreKey<?>> due = expiries.due(nowNs);
+            final List<StoreKey<?>> due = expiries.due(nowNs, isBounded ? expiries.nextStepKeys() : Integer.MAX_VALUE);
             if (!due.isEmpty()) {
-                final List<SelfWrite> removals = new ArrayList<>(due.size());
-                due.forEach(key -> removals.add(new SelfWrite().remove(key, limits)));
-                writeLocked(removals);
+                removeExpired(due);
             }
             return expiries.leftNs(nowNs);
         } catch (final LimitExceededException e) {
@@ -359,6 +376,28 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
         } finally {
             endTry();
         }
+    }
+
+    /** The tombstones share one buffer, because a batch may have any number of keys. */
+    private void removeExpired(final List<StoreKey<?>> keys) {
+        requireWritable();
+        int length = 0;
+        for (final StoreKey<?> key : keys) {
+            length += EntryDescriptor.OVERHEAD + key.length();
+        }
+        final NioBuffer tombstones = NioBuffer.allocate(length);
+        begin(keys.size(), length);
+        int entry = 0;
+        for (final StoreKey<?> key : keys) {
+            final long version = present.version() + writes.end() + 1;
+            EntryDescriptor.putHead(tombstones, entry, version, EntryKind.TOMBSTONE, key.length());
+            key.putUtf8(tombstones, EntryDescriptor.keyIndex(entry));
+            writes.addEncoded(version, EntryKind.TOMBSTONE, tombstones, entry, key.length());
+            entry += EntryDescriptor.OVERHEAD + key.length();
+        }
+        log.publish();
+        expiries.onExpired(keys);
+        overwrites.onPublished(List.of()); // a key with a time to live is disabled in the table already
     }
 
     @Override
@@ -498,6 +537,23 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
                 endTry();
             }
         }
+    }
+
+    @Override
+    public void releaseSharedHeap() {
+        lock.lock();
+        try {
+            overwrites.releaseSharedHeap();
+        } catch (final LimitExceededException | OutOfMemoryError e) {
+            // The table keeps the overwrites that could not be folded. Its share is refunded when it is collected.
+        } finally {
+            unlock();
+        }
+    }
+
+    @Override
+    public void ignoreSharedHeap() {
+        overwrites.ignoreSharedHeap();
     }
 
     @Override

@@ -260,6 +260,16 @@ final class SelfWrite {
         return valueLength;
     }
 
+    /** Returns the length of the entry. */
+    int length() {
+        return valueIndex() + valueLength;
+    }
+
+    /** Returns whether this is a value that {@linkplain #fitsCell fits a cell} and has at most 8 bytes. */
+    boolean isNarrow() {
+        return fitsCell() && valueLength <= CellPages.MAX_NARROW_LENGTH;
+    }
+
     /** Returns whether this is a value that an {@link OverwriteTable} can hold. */
     boolean fitsCell() {
         return kind == EntryKind.SET && ttlNs == 0 && valueLength <= OverwriteTable.MAX_VALUE_LENGTH;

@@ -6,6 +6,7 @@ import io.gossip.StoreKey;
 import io.gossip.Topic;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.annotation.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
@@ -73,6 +74,18 @@ public interface SelfWriter {
      *     when there is nothing to wait for
      */
     long expire(long nowNs);
+
+    /**
+     * Does a bounded part of {@link #expire}: about a thousand keys, or more to complete a batch or to keep up with the writers.
+     *
+     * @param nowNs the current time
+     * @return the same as {@link #expire}, or 0 if work remains
+     * @hidden
+     */
+    @Internal
+    default long expireSome(final long nowNs) {
+        return expire(nowNs);
+    }
 
     /**
      * Gives a value that is there a time to live, without writing it: one that was restored.
@@ -217,6 +230,22 @@ public interface SelfWriter {
 
     /** Lets writers reuse the memory that the {@link Replica} read last. For the merging thread, before it sleeps. */
     default void unpin() {}
+
+    /**
+     * Frees what this record holds of the JVM's heap budget for overwrites. Takes the writers' lock. The record stays usable.
+     *
+     * @hidden
+     */
+    @Internal
+    default void releaseSharedHeap() {}
+
+    /**
+     * Exempts this record from that budget, so that a simulation does not depend on other stores. Call it before the first write.
+     *
+     * @hidden
+     */
+    @Internal
+    default void ignoreSharedHeap() {}
 
     /**
      * Whether a purge up to a version would do something. An owner notes its {@link #version} now and after the grace

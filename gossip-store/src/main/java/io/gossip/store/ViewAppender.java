@@ -57,11 +57,16 @@ final class ViewAppender {
         final int last = writes.end() - 1;
         return writes.hasBase()
                 && last >= writes.first()
-                && CompactionPolicy.appendedLength(change) <= view.header(LOWEST_ENTRY_OFFSET) - rowOffset(view.rows())
+                && hasRoom(CompactionPolicy.appendedLength(change), change.newKeyCount())
                 && writes.version(last) == version
                 && change.isAdded(last)
-                && change.newKeyCount() <= view.header(INDEX_ROOM_OFFSET)
                 && !CompactionPolicy.isOversized(view.length(), change, minSpareLength);
+    }
+
+    /** Returns whether the base has that many free bytes, and its index takes that many new keys. */
+    boolean hasRoom(final long length, final int newKeys) {
+        return length <= view.header(LOWEST_ENTRY_OFFSET) - rowOffset(view.rows())
+                && newKeys <= view.header(INDEX_ROOM_OFFSET);
     }
 
     /** Writes the change without making it visible. */

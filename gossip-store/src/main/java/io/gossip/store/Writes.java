@@ -268,6 +268,10 @@ final class Writes {
         return valueOffsets[i];
     }
 
+    int valueLength(final int i) {
+        return valueLengths[i];
+    }
+
     /** Returns the length of a write as an entry. */
     int length(final int i) {
         return EntryDescriptor.OVERHEAD + keyLength(i) + valueLengths[i];

@@ -17,7 +17,7 @@
  * and always see one version. Entries have the same form in a block as in a packet.
  *
  * <p>The own record's block goes on the heap if direct memory cannot hold a compaction that must not fail ({@code
- * LogAllocator}).
+ * SelfBlocks}).
  *
  * <p>A record of 8 keys of 8 bytes with values of 64 bytes takes 888 bytes without free space. On the heap an owner takes
  * about 150 bytes.

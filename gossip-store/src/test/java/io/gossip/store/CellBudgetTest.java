@@ -10,6 +10,8 @@ import io.gossip.StoreLimits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class CellBudgetTest {
     @ParameterizedTest
-    @ValueSource(strings = {"wide", "narrow", "shortened", "replaced"})
+    @ValueSource(strings = {"wide", "narrow", "shortened", "replaced", "shared"})
     void shouldOverwriteInASmallHeap(final String scenario) throws IOException, InterruptedException {
         final Process child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -58,6 +60,7 @@ final class CellBudgetTest {
                 case "wide" -> jvm.overwriteMoreKeysThanTheHeapHolds();
                 case "narrow" -> jvm.overwriteNarrowValuesWithoutTheLock();
                 case "shortened" -> jvm.growTheTableForShortenedValues();
+                case "shared" -> shareTheHeapAmongStores();
                 default -> jvm.reuseTheHeapOfRemovedKeys();
             }
         }
@@ -113,6 +116,35 @@ final class CellBudgetTest {
             write(0, KEYS, 32, 0);
             assertTrue(write(0, KEYS, 8, 1) > KEYS - 10);
             assertEquals(KEYS, write(0, KEYS, 8, 2));
+        }
+
+        private static void shareTheHeapAmongStores() {
+            final List<SmallJvm> stores = new ArrayList<>();
+            for (int i = 0; i < 40; i++) {
+                stores.add(new SmallJvm());
+                final int lockFree = stores.get(i).overwrite(64);
+                assertTrue(i < 4 ? lockFree == 700 : lockFree > 50 && lockFree < 300, "lockFree=" + lockFree);
+            }
+            assertEquals(700, new SmallJvm().overwrite(8));
+            final SmallJvm simulated = new SmallJvm();
+            simulated.self.ignoreSharedHeap();
+            assertEquals(700, simulated.overwrite(64));
+
+            stores.get(0).self.releaseSharedHeap();
+            assertEquals(1, stores.get(0).read(699)[0]);
+            assertEquals(700, stores.get(39).overwrite(64));
+            assertTrue(stores.get(0).overwrite(64) < 64);
+
+            stores.remove(1);
+            for (int attempts = 0; stores.get(0).overwrite(64) < 700; attempts++) {
+                assertTrue(attempts < 1_000, "a collected store is refunded");
+                System.gc();
+            }
+        }
+
+        private int overwrite(final int length) {
+            write(0, 700, length, 0);
+            return write(0, 700, length, 1);
         }
 
         private void reuseTheHeapOfRemovedKeys() {

@@ -125,10 +125,11 @@ final class WriteAllocationTest {
                 .toList();
         final byte[] value = new byte[64];
         final IntConsumer write = i -> self.put(keys.get(i), value);
+        self.putLong(BID, 0); // a large record without such a value gets its table only at the first overwrite
         final long creation = allocatedBy(keys.size(), write);
         assertTrue(creation < 150L * keys.size(), "keys that are written once have no cells, bytes=" + creation);
         final long first = allocatedBy(keys.size(), write);
-        assertEquals(keys.size(), self.foldedVersion(), "first overwrites are lock-free");
+        assertEquals(keys.size() + 1, self.foldedVersion(), "first overwrites are lock-free");
         assertTrue(first < 220L * keys.size(), "bytes=" + first);
         self.tryFold();
         final long second = allocatedBy(keys.size(), write);

@@ -36,7 +36,7 @@ final class ExpirySchedule implements TimedTask {
         seenChanges = self.expiryChanges();
         lastNs = nowNs;
         final long before = self.version();
-        final long leftNs = self.expire(nowNs);
+        final long leftNs = self.expireSome(nowNs);
         if (self.version() != before) {
             onDeletion.run();
         }

@@ -355,6 +355,7 @@ public final class Lifecycle {
         journal.ifPresent(JournalAgent::close);
         events.close();
         memory.endMessages();
+        memory.self().releaseSharedHeap();
         callbacks.close();
         monitor.close();
     }
