@@ -8,6 +8,7 @@ import io.gossip.core.messenger.event.EventBoundaryClient;
 import io.gossip.core.messenger.event.EventBoundaryServer;
 import io.gossip.core.messenger.event.EventRetention;
 import io.gossip.core.messenger.unicast.UnicastProtocol;
+import io.gossip.core.probe.Pinger;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
@@ -24,12 +25,17 @@ final class Messaging {
     private final UnicastProtocol unicast;
     private final EventRetention retention;
 
-    Messaging(final NodeMemory memory, final ProtocolContext context, final Handshakes handshakes, final long nowNs) {
+    Messaging(
+            final NodeMemory memory,
+            final ProtocolContext context,
+            final Handshakes handshakes,
+            final Pinger pinger,
+            final long nowNs) {
         final GossipIntervals intervals = memory.config.intervals();
         boundaryClient =
                 new EventBoundaryClient(memory.messenger.events(), context, handshakes, intervals.tickNs(), nowNs);
         boundaryServer = new EventBoundaryServer(memory.self().events(), handshakes, nowNs);
-        unicast = memory.messenger.unicast().startProtocol(context, intervals.probeTimeoutNs());
+        unicast = memory.messenger.unicast().startProtocol(context, pinger::pingOnce, intervals.probeTimeoutNs());
         retention = new EventRetention(
                 memory.self(),
                 unicast,
@@ -54,6 +60,10 @@ final class Messaging {
                 || !isWaitingFor(letter.way().source())) {
             unicast.onLetter(letter, neighbor, nowNs);
         }
+    }
+
+    void onAck(final long senderHash, final long nowNs) {
+        unicast.onAck(senderHash, nowNs);
     }
 
     void onBoundaryRequest(final Letter letter, final Member source, final Member neighbor, final long nowNs) {

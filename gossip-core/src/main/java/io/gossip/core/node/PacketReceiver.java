@@ -219,6 +219,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
         final boolean isReportedDown = hasNack && nackSequence == sequence;
         quorum.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
         swim.onAck(from, sequence, isReportedDown);
+        messaging.onAck(from.senderHash(), nowNs);
         if (kind == PingKind.TRANSFER) {
             replication.onTransferAck(from.senderHash(), sequence);
         }

@@ -2,6 +2,7 @@ package io.gossip.core.probe;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeCounter;
+import io.gossip.core.membership.Member;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.spi.Lane;
@@ -104,6 +105,13 @@ public final class Pinger implements TimedTask {
         final Ping ping = new Ping(target, address, manner, listener);
         underWay.addLast(ping);
         send(ping, nowNs);
+    }
+
+    /** Pings a member once and keeps no state, for a caller that sees all acks. */
+    public void pingOnce(final Member member) {
+        parts.ownWord()
+                .tryPing(parts.outbox().begin(member.lane()), PingKind.REQUEST.number(nextSequence++), member.hash());
+        parts.outbox().send(member.lane(), member.address());
     }
 
     private void send(final Ping ping, final long nowNs) {

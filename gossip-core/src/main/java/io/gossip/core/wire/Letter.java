@@ -67,6 +67,11 @@ public final class Letter {
         return new Letter(kind, way, 0, leftMs, spreadUs, topic, value);
     }
 
+    /** Returns this query without its topic and value. A recipient that has the query treats it as a retransmission, and any other refuses it. */
+    public Letter toPoll() {
+        return new Letter(kind, way, 0, leftMs, spreadUs, NOTHING, NOTHING);
+    }
+
     /** Creates the cancellation of a query. */
     public static Letter cancelling(final Way way) {
         return new Letter(LetterKind.CANCELLED, way, 0, 0, 0, NOTHING, NOTHING);

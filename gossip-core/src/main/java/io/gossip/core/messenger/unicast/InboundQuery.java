@@ -16,10 +16,14 @@ final class InboundQuery {
     final int maxAnswerLength;
     private volatile boolean isCancelled;
 
-    /** The hash of the member that relayed the query, or 0. This and the following fields are confined to the protocol thread. */
+    /** The hash of the member that last relayed the query, or 0. This and the following fields are confined to the protocol thread. */
     long via;
 
     Letter reply;
+
+    /** Null unless the response is too long for a datagram. */
+    LongLetterSender.Delivery delivery;
+
     boolean isOver;
 
     InboundQuery(

@@ -17,6 +17,9 @@ final class OutboundQuery implements Comparable<OutboundQuery> {
     /** The current retransmission timeout. */
     long waitNs;
 
+    /** Null if the query fits a datagram. */
+    LongLetterSender.Delivery delivery;
+
     int sentCount;
     boolean isInProgress;
     boolean isOver;

@@ -21,7 +21,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * Tracks this node's queries until each is answered, refused or timed out. It retransmits with exponential backoff, both directly
- * and through another member. Protocol thread only.
+ * and through another member. A long query is left to the {@link LongLetterSender} until its receipt is confirmed, and then only polled.
+ * Protocol thread only.
  */
 final class QueryClient implements TimedTask {
     /** The first wire version that has letters. */
@@ -39,6 +40,7 @@ final class QueryClient implements TimedTask {
 
     private final SequenceNumbers numbers;
     private final UnicastSender sender;
+    private final LongLetterSender longLetters;
     private final ProtocolContext context;
     private final long maxFirstWaitNs;
     private final NodeCounters counters;
@@ -86,11 +88,13 @@ final class QueryClient implements TimedTask {
     QueryClient(
             final SequenceNumbers numbers,
             final UnicastSender sender,
+            final LongLetterSender longLetters,
             final ProtocolContext context,
             final long maxFirstWaitNs) {
         this.maxFirstWaitNs = maxFirstWaitNs;
         this.numbers = numbers;
         this.sender = sender;
+        this.longLetters = longLetters;
         this.context = context;
         this.counters = context.outbox().counters();
     }
@@ -160,17 +164,52 @@ final class QueryClient implements TimedTask {
 
     private void trySend(final OutboundQuery query, final long nowNs) {
         final boolean isKnown = query.target == context.self().hash() || supportsLetters(query.target);
-        if (isKnown && !sender.trySend(letter(query, nowNs), query.request.traffic)) {
+        if (isKnown && !tryTransmit(query, nowNs)) {
             query.nextNs = Math.min(query.endNs, nowNs + UnicastSender.RETRY_NS);
             return;
         }
-        query.sentCount += isKnown ? 1 : 0;
-        if (query.sentCount > 1) {
-            count(query.request, NodeCounter.QUESTIONS_REPEATED);
-            sendIndirectly(query, nowNs);
-        }
         query.nextNs = Math.min(query.endNs, nowNs + query.waitNs);
+        if (isKnown && query.delivery != null && !query.isInProgress) {
+            query.nextNs = Math.min(query.nextNs, query.delivery.deadlineNs());
+        }
         query.waitNs = Math.min(MAX_WAIT_NS, 2 * query.waitNs);
+    }
+
+    /** Returns false if the budget is used up. */
+    private boolean tryTransmit(final OutboundQuery query, final long nowNs) {
+        final Letter letter = letter(query, nowNs);
+        if (query.delivery == null && longLetters.isLong(letter, query.request.traffic)) {
+            query.delivery = new LongLetterSender.Delivery(query.request.limitNs);
+        }
+        if (query.delivery == null || query.isInProgress) {
+            return tryTransmitShort(query, query.delivery == null ? letter : letter.toPoll());
+        }
+        final int copies = query.delivery.copies();
+        final boolean hasRoom =
+                longLetters.trySendIfDue(letter, query.delivery, copies == 0 ? 0 : relayForLongCopy(query), nowNs);
+        if (query.delivery.copies() > copies) {
+            onTransmitted(query);
+        }
+        return hasRoom;
+    }
+
+    private boolean tryTransmitShort(final OutboundQuery query, final Letter letter) {
+        if (!sender.trySend(letter, query.request.traffic)) {
+            return false;
+        }
+        onTransmitted(query);
+        // The direct link may have failed in one direction while another member still reaches the target.
+        final long relay = query.sentCount > 1 ? drawRelay(query) : 0;
+        if (relay != 0) {
+            sender.trySend(letter, query.request.traffic, relay);
+        }
+        return true;
+    }
+
+    private void onTransmitted(final OutboundQuery query) {
+        if (++query.sentCount > 1) {
+            count(query.request, NodeCounter.QUESTIONS_REPEATED);
+        }
     }
 
     private boolean supportsLetters(final long hash) {
@@ -178,15 +217,20 @@ final class QueryClient implements TimedTask {
         return member != null && member.knowsSchema(SCHEMA_VERSION);
     }
 
-    /** The direct link may have failed in one direction while another member still reaches the target. */
-    private void sendIndirectly(final OutboundQuery query, final long nowNs) {
+    /** Long copies are few, so the first that takes a relay prefers the one through which probes reach the target. */
+    private long relayForLongCopy(final OutboundQuery query) {
+        final long proven = context.table().find(query.target).link().relay();
+        return query.delivery.copies() == 1 && supportsLetters(proven) ? proven : drawRelay(query);
+    }
+
+    /** Returns the hash of a random member that can forward the query, or 0. */
+    private long drawRelay(final OutboundQuery query) {
         final List<Member> others = context.sampler().draw(1, query.target);
-        if (query.target != context.self().hash()
-                && !others.isEmpty()
-                && supportsLetters(others.get(0).hash())) {
-            sender.trySend(
-                    letter(query, nowNs), query.request.traffic, others.get(0).hash());
-        }
+        return query.target != context.self().hash()
+                        && !others.isEmpty()
+                        && supportsLetters(others.get(0).hash())
+                ? others.get(0).hash()
+                : 0;
     }
 
     private Letter letter(final OutboundQuery query, final long nowNs) {

@@ -34,6 +34,7 @@ final class QueryServer implements TimedTask {
     private final MessageLimits limits;
     private final EpochClock clock;
     private final UnicastSender sender;
+    private final LongLetterSender longLetters;
     private final ProtocolContext context;
     private final PriorityQueue<Deadline> deadlines = new PriorityQueue<>();
     private final ArrayDeque<InboundQuery> replied = new ArrayDeque<>();
@@ -56,6 +57,7 @@ final class QueryServer implements TimedTask {
             final MessageLimits limits,
             final EpochClock clock,
             final UnicastSender sender,
+            final LongLetterSender longLetters,
             final ProtocolContext context) {
         this.traffic = traffic;
         this.senders = senders;
@@ -63,6 +65,7 @@ final class QueryServer implements TimedTask {
         this.limits = limits;
         this.clock = clock;
         this.sender = sender;
+        this.longLetters = longLetters;
         this.context = context;
     }
 
@@ -76,8 +79,7 @@ final class QueryServer implements TimedTask {
         final Asker asker = senders.of(way.source());
         final InboundQuery known = asker.findOrNull(way.number());
         if (known != null) {
-            known.via = via;
-            send(known, known.reply == null ? letter.reply(LetterKind.AT_WORK, 0, EMPTY) : known.reply);
+            onRetransmission(known, letter, via, nowNs);
             return;
         }
         senders.onGeneration(context.generationTag());
@@ -98,9 +100,28 @@ final class QueryServer implements TimedTask {
                 isOverLimit(asker) ? Refusal.BUSY : answerers.tryDispatch(query) ? null : Refusal.NO_ANSWERER;
         if (failure == null) {
             context.outbox().counters().incrementRelease(NodeCounter.QUESTIONS_HEARD);
+            confirmIfLong(letter, via);
         } else {
             context.outbox().counters().incrementRelease(NodeCounter.QUESTIONS_REFUSED);
             finish(query, letter.reply(LetterKind.NONE, failure.code(), EMPTY), nowNs);
+        }
+    }
+
+    private void onRetransmission(final InboundQuery query, final Letter letter, final long via, final long nowNs) {
+        // A direct copy does not prove that the way back works.
+        query.via = via == 0 ? query.via : via;
+        if (query.delivery != null) {
+            confirmIfLong(letter, via);
+            longLetters.trySendIfDue(query.reply, query.delivery, query.via, nowNs);
+        } else {
+            send(query, query.reply == null ? letter.reply(LetterKind.AT_WORK, 0, EMPTY) : query.reply);
+        }
+    }
+
+    /** The receipt lets the requester replace further copies with polls. */
+    private void confirmIfLong(final Letter letter, final long via) {
+        if (longLetters.isLong(letter, traffic)) {
+            sender.sendReceipt(letter.reply(LetterKind.AT_WORK, 0, EMPTY), via);
         }
     }
 
@@ -143,6 +164,9 @@ final class QueryServer implements TimedTask {
         if (query.isOver || query.reply != null) {
             return;
         }
+        if (longLetters.isLong(reply, traffic)) {
+            query.delivery = new LongLetterSender.Delivery(query.endNs - nowNs);
+        }
         query.reply = reply;
         closeOpen(query);
         replied.addLast(query);
@@ -167,9 +191,19 @@ final class QueryServer implements TimedTask {
     }
 
     private void send(final InboundQuery query, final long nowNs) {
-        if (!send(query, query.reply)) {
+        if (!(query.delivery == null ? send(query, query.reply) : trySendLong(query, nowNs))) {
             deadlines.add(new Deadline(nowNs + UnicastSender.RETRY_NS, query));
         }
+    }
+
+    private boolean trySendLong(final InboundQuery query, final long nowNs) {
+        final boolean isFirst = query.delivery.copies() == 0;
+        final boolean hasRoom = longLetters.trySendIfDue(query.reply, query.delivery, query.via, nowNs);
+        if (hasRoom && isFirst && query.via != 0) {
+            // After a slow answerer, the next poll may come too late to prompt the detour.
+            deadlines.add(new Deadline(Math.min(query.endNs, query.delivery.deadlineNs()), query));
+        }
+        return hasRoom;
     }
 
     /** Sends a response directly, and also through the query's relay if it had one. */

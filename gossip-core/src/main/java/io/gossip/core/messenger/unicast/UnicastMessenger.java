@@ -13,6 +13,7 @@ import io.gossip.core.callback.CompletionQueue;
 import io.gossip.core.callback.DirectExecutor;
 import io.gossip.core.callback.Encoding;
 import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.core.membership.Member;
 import io.gossip.core.messenger.unicast.QueryClient.Request;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.LetterKind;
@@ -25,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.agrona.concurrent.EpochClock;
 
 /**
@@ -91,19 +93,25 @@ public final class UnicastMessenger {
     /**
      * Creates the protocol for one run of the node, and starts to accept commands for it.
      *
+     * @param pinger pings a member, whose ack must be passed to {@link UnicastProtocol#onAck}
      * @param maxFirstWaitNs the upper bound of the first retransmission timeout
      */
-    public UnicastProtocol startProtocol(final ProtocolContext context, final long maxFirstWaitNs) {
+    public UnicastProtocol startProtocol(
+            final ProtocolContext context, final Consumer<Member> pinger, final long maxFirstWaitNs) {
         final UnicastSender sender =
                 new UnicastSender(context.self().hash(), context.table(), context.outbox(), new UnicastBudget(limits));
+        final LongLetterSender longLetters = new LongLetterSender(sender, context.table(), pinger);
         final UnicastProtocol protocol = new UnicastProtocol(
                 context,
                 commands,
                 sender,
+                longLetters,
                 new DirectMessages(context, sender, numbers, senders, members),
-                new QueryClient(numbers, sender, context, maxFirstWaitNs),
-                new QueryServer(TrafficClass.APPLICATION, senders, answerers, limits, clock, sender, context),
-                new QueryServer(TrafficClass.LEASE, leaseSenders, answerers, limits, clock, sender, context));
+                new QueryClient(numbers, sender, longLetters, context, maxFirstWaitNs),
+                new QueryServer(
+                        TrafficClass.APPLICATION, senders, answerers, limits, clock, sender, longLetters, context),
+                new QueryServer(
+                        TrafficClass.LEASE, leaseSenders, answerers, limits, clock, sender, longLetters, context));
         senders.onGeneration(context.generationTag());
         leaseSenders.onGeneration(context.generationTag());
         commands.open();

@@ -20,6 +20,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private final CommandQueue commands;
     private final ProtocolContext context;
     private final UnicastSender sender;
+    private final LongLetterSender longLetters;
     final DirectMessages messages;
     final QueryClient client;
     private final QueryServer server;
@@ -30,6 +31,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
             final ProtocolContext context,
             final CommandQueue commands,
             final UnicastSender sender,
+            final LongLetterSender longLetters,
             final DirectMessages messages,
             final QueryClient client,
             final QueryServer server,
@@ -37,6 +39,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         this.context = context;
         this.commands = commands;
         this.sender = sender;
+        this.longLetters = longLetters;
         this.messages = messages;
         this.client = client;
         this.server = server;
@@ -115,6 +118,12 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         client.onGone(member, NoAnswer.LEFT);
         server.onRemoved(member.hash());
         leaseServer.onRemoved(member.hash());
+        longLetters.onRemoved(member.hash());
+    }
+
+    /** Notes that a member has answered a ping. */
+    public void onAck(final long memberHash, final long nowNs) {
+        longLetters.onAck(memberHash, nowNs);
     }
 
     /** Notes that a member has the same state as this node, which includes this node's writes up to a version. */

@@ -41,14 +41,40 @@ final class UnicastSender {
             loopback.addLast(letter);
             return true;
         }
-        if (!budget.hasRoom(traffic, outbox.nowNs())) {
+        if (!hasRoom(traffic)) {
             return false;
         }
         final Member member = table.find(via);
         if (member != null) {
-            budget.charge(traffic, send(letter, member));
+            send(letter, traffic, member);
         }
         return true;
+    }
+
+    boolean hasRoom(final TrafficClass traffic) {
+        return budget.hasRoom(traffic, outbox.nowNs());
+    }
+
+    /** This replaces the datagram under construction. */
+    boolean fitsDatagram(final Letter letter) {
+        return outbox.packet().tryLetter(letter);
+    }
+
+    /** Sends a short letter on the reliable lane if the budget has room, directly if {@code via} is 0. */
+    void sendReceipt(final Letter receipt, final long via) {
+        final Member member = table.find(via == 0 ? receipt.way().target() : via);
+        if (member != null
+                && hasRoom(TrafficClass.APPLICATION)
+                && outbox.packet().tryLetter(receipt)) {
+            budget.charge(TrafficClass.APPLICATION, send(Lane.RELIABLE, outbox.current(), member));
+        }
+    }
+
+    /** Sends a letter for which the budget {@linkplain #hasRoom has room}, and returns whether the transport has accepted it. */
+    boolean send(final Letter letter, final TrafficClass traffic, final Member member) {
+        final int length = send(letter, member);
+        budget.charge(traffic, length);
+        return length > 0;
     }
 
     private int send(final Letter letter, final Member member) {
