@@ -109,6 +109,15 @@ public interface Transport extends AutoCloseable {
     default void onSilence(final NodeAddress destination) {}
 
     /**
+     * Reports that reliable messages seem not to reach a destination. The transport should open a new connection for the next message,
+     * unless it knows that the present one makes progress: that one may be in retransmission backoff, or unknown to a firewall. Messages
+     * in flight may be lost, or arrive after later ones. The default implementation does nothing.
+     *
+     * @param destination as for {@link #send}
+     */
+    default void reconnect(final NodeAddress destination) {}
+
+    /**
      * A node gives one address for itself, and its packets come from another one.
      *
      * @param destination the address that it gives

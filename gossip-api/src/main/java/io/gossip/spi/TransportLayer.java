@@ -81,6 +81,11 @@ public abstract class TransportLayer implements Transport {
     }
 
     @Override
+    public void reconnect(final NodeAddress destination) {
+        inner().reconnect(destination);
+    }
+
+    @Override
     public void onSilence(final NodeAddress destination) {
         inner().onSilence(destination);
     }

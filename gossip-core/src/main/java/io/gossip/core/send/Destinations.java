@@ -48,6 +48,11 @@ public final class Destinations {
         transport.onSilence(destination);
     }
 
+    /** Asks for a new connection of the reliable lane, see {@link Transport#reconnect}. */
+    public void reconnect(final NodeAddress destination) {
+        transport.reconnect(destination);
+    }
+
     /** Keeps connections open to these, see {@link Transport#watch}. */
     public void watch(final Set<NodeAddress> destinations) {
         transport.watch(destinations);

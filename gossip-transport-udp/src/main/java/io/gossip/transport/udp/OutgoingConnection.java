@@ -22,6 +22,8 @@ final class OutgoingConnection implements ReadyListener {
     private boolean isConnected;
     private boolean isEnded;
     private long sinceNs;
+    private boolean isSendBufferFull;
+    private long aliveUntilNs = Long.MIN_VALUE;
 
     OutgoingConnection(
             final OutgoingConnections owner,
@@ -62,6 +64,11 @@ final class OutgoingConnection implements ReadyListener {
     /** @return whether it could be closed and nothing would be missed */
     boolean isIdle() {
         return isConnected && writer.isEmpty();
+    }
+
+    /** Returns whether the connection is established, and the peer is not known to have received bytes recently. */
+    boolean mayBeDead(final long nowNs) {
+        return isConnected && nowNs >= aliveUntilNs;
     }
 
     /** @param watched its key; @param isOpen whether the peer has answered already */
@@ -158,8 +165,13 @@ final class OutgoingConnection implements ReadyListener {
             if (written > 0) {
                 sinceNs = nowNs;
                 writer.remove(written);
+                if (isSendBufferFull) {
+                    // A write alone proves nothing, but only the peer's acks make room in a full buffer.
+                    aliveUntilNs = nowNs + parts.config().stallTimeout().toNanos() / 2;
+                }
             }
-            if (staging.hasRemaining()) {
+            isSendBufferFull = staging.hasRemaining();
+            if (isSendBufferFull) {
                 return;
             }
         }

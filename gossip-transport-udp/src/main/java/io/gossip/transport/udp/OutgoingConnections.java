@@ -68,6 +68,14 @@ final class OutgoingConnections {
         return Transport.SENT;
     }
 
+    /** Closes the connection to a destination unless it makes progress. The kernel still tries to deliver what it has accepted. */
+    void reconnect(final NodeAddress destination, final long nowNs) {
+        final OutgoingConnection connection = connections.get(destination);
+        if (connection != null && connection.mayBeDead(nowNs)) {
+            end(connection, connection.isIdle() ? null : UdpCounter.CONNECTIONS_TIMED_OUT);
+        }
+    }
+
     /** Its deadline may have come nearer. */
     void watch(final OutgoingConnection connection) {
         earliestNs = Math.min(earliestNs, connection.deadlineNs());

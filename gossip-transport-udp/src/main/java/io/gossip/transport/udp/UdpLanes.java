@@ -204,6 +204,11 @@ final class UdpLanes implements Transport {
     }
 
     @Override
+    public void reconnect(final NodeAddress destination) {
+        outgoing.reconnect(destination, clock.getAsLong());
+    }
+
+    @Override
     public void onSilence(final NodeAddress destination) {
         resolver.onSilence(destination);
     }

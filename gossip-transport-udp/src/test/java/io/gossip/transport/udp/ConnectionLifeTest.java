@@ -61,6 +61,39 @@ class ConnectionLifeTest {
     }
 
     @Test
+    void shouldReconnectWithoutLosingWhatTheKernelHasAccepted() {
+        final TransportPeer a = open(1);
+        final TransportPeer b = open(1);
+        a.transport().reconnect(b.address());
+        deliver(a, b);
+        a.send(Lane.RELIABLE, b, bytes(2, 100));
+
+        a.transport().reconnect(b.address());
+        a.send(Lane.RELIABLE, b, bytes(3, 100));
+
+        TransportPeer.until(() -> b.received().size() == 3, a, b);
+        assertEquals(2, count(b, UdpCounter.CONNECTIONS_ACCEPTED));
+    }
+
+    @Test
+    void shouldNotReconnectWhileABacklogDrains() {
+        final TransportPeer a = open(1);
+        final TransportPeer b = open(1);
+        deliver(a, b);
+        final byte[] message = new byte[1 << 20];
+        TransportPeer.until(() -> a.send(Lane.RELIABLE, b, message) == Transport.BACK_PRESSURED, a);
+        TransportPeer.until(() -> a.send(Lane.RELIABLE, b, message) == Transport.SENT, a, b);
+
+        clock.advance(Duration.ofSeconds(4));
+        a.transport().reconnect(b.address());
+        assertEquals(0, count(a, UdpCounter.CONNECTIONS_CLOSED));
+
+        clock.advance(Duration.ofSeconds(1));
+        a.transport().reconnect(b.address());
+        assertEquals(1, count(a, UdpCounter.CONNECTIONS_CLOSED));
+    }
+
+    @Test
     void shouldCloseWhatIsIdleAndOpenItAgain() {
         final TransportPeer a = open(1);
         final TransportPeer b = open(1);

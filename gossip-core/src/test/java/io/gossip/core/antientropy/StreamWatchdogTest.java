@@ -1,0 +1,113 @@
+package io.gossip.core.antientropy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.core.fixture.Cluster;
+import io.gossip.core.fixture.Parts;
+import io.gossip.core.membership.Member;
+import io.gossip.core.probe.PingKind;
+import io.gossip.core.task.TimedTask;
+import io.gossip.spi.Lane;
+import io.gossip.spi.NioBuffer;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class StreamWatchdogTest {
+    private final Parts parts = new Parts().withMembers(3);
+    private final Member peer = parts.member(1);
+    private final StreamWatchdog watchdog =
+            new StreamWatchdog(parts.table, parts.outbox, parts.probeParts().ownWord());
+    private long nowNs;
+    private int pings;
+
+    @BeforeEach
+    void register() {
+        parts.outbox.streamListener(watchdog);
+    }
+
+    /** Advances the time, and sends a message of the given length in each second unless that is 0. */
+    private void run(final int seconds, final int length) {
+        for (int i = 0; i < seconds; i++) {
+            nowNs += 1_000 * Cluster.MS;
+            parts.outbox.at(nowNs);
+            if (length > 0) {
+                parts.outbox.sendUncharged(Lane.RELIABLE, peer.address(), NioBuffer.allocate(length), length);
+                parts.transport.take();
+            }
+            if (watchdog.deadlineNs() <= nowNs) {
+                watchdog.run(nowNs);
+            }
+            assertTrue(watchdog.deadlineNs() > nowNs);
+            pings += parts.transport.take().size();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 7", "1000000, 11"})
+    void shouldReconnectWhenAStreamInUseDeliversNothing(final int length, final int seconds) {
+        run(seconds - 1, length);
+        assertEquals(List.of(), parts.transport.reconnects());
+
+        run(1, length);
+
+        assertEquals(List.of(peer.address()), parts.transport.reconnects());
+    }
+
+    @Test
+    void shouldKeepAStreamThatDeliversSlowly() {
+        run(2, 60_000);
+        for (final int delaySeconds : new int[] {8, 20, 40, 40}) {
+            run(delaySeconds, 60_000);
+            watchdog.onAck(peer.hash(), PingKind.TRANSFER.number(StreamWatchdog.FIRST_SEQUENCE + pings - 1), nowNs);
+        }
+
+        assertEquals(4, pings);
+        assertEquals(List.of(), parts.transport.reconnects());
+    }
+
+    @Test
+    void shouldKeepAStreamWhileDatagramsShowAQueue() {
+        run(2, 100);
+        peer.link().onAnswered(3_000 * Cluster.MS, nowNs);
+
+        run(15, 100);
+
+        assertEquals(List.of(), parts.transport.reconnects());
+    }
+
+    @Test
+    void shouldSendNoPingForASingleMessageAndForgetTheStream() {
+        run(1, 100);
+        run(30, 0);
+
+        assertEquals(0, pings);
+        assertEquals(TimedTask.NEVER, watchdog.deadlineNs());
+    }
+
+    @Test
+    void shouldAllowAnotherPathCheckWhenANewConnectionFailsToo() {
+        peer.link().onStreamsChecked(false, nowNs);
+        run(7, 100);
+        assertTrue(peer.link().isChecked(nowNs));
+
+        run(7, 100);
+
+        assertFalse(peer.link().isChecked(nowNs));
+    }
+
+    @Test
+    void shouldReconnectOnceWhenAMemberFails() {
+        run(2, 100);
+
+        watchdog.onFailed(peer);
+        assertEquals(List.of(peer.address()), parts.transport.reconnects());
+
+        run(30, 0);
+        assertEquals(1, parts.transport.reconnects().size());
+    }
+}
