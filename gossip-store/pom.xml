@@ -26,6 +26,12 @@
       <artifactId>gossip-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>net.openhft</groupId>
       <artifactId>chronicle-bytes</artifactId>
     </dependency>
@@ -56,7 +62,7 @@
       <id>merge</id>
       <properties>
         <maven.test.skip>false</maven.test.skip>
-        <test>MergeProperties</test>
+        <test>MergeProperties,DeltaExchangeProperties</test>
       </properties>
     </profile>
   </profiles>

@@ -8,6 +8,7 @@ module io.gossip.store {
             io.gossip.core;
 
     requires transitive io.gossip.api;
+    requires static org.jspecify;
 
     // BytesMarshallable is in the signature of MarshallableCodec.
     requires transitive chronicle.bytes;

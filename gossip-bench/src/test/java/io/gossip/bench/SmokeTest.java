@@ -154,6 +154,7 @@ class SmokeTest {
                         "Place",
                         "Read",
                         "RecordDelta",
+                        "Exchange",
                         "RecordWrite",
                         "Replication",
                         "Visit")),

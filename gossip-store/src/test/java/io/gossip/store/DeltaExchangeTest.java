@@ -1,0 +1,201 @@
+package io.gossip.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.gossip.Generation;
+import io.gossip.InvalidValueException;
+import io.gossip.LifecycleException;
+import io.gossip.LimitExceededException;
+import io.gossip.NodeId;
+import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
+import io.gossip.spi.NioBuffer;
+import java.lang.management.ManagementFactory;
+import java.util.HexFormat;
+import java.util.function.IntConsumer;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class DeltaExchangeTest {
+    private static final NodeId A = NodeId.of("a");
+    private static final NodeId B = NodeId.of("b");
+    private static final StoreKey<Long> KEY = StoreKey.int64("k");
+    private static final StoreLimits LIMITS = StoreLimits.defaults();
+
+    private final OwnerStore owner = open(A, 5, LIMITS);
+    private final DeltaExchange atOwner = new DeltaExchange(owner, B);
+    private OwnerStore reader = open(B, 5, LIMITS);
+    private DeltaExchange atReader = new DeltaExchange(reader, A);
+    private final NioBuffer digest = NioBuffer.allocate(DeltaExchange.DIGEST_LENGTH);
+    private final NioBuffer delta = NioBuffer.allocateDirect(1 << 17);
+
+    private static OwnerStore open(final NodeId id, final long counter, final StoreLimits limits) {
+        return OwnerStore.create(id, new Generation(counter, 1), KeyedHash.of("c", "v"), limits, 7);
+    }
+
+    private int writeDelta(final int maxLength) {
+        return atOwner.writeDelta(digest, 0, atReader.writeDigest(digest, 0), delta, 0, maxLength);
+    }
+
+    private MergeOutcome roundTrip(final int maxLength) {
+        return atReader.merge(delta, 0, writeDelta(maxLength));
+    }
+
+    private void writeKeys(final int count, final long value) {
+        owner.self().batch(batch -> IntStream.range(0, count).forEach(i -> batch.put(StoreKey.int64("k" + i), value)));
+    }
+
+    private void assertConverged() {
+        assertEquals(owner.reader().snapshot(A), reader.reader().snapshot(A));
+        assertEquals(0, writeDelta(100));
+    }
+
+    @Test
+    void shouldKeepFormatOne() {
+        owner.self().putLong(KEY, 7);
+        final byte[] bytes = new byte[writeDelta(100)];
+        delta.getBytes(0, bytes);
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(100));
+        assertConverged();
+        assertEquals(
+                "95b514b701020000e03dbfdc739dbbe805000000000000000100000000000000"
+                        + "0000000000000000000000000000000001000000000000000100000000000000"
+                        + "01000000000000000101006b080000000700000000000000 "
+                        + "8072d85a01010000e03dbfdc739dbbe805000000000000000100000000000000"
+                        + "01000000000000000100000000000000",
+                HexFormat.of().formatHex(bytes) + " " + HexFormat.of().formatHex(digest.byteArray()));
+    }
+
+    @Test
+    void shouldCatchUpWhenMillionsOfWritesBehind() {
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(100));
+        for (long i = 0; i < 2 * LIMITS.maxVersionJump(); i++) {
+            owner.self().putLong(KEY, i);
+        }
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(100));
+        assertConverged();
+    }
+
+    @Test
+    void shouldPublishWhenTheOwnerWritesFasterThanDeltasCarry() {
+        int published = 0;
+        for (int i = 0; i < 100; i++) {
+            writeKeys(100, i);
+            published += roundTrip(350) == MergeOutcome.PUBLISHED ? 1 : 0;
+        }
+        assertTrue(published >= 5, "a version takes ten deltas, published=" + published);
+    }
+
+    @Test
+    void shouldNameTheRequiredLengthWhenAnEntryDoesNotFit() {
+        owner.self().put(StoreKey.bytes("k"), new byte[65_536]);
+        final String message = assertThrows(LimitExceededException.class, () -> writeDelta(65_615))
+                .getMessage();
+        assertTrue(message.contains("requiredLength=65616"), message);
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(65_616));
+        assertConverged();
+    }
+
+    @Test
+    void shouldRefuseEveryFlippedBitAndTruncation() {
+        writeKeys(3, 1);
+        final int length = writeDelta(200);
+        damage(delta, length, count -> assertEquals(MergeOutcome.REFUSED, atReader.merge(delta, 0, count)));
+        damage(
+                digest,
+                digest.capacity(),
+                count -> assertEquals(DeltaExchange.REFUSED, atOwner.writeDelta(digest, 0, count, delta, 0, 200)));
+        assertNull(reader.reader().snapshot(A));
+        assertEquals(MergeOutcome.PUBLISHED, atReader.merge(delta, 0, length));
+    }
+
+    private static void damage(final NioBuffer buffer, final int length, final IntConsumer receiver) {
+        for (int i = 0; i < length; i++) {
+            receiver.accept(i);
+            final byte intact = buffer.getByte(i);
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                buffer.putByte(i, (byte) (intact ^ (1 << bit)));
+                receiver.accept(length);
+            }
+            buffer.putByte(i, intact);
+        }
+    }
+
+    @Test
+    void shouldNeitherRelayNorAcceptTheRecordOfAThirdStore() {
+        final DeltaExchange withThird = new DeltaExchange(reader, NodeId.of("c"));
+        assertEquals(MergeOutcome.NOT_HELD, withThird.merge(delta, 0, writeDelta(100)));
+        assertEquals(DeltaExchange.REFUSED, withThird.writeDelta(digest, 0, digest.capacity(), delta, 0, 100));
+    }
+
+    @Test
+    void shouldConvergeWhenARefusedRecordFitsAgain() {
+        reader = open(B, 5, LIMITS.withMaxKeysPerOwner(4));
+        atReader = new DeltaExchange(reader, A);
+        writeKeys(8, 1);
+        assertEquals(MergeOutcome.STAGED, roundTrip(170));
+        assertEquals(MergeOutcome.REFUSED, roundTrip(170));
+        assertEquals(ExceededLimit.KEYS, reader.replica().exceeded());
+        assertEquals(MergeOutcome.STAGED, roundTrip(170), "the transfer starts again");
+
+        IntStream.range(0, 6).forEach(i -> owner.self().remove(StoreKey.int64("k" + i)));
+        assertTrue(owner.self().tryPurge(owner.self().version()));
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(170));
+        assertConverged();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {4, 5})
+    void shouldReportARestartWithoutAHigherGeneration(final long counter) {
+        writeKeys(1, 1);
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(100));
+        final OwnerStore restarted = open(A, counter, LIMITS);
+        final DeltaExchange exchange = new DeltaExchange(restarted, B);
+        final IntSupplier answer = () -> exchange.writeDelta(digest, 0, atReader.writeDigest(digest, 0), delta, 0, 100);
+
+        final String message =
+                assertThrows(LifecycleException.class, answer::getAsInt).getMessage();
+        assertTrue(message.endsWith("above 5"), message);
+        restarted.self().relive(new Generation(6, 1));
+        assertEquals(MergeOutcome.PUBLISHED, atReader.merge(delta, 0, answer.getAsInt()));
+    }
+
+    @Test
+    void shouldRejectInvalidCalls() {
+        assertThrows(InvalidValueException.class, () -> new DeltaExchange(owner, A));
+        assertThrows(InvalidValueException.class, () -> atReader.writeDigest(digest, 1));
+        assertThrows(InvalidValueException.class, () -> atReader.merge(delta, 0, -1));
+        assertThrows(InvalidValueException.class, () -> writeDelta(63));
+        reader.replica().release(A);
+        assertThrows(LifecycleException.class, () -> atReader.writeDigest(digest, 0));
+    }
+
+    @Test
+    void shouldAllocateNothingForWholeContinuedAndEmptyDeltas() {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final StoreKey<byte[]> large = StoreKey.bytes("large");
+        long allocated = -1;
+        // The first pass grows buffers, and the JIT compiler may allocate in any single pass.
+        for (int pass = 0; pass < 15 && allocated != 0; pass++) {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            for (int i = 0; i < 1_000; i++) {
+                owner.self().putLong(KEY, i);
+                assertEquals(MergeOutcome.PUBLISHED, roundTrip(2_100));
+                owner.self().putLong(KEY, -i);
+                owner.self().putBytes(large, delta, 0, 2_000);
+                assertEquals(MergeOutcome.STAGED, roundTrip(2_100));
+                assertEquals(MergeOutcome.PUBLISHED, roundTrip(2_100));
+                assertEquals(0, writeDelta(2_100));
+            }
+            allocated = threads.getCurrentThreadAllocatedBytes() - before;
+        }
+        assertEquals(0, allocated);
+    }
+}
