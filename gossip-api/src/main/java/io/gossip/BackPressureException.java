@@ -19,7 +19,10 @@ public final class BackPressureException extends LimitExceededException {
         this.retryAfter = retryAfter;
     }
 
-    /** {@return the maximum time to wait before a retry} */
+    /**
+     * {@return the maximum time to wait before a retry} There is usually room much sooner, so call {@link Gossiper#publishBlocking}
+     * instead of sleeping for this long.
+     */
     public Duration retryAfter() {
         return retryAfter;
     }

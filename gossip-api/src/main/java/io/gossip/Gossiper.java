@@ -283,6 +283,25 @@ public interface Gossiper extends GossipStore, AutoCloseable {
                 + getClass().getName());
     }
 
+    /**
+     * Publishes an event like {@link Messenger#publish}, but waits while earlier events occupy the buffer. It waits as {@link #await}
+     * does. Concurrent callers are served in no particular order.
+     *
+     * @param topic the topic
+     * @param value the payload
+     * @param timeout longest wait, 0 to 365 days
+     * @param <T> the payload type
+     * @return the event's sequence number, starting at 1
+     * @throws InvalidValueException if an argument is null or the timeout is out of range
+     * @throws BackPressureException if there is still no room at the timeout, or when the thread is interrupted. The event is not
+     *     published, and the interrupt status stays set
+     * @throws LimitExceededException if the value is too long
+     * @throws LifecycleException if this node is not running or stops, or if the thread that drives the node would have to wait
+     */
+    default <T> long publishBlocking(final Topic<T> topic, final T value, final Duration timeout) {
+        return BlockingPublish.run(this, topic, value, timeout);
+    }
+
     /** {@return events, messages and questions; the same object each time} */
     default Messenger messenger() {
         throw new UnsupportedOperationException("this implementation does not support messaging, class="

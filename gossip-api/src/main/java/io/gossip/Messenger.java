@@ -21,7 +21,8 @@ public interface Messenger {
      * @param <T> the payload type
      * @return the event's sequence number, starting at 1
      * @throws InvalidValueException if an argument is null
-     * @throws BackPressureException if earlier events still occupy the buffer; the event is not published
+     * @throws BackPressureException if earlier events still occupy the buffer; the event is not published. {@link
+     *     Gossiper#publishBlocking} waits instead
      * @throws LimitExceededException if the value is too long
      * @throws LifecycleException if this node is not running
      */

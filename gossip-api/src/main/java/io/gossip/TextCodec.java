@@ -1,11 +1,19 @@
 package io.gossip;
 
 import io.gossip.spi.Arguments;
+import io.gossip.spi.annotation.Internal;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
-/** Implements {@link ValueCodec#text}: encodes values as UTF-8 strings. */
-final class TextCodec<T> implements ValueCodec<T> {
+/**
+ * Implements {@link ValueCodec#text}: encodes values as UTF-8 strings. The library encodes the result of {@link #toText} instead of the
+ * value, because a mutable value can change between {@link #encodedLength} and {@link #encode}.
+ *
+ * @hidden
+ */
+@Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden applies to types
+public final class TextCodec<T> implements ValueCodec<T> {
     private final Conversion<? super T, String> write;
     private final Conversion<String, ? extends T> read;
 
@@ -16,15 +24,16 @@ final class TextCodec<T> implements ValueCodec<T> {
 
     @Override
     public int encodedLength(final T value) {
-        return PlainCodecs.UTF_8.encodedLength(written(value));
+        return PlainCodecs.UTF_8.encodedLength(toText(value));
     }
 
     @Override
     public void encode(final T value, final MutableDirectBuffer buffer, final int offset) {
-        PlainCodecs.UTF_8.encode(written(value), buffer, offset);
+        PlainCodecs.UTF_8.encode(toText(value), buffer, offset);
     }
 
-    private String written(final T value) {
+    /** Converts a value to its text. */
+    public String toText(final T value) {
         final String type = Arguments.notNull(value, "value").getClass().getName();
         final String text;
         try {

@@ -61,7 +61,8 @@ public interface ValueCodec<T> {
      * Values by way of text, which any library may make: {@code text(UUID::toString, UUID::fromString)}, or JSON by Jackson,
      * {@code text(mapper::writeValueAsString, json -> mapper.readValue(json, Job.class))}.
      *
-     * @param write makes the text, twice for each write, the same both times
+     * @param write makes the text, once for each write, event or message. If a codec of yours delegates to this one, it is called
+     *     twice, and must return the same text
      * @param read makes the value again; the text may come from a node of another version
      * @param <T> type of the value
      * @return a codec whose bytes are that text in UTF-8

@@ -74,6 +74,12 @@ enum GossiperCall {
             return gossiper.messenger().publish(Topic.utf8("topic"), "value");
         }
     },
+    PUBLISH_BLOCKING("publishBlocking(…), with a free slot", "fails", "works", "works", "fails", "fails") {
+        @Override
+        Object on(final Gossiper gossiper, final NodeAddress peer) {
+            return gossiper.publishBlocking(Topic.utf8("topic"), "value", Duration.ofSeconds(5));
+        }
+    },
     FORGET("forget(…)", "fails", "works", "fails", "fails", "fails") {
         @Override
         Object on(final Gossiper gossiper, final NodeAddress peer) {

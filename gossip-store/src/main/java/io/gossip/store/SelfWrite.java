@@ -4,6 +4,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.LimitExceededException;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
+import io.gossip.TextCodec;
 import io.gossip.Topic;
 import io.gossip.ValueCodec;
 import io.gossip.spi.Arguments;
@@ -66,16 +67,25 @@ final class SelfWrite {
         if (value == null) {
             throw new InvalidValueException("must not be null, remove a key instead, key=" + to + " value=null");
         }
-        if (!(ValueCodec.utf8().equals(to.codec()) && tryPutAscii(to, (String) value, limits))) {
-            final int length = to.codec().encodedLength(value);
+        if (to.codec() instanceof TextCodec<T> text) {
+            putValue(to, ValueCodec.utf8(), text.toText(value), limits);
+        } else {
+            putValue(to, to.codec(), value, limits);
+        }
+        ttlNs = timeToLiveNs;
+        return this;
+    }
+
+    private <T> void putValue(
+            final StoreKey<?> to, final ValueCodec<T> codec, final T value, final StoreLimits limits) {
+        if (!(ValueCodec.utf8().equals(codec) && tryPutAscii(to, (String) value, limits))) {
+            final int length = codec.encodedLength(value);
             if (length < 0) {
                 throw new InvalidValueException("codec returned a negative length, key=" + to + " length=" + length);
             }
             beginValue(to, length, limits);
-            encode(to.codec(), value, valueIndex(), "key", to);
+            encode(codec, value, valueIndex(), "key", to);
         }
-        ttlNs = timeToLiveNs;
-        return this;
     }
 
     /** Encodes short text in one pass, where the codec needs three. Returns false if it is not ASCII. */
@@ -138,6 +148,9 @@ final class SelfWrite {
         final byte[] name = Arguments.notNull(topic, "topic").toUtf8();
         if (value == null) {
             throw new InvalidValueException("must not be null, topic=" + topic + " value=null");
+        }
+        if (topic.codec() instanceof TextCodec<T> text) {
+            return event(Topic.utf8(topic.name()), text.toText(value), limits);
         }
         final int length = topic.codec().encodedLength(value);
         if (length < 0) {

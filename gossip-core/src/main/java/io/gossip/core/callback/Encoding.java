@@ -4,6 +4,7 @@ import io.gossip.CodecException;
 import io.gossip.InvalidValueException;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeCounter;
+import io.gossip.TextCodec;
 import io.gossip.ValueCodec;
 import io.gossip.core.counters.NodeCounters;
 import io.gossip.spi.NioBuffer;
@@ -26,6 +27,9 @@ public final class Encoding {
      * @throws LimitExceededException if the value is longer than {@code maxLength}
      */
     public static <T> byte[] encode(final ValueCodec<T> codec, final T value, final int maxLength, final String what) {
+        if (codec instanceof TextCodec<T> text) {
+            return encode(ValueCodec.utf8(), text.toText(value), maxLength, what);
+        }
         final int length = codec.encodedLength(value);
         if (length < 0) {
             throw new InvalidValueException("the codec returned a negative length, " + what + " length=" + length);
