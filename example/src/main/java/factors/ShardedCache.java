@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Computes each answer once in the cluster, on the member that owns the key. Other members forward to the owner. Thread-safe.
+ * Computes each answer on the member that owns the key, and again if the owner changes. Other members forward to the owner. Thread-safe.
  *
  * @param <K> the keys, whose {@code toString()} must be the same in every process
  * @param <V> the answers

@@ -109,4 +109,26 @@ class ShardedCacheTest {
             awaitAll();
         }
     }
+
+    @Test
+    void shouldComputeEachAnswerOnceWhenAllMembersAskAtOnce() {
+        final List<CompletableFuture<String>> asked = new ArrayList<>();
+        for (int burst = 0; burst < 10; burst++) {
+            caches.keySet().forEach(node -> asked.addAll(askForAll(node)));
+        }
+        assertEquals(KEYS, answers(asked).stream().distinct().count());
+        assertEquals(KEYS, found.size());
+    }
+
+    @Test
+    void shouldAgreeAgainAfterAPartitionAndAJoin() {
+        cluster.partition("a");
+        answers(askForAll("a"));
+        answers(askForAll("b"));
+        assertEquals(2 * KEYS, found.size(), "each side computes its own answers");
+        cluster.heal();
+        serve(cluster.add("d"));
+        awaitAll();
+        assertEquals(answers(askForAll("a")), answers(askForAll("d")));
+    }
 }

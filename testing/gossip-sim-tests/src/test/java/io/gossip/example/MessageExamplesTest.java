@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NoAnswer;
 import io.gossip.NodeId;
+import io.gossip.StoreKey;
+import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
@@ -31,48 +33,24 @@ class MessageExamplesTest {
         return cluster;
     }
 
-    /** More changes than anybody remembers, while one cache is cut off. */
-    @Test
-    void shouldServeNothingStaleAfterAGap() {
-        final VirtualCluster cluster = cluster(0);
-        final Map<String, String> database = new HashMap<>();
-        final List<SharedCache> caches = new ArrayList<>();
-        for (int i = 0; i < 150; i++) {
-            database.put("customer/" + i, "before");
-        }
-        for (final VirtualNode node : cluster.nodes()) {
-            final SharedCache cache = new SharedCache(node.messenger());
-            database.keySet().forEach(key -> cache.get(key, database::get));
-            caches.add(cache);
-        }
-        cluster.partition("n0");
-        for (final String key : Set.copyOf(database.keySet())) {
-            database.put(key, "after");
-            caches.get(5).changed(key);
-            cluster.run(Duration.ofMillis(100));
-        }
-        assertEquals("before", caches.get(0).get("customer/7", database::get));
-        cluster.heal();
-        cluster.run(Duration.ofSeconds(20));
-        for (final SharedCache cache : caches) {
-            database.forEach((key, value) -> assertEquals(value, cache.get(key, database::get), key));
-        }
-    }
-
     @Test
     void shouldFindTheNewValueWhenTheEventComes() {
         final VirtualCluster cluster = cluster(0.2);
-        final List<SharedLimit> limits = new ArrayList<>();
+        final StoreKey<Long> limit = StoreKey.int64("limit");
+        final Topic<String> reload = Topic.utf8("reload");
         final Map<NodeId, List<Long>> applied = new HashMap<>();
         for (final VirtualNode node : cluster.nodes()) {
-            final SharedLimit limit = new SharedLimit(node.store(), node.messenger());
-            limits.add(limit);
             final List<Long> seen = applied.computeIfAbsent(node.id(), id -> new ArrayList<>());
-            // Called after the example's own listener.
-            node.messenger().subscribe(SharedLimit.RELOAD, message -> seen.add(limit.limit() - message.number()));
+            node.messenger()
+                    .subscribe(
+                            reload,
+                            message -> seen.add(
+                                    node.store().value(message.from(), limit).orElseThrow() - message.number()));
         }
         for (long value = 1; value <= 20; value++) {
-            limits.get(3).change(value);
+            final long next = value;
+            cluster.node("n3").store().updateSelf(batch -> batch.put(limit, next)
+                    .publish(reload, "limit"));
             cluster.run(Duration.ofMillis(200));
         }
         cluster.run(Duration.ofSeconds(5));
@@ -81,7 +59,10 @@ class MessageExamplesTest {
             assertTrue(seen.stream().allMatch(ahead -> ahead >= 0), () -> node + " was told too early: " + seen);
         });
         assertEquals(
-                Set.of(20L), Set.copyOf(limits.stream().map(SharedLimit::limit).toList()));
+                Set.of(20L),
+                Set.copyOf(cluster.nodes().stream()
+                        .map(node -> node.store().value(NodeId.of("n3"), limit).orElseThrow())
+                        .toList()));
     }
 
     @Test
@@ -133,5 +114,40 @@ class MessageExamplesTest {
         handOver(cluster, second, "n0");
         assertFalse(second.write(ledger, "5"), "the other may have taken over");
         assertEquals(List.of("1", "2", "3"), ledger.entries());
+    }
+
+    @Test
+    void shouldDeployToTheMembersThatAreUpAtTheCall() {
+        final VirtualCluster cluster = cluster(0.05);
+        cluster.nodes().forEach(MessageExamplesTest::acceptInstalls);
+        cluster.partition("n5");
+        assertDeploysTo(cluster, 4);
+        cluster.heal();
+        acceptInstalls(cluster.add("late"));
+        assertDeploysTo(cluster, 6);
+        for (final VirtualNode node : cluster.nodes()) {
+            node.gossiper().stop();
+            cluster.restart(node.id().value());
+            acceptInstalls(node);
+            assertDeploysTo(cluster, 6);
+        }
+    }
+
+    private static void acceptInstalls(final VirtualNode node) {
+        node.messenger().answer(Deployment.INSTALL, asked -> asked.answer(asked.value()));
+    }
+
+    /** Two members start 50 deployments each at once. */
+    private static void assertDeploysTo(final VirtualCluster cluster, final int members) {
+        cluster.run(Duration.ofSeconds(30));
+        final List<NodeId> installed = new ArrayList<>();
+        final List<CompletableFuture<Map<NodeId, NoAnswer>>> results = new ArrayList<>();
+        for (int i = 0; i < 100; i++) {
+            results.add(Deployment.deploy(
+                    cluster.node("n" + i % 2).messenger(), "v" + i, (member, version) -> installed.add(member)));
+        }
+        cluster.run(Duration.ofSeconds(30));
+        results.forEach(missing -> assertEquals(Map.of(), missing.getNow(null)));
+        assertEquals(100 * members, installed.size());
     }
 }

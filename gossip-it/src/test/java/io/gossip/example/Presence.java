@@ -1,0 +1,41 @@
+package io.gossip.example;
+
+import io.gossip.Gossiper;
+import io.gossip.KeyPrefix;
+import io.gossip.NodeId;
+import io.gossip.PrefixListener;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+public class Presence implements PrefixListener<String> {
+    static final KeyPrefix<String> USERS = KeyPrefix.utf8("user/");
+
+    /** A user can be connected to several servers at once. */
+    public record Session(NodeId server, String user) {}
+
+    public final Map<Session, String> statuses = new ConcurrentHashMap<>();
+
+    public static Presence follow(Gossiper node) {
+        Presence presence = new Presence();
+        node.subscribeToPrefix(USERS, presence);
+        return presence;
+    }
+
+    public static void connect(Gossiper node, String user) {
+        node.updateSelf(USERS.key(user), "online");
+    }
+
+    public static void disconnect(Gossiper node, String user) {
+        node.removeSelf(USERS.key(user));
+    }
+
+    @Override
+    public void onPut(NodeId server, String user, String status) {
+        statuses.put(new Session(server, user), status);
+    }
+
+    @Override
+    public void onRemove(NodeId server, String user) {
+        statuses.remove(new Session(server, user));
+    }
+}
