@@ -6,7 +6,9 @@ import io.gossip.Question;
 import io.gossip.services.Places;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Computes each answer on the member that owns the key, and again if the owner changes. Other members forward to the owner. Thread-safe.
@@ -22,6 +24,7 @@ final class ShardedCache<K, V> {
     private final Messenger messenger;
     private final Question<K, V> question;
     private final RecentAnswers<K, V> own;
+    private final Map<K, CompletableFuture<V>> inFlight = new ConcurrentHashMap<>();
 
     ShardedCache(
             final NodeId self,
@@ -37,11 +40,18 @@ final class ShardedCache<K, V> {
         messenger.answer(question, asked -> asked.answerWith(own.get(asked.value())));
     }
 
-    /** Asks the owner, and computes the answer locally if the owner leaves, fails or times out. */
+    /** Asks the owner, and computes the answer locally if the owner leaves, fails, is overloaded or times out. */
     CompletableFuture<V> get(final K key) {
         final List<NodeId> owners = places.members(key.toString());
         return owners.isEmpty() || owners.get(0).equals(self)
                 ? own.get(key)
-                : messenger.ask(owners.get(0), question, key, TIMEOUT).exceptionallyCompose(noAnswer -> own.get(key));
+                : forward(owners.get(0), key).exceptionallyCompose(noAnswer -> own.get(key));
+    }
+
+    /** Concurrent calls for one key share a request, so that a burst does not fill the owner's queue. */
+    private CompletableFuture<V> forward(final NodeId owner, final K key) {
+        final CompletableFuture<V> request =
+                inFlight.computeIfAbsent(key, absent -> messenger.ask(owner, question, key, TIMEOUT));
+        return request.whenComplete((answer, failure) -> inFlight.remove(key, request));
     }
 }
