@@ -1,10 +1,13 @@
 package io.gossip.bench.sustained;
 
 import com.sun.management.OperatingSystemMXBean;
+import com.sun.management.ThreadMXBean;
 import io.gossip.bench.report.JitWarmUp;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,10 +29,17 @@ final class LoadGenerator implements AutoCloseable {
      * @param delivered the writes that all other nodes had by then, or had replaced with a later value
      * @param cpuNs the CPU time of the process, without the sampling thread
      * @param compilationMs the time of the JIT compiler
+     * @param allocatedBytes the heap that all threads but the sampling one have allocated
      * @param stalenessNs the samples of {@link StalenessSampler}
      */
     record Result(
-            long elapsedNs, long written, long delivered, long cpuNs, long compilationMs, List<Long> stalenessNs) {}
+            long elapsedNs,
+            long written,
+            long delivered,
+            long cpuNs,
+            long compilationMs,
+            long allocatedBytes,
+            List<Long> stalenessNs) {}
 
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private final ReplicatedStore store;
@@ -44,6 +54,7 @@ final class LoadGenerator implements AutoCloseable {
     }
 
     Result run(final int rate, final long millis) throws InterruptedException, ExecutionException {
+        final Map<Long, Long> allocatedBefore = allocatedByOtherThreads();
         final Schedule schedule =
                 new Schedule(nodes, rate, Math.max(1, rate * millis / 1_000), System.nanoTime() + LEAD_NS, nextValue);
         nextValue += schedule.writes();
@@ -61,7 +72,10 @@ final class LoadGenerator implements AutoCloseable {
         for (final Future<Long> writer : writers) {
             written += writer.get();
         }
-        return new Result(elapsedNs, written, delivered, cpuNs, compilationMs, stalenessNs);
+        final long allocatedBytes = allocatedByOtherThreads().entrySet().stream()
+                .mapToLong(thread -> Math.max(0, thread.getValue() - allocatedBefore.getOrDefault(thread.getKey(), 0L)))
+                .sum();
+        return new Result(elapsedNs, written, delivered, cpuNs, compilationMs, allocatedBytes, stalenessNs);
     }
 
     /** Returns the number of completed writes. Each key has a single thread, so its values only rise. */
@@ -114,6 +128,18 @@ final class LoadGenerator implements AutoCloseable {
                 Thread.sleep(1);
             }
         }
+    }
+
+    /** Returns the bytes by thread id. A thread that ends during a run is not counted. */
+    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
+    private static Map<Long, Long> allocatedByOtherThreads() {
+        final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        final Map<Long, Long> bytes = new HashMap<>();
+        for (final long id : threads.getAllThreadIds()) {
+            bytes.put(id, threads.getThreadAllocatedBytes(id));
+        }
+        bytes.remove(Thread.currentThread().getId());
+        return bytes;
     }
 
     private static long cpuOfOtherThreadsNs() {

@@ -12,6 +12,7 @@ final class Totals {
             "99th percentile",
             "CPU in % of a core",
             "Bytes per write",
+            "Allocated bytes per write",
             "JIT in % of the time");
 
     private final Histogram staleness = new Histogram(3);
@@ -20,6 +21,7 @@ final class Totals {
     private long delivered;
     private long cpuNs;
     private long compilationMs;
+    private long allocatedBytes;
     private long bytes;
 
     /** Adds a round. The bytes are 0 if they could not be counted. */
@@ -30,6 +32,7 @@ final class Totals {
         delivered += result.delivered();
         cpuNs += result.cpuNs();
         compilationMs += result.compilationMs();
+        allocatedBytes += result.allocatedBytes();
         bytes += bytesSent;
     }
 
@@ -45,6 +48,7 @@ final class Totals {
                 stalenessCell(99),
                 whole(100.0 * cpuNs / elapsedNs),
                 bytes == 0 || written == 0 ? "not counted" : whole((double) bytes / written),
+                written == 0 ? "not counted" : String.format(Locale.ROOT, "%,.1f", (double) allocatedBytes / written),
                 whole(100e6 * compilationMs / elapsedNs));
     }
 

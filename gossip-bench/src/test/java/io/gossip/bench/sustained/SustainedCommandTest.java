@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +54,33 @@ class SustainedCommandTest {
     }
 
     @Test
+    void shouldCountWhatTheWritersAllocateButNotTheSampler() throws Exception {
+        final ReplicatedStore values = new BlockingStore(new AtomicLongArray(2 * ReplicatedStore.KEYS), 0);
+        final AtomicReference<byte[]> garbage = new AtomicReference<>();
+        final ReplicatedStore store = new ReplicatedStore() {
+            @Override
+            public void put(final int owner, final int key, final long value) {
+                garbage.set(new byte[1_000_000]);
+                values.put(owner, key, value);
+            }
+
+            @Override
+            public long get(final int reader, final int owner, final int key) {
+                garbage.set(new byte[50_000]);
+                return values.get(reader, owner, key);
+            }
+
+            @Override
+            public void close() {}
+        };
+        try (LoadGenerator load = new LoadGenerator(store, 2, 1)) {
+            final LoadGenerator.Result result = load.run(100, 100);
+
+            assertEquals(result.written() * 1e6, (double) result.allocatedBytes(), 1e7);
+        }
+    }
+
+    @Test
     void shouldCountOverwrittenValuesButNotThoseOfAnEarlierRun() {
         final Schedule schedule = new Schedule(2, 1_000, 5_000, 0, 700);
 
@@ -65,13 +93,13 @@ class SustainedCommandTest {
     void shouldPoolRoundsAndShowTimeouts() {
         final Totals totals = new Totals();
         totals.add(
-                new LoadGenerator.Result(1_000_000_000, 300, 300, 100_000_000, 40, List.of(500_000L, 500_000L)),
+                new LoadGenerator.Result(1_000_000_000, 300, 300, 100_000_000, 40, 600, List.of(500_000L, 500_000L)),
                 30_000);
         totals.add(
-                new LoadGenerator.Result(1_000_000_000, 300, 180, 300_000_000, 0, List.of(Schedule.TIMEOUT_NS)),
+                new LoadGenerator.Result(1_000_000_000, 300, 180, 300_000_000, 0, 300, List.of(Schedule.TIMEOUT_NS)),
                 60_000);
 
-        assertEquals(List.of("80", "0.50", "over 1,000", "20", "150", "2"), totals.cells(3));
+        assertEquals(List.of("80", "0.50", "over 1,000", "20", "150", "1.5", "2"), totals.cells(3));
     }
 
     @Test
