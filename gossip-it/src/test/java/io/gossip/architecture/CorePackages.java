@@ -16,7 +16,8 @@ public final class CorePackages {
             List.of("flow"),
             List.of("membership"),
             List.of("callback", "wire", "finding"),
-            List.of("counters", "net", "probation", "task"));
+            List.of("counters", "net", "probation", "task"),
+            List.of("pool"));
 
     private CorePackages() {}
 }

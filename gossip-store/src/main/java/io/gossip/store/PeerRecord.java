@@ -123,11 +123,28 @@ final class PeerRecord extends OwnerRecord {
         return unsettled;
     }
 
-    /** Lets go of what is over. */
-    void settle() {
-        if (unsettled != null && unsettled.isOver()) {
-            unsettled = null;
+    /** Gives a settled record the unused state that another has returned from {@link #settle}. */
+    void unsettle(final Unsettled spare) {
+        unsettled = spare;
+    }
+
+    /** Drops the unsettled state if it is no longer needed, and returns it. Otherwise returns null. */
+    Unsettled settle() {
+        final Unsettled state = unsettled;
+        if (state == null || !state.isOver()) {
+            return null;
         }
+        unsettled = null;
+        return state;
+    }
+
+    /** Returns whether the record is among the {@link UnsettledRecords}. */
+    boolean isListed() {
+        return unsettled != null && unsettled.isListed();
+    }
+
+    void isListed(final boolean next) {
+        unsettled.isListed(next);
     }
 
     /** @return the open stage, or null */

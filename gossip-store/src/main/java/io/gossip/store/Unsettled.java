@@ -17,6 +17,7 @@ final class Unsettled {
     private long heardNonce;
     private long heardVersion;
     private boolean isAside;
+    private boolean isListed;
 
     /** @return the open stage, or null */
     Stage stage() {
@@ -92,8 +93,16 @@ final class Unsettled {
         isAside = next;
     }
 
+    boolean isListed() {
+        return isListed;
+    }
+
+    void isListed(final boolean next) {
+        isListed = next;
+    }
+
     /** @return whether it says nothing any more that is not so without it */
     boolean isOver() {
-        return !isStaged && roundsUnpublished == 0 && roundsFarBelow == 0 && !hasHeard() && !isAside;
+        return !isStaged && roundsUnpublished == 0 && roundsFarBelow == 0 && !hasHeard() && !isAside && !isListed;
     }
 }

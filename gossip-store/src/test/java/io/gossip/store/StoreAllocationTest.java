@@ -173,6 +173,23 @@ final class StoreAllocationTest {
         assertEquals(version, visibleVersion(IDS[0]));
     }
 
+    @Test
+    void shouldAllocateNothingWhenStagedDeltasWholeDeltasAndRoundsAlternate() {
+        final SteadyChunk part = new SteadyChunk(KEYS, 64);
+        final StagedHalf half = new StagedHalf(part);
+        assertNoGarbage(() -> {
+            for (final long hash : hashes) {
+                part.of(hash, version);
+                assertEquals(MergeOutcome.STAGED, store.replica().merge(half));
+                assertEquals(MergeOutcome.PUBLISHED, store.replica().merge(part));
+                part.of(hash, version + KEYS);
+                assertEquals(MergeOutcome.PUBLISHED, store.replica().merge(part));
+                store.replica().onRound();
+            }
+            version += 2 * KEYS;
+        });
+    }
+
     private long visibleVersion(final NodeId id) {
         store.replica().visible(store.hash().of(id), digest);
         return digest.frontier();

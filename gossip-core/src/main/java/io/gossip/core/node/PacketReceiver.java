@@ -136,9 +136,9 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
     @Override
     public void onPacket(
             final Lane lane, final NodeAddress source, final DirectBuffer buffer, final int offset, final int length) {
+        reassembled = null;
         beginPacket(lane == Lane.RELIABLE ? length : 0);
         endPacket(decoder.decode(lane, source, buffer, offset, length, this));
-        // Fragments inside a reassembled packet complete nothing further.
         final NioBuffer whole = reassembled;
         if (whole != null) {
             beginPacket(whole.capacity());
@@ -153,7 +153,6 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
         hasNack = false;
         isAnswer = false;
         isAnswerToJoin = false;
-        reassembled = null;
         swim.beginPacket();
         replication.beginPacket(bulkLength);
     }
@@ -386,7 +385,8 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
 
     @Override
     public void onPart(final PacketOrigin from, final PartDecoder part) {
-        final Member member = isFirst(PartDecoder.TEMPLATE_ID) ? presentSender(from) : null;
+        // A fragment inside a reassembled packet would overwrite that packet.
+        final Member member = reassembled == null && isFirst(PartDecoder.TEMPLATE_ID) ? presentSender(from) : null;
         if (member != null) {
             reassembled = assembly.addOrNull(from.senderHash(), part, nowNs);
             if (reassembled != null && part.count() > 1) {

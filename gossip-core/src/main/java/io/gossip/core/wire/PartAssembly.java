@@ -1,14 +1,15 @@
 package io.gossip.core.wire;
 
+import io.gossip.core.pool.BufferPool;
 import io.gossip.core.wire.sbe.PartDecoder;
 import io.gossip.spi.NioBuffer;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Reassembles packets from datagram fragments. Each sender has one packet in progress, which its next packet replaces. At most
  * {@value #MAX_PARTS} fragments are kept for each of {@value #MAX_SENDERS} senders, and the oldest sender is evicted. Payload memory
- * is allocated only for received bytes. Protocol thread only.
+ * is allocated only for received fragments, and is reused. Protocol thread only.
  */
 public final class PartAssembly {
     /** Maximum number of fragments of a packet. */
@@ -24,50 +25,71 @@ public final class PartAssembly {
     /** Longer than the transmission of any packet. */
     private static final long TIMEOUT_NS = 10_000_000_000L;
 
-    private static final class Assembly {
-        private final long number;
-        private final byte[][] parts;
+    /** The fragments of one packet. Unused while none is missing. */
+    private final class Assembly {
+        private final NioBuffer[] parts = new NioBuffer[MAX_PARTS];
+        private final int[] lengths = new int[MAX_PARTS];
+        private long sender;
+        private long number;
+        private int count;
         private int missing;
         private int length;
 
-        Assembly(final long number, final int count) {
-            this.number = number;
-            this.parts = new byte[count][];
-            this.missing = count;
+        void begin(final long from, final PartDecoder part) {
+            releaseParts();
+            sender = from;
+            number = part.number();
+            count = part.count();
+            missing = count;
+            length = 0;
         }
 
-        boolean isOf(final PartDecoder part) {
-            return number == part.number() && parts.length == part.count();
+        boolean isOf(final long from, final PartDecoder part) {
+            return missing > 0 && sender == from && number == part.number() && count == part.count();
         }
 
         void add(final int index, final PartDecoder part) {
             if (parts[index] == null) {
-                parts[index] = new byte[part.bytesLength()];
-                part.getBytes(parts[index], 0, parts[index].length);
-                length += parts[index].length;
+                parts[index] = pool.take(part.bytesLength());
+                lengths[index] = part.bytesLength();
+                part.getBytes(parts[index].byteArray(), 0, lengths[index]);
+                length += lengths[index];
                 missing--;
             }
         }
 
-        byte[] toBytes() {
-            final byte[] whole = new byte[length];
+        void moveTo(final NioBuffer whole) {
             int end = 0;
-            for (final byte[] part : parts) {
-                System.arraycopy(part, 0, whole, end, part.length);
-                end += part.length;
+            for (int i = 0; i < count; i++) {
+                whole.putBytes(end, parts[i], 0, lengths[i]);
+                end += lengths[i];
             }
-            return whole;
+            releaseParts();
+        }
+
+        private void releaseParts() {
+            for (int i = 0; i < count; i++) {
+                if (parts[i] != null) {
+                    pool.giveBack(parts[i]);
+                    parts[i] = null;
+                }
+            }
         }
     }
 
-    private final Map<Long, Assembly> open = new LinkedHashMap<>();
+    /** In the order in which their packets began. */
+    private final List<Assembly> assemblies = new ArrayList<>();
+
+    private final BufferPool pool = new BufferPool();
+    private final NioBuffer packet = NioBuffer.allocate(0);
     private long latestNs;
 
     /** Creates an empty reassembly buffer. */
     public PartAssembly() {}
 
     /**
-     * Adds a fragment, and returns the packet if it is now complete, or else null.
+     * Adds a fragment, and returns the packet if it is now complete, or else null. The packet is valid until the next call, so the
+     * caller must not add the fragments that it may contain.
      *
      * @param sender the id hash of a sender that the caller has accepted
      */
@@ -76,27 +98,46 @@ public final class PartAssembly {
             return null;
         }
         latestNs = nowNs;
-        Assembly assembly = open.get(sender);
-        if (assembly == null || !assembly.isOf(part)) {
-            open.remove(sender);
-            if (open.size() == MAX_SENDERS) {
-                open.remove(open.keySet().iterator().next());
-            }
-            assembly = new Assembly(part.number(), part.count());
-            open.put(sender, assembly);
+        final Assembly assembly = assemblyFor(sender);
+        if (!assembly.isOf(sender, part)) {
+            assemblies.remove(assembly);
+            assemblies.add(assembly);
+            assembly.begin(sender, part);
         }
         assembly.add(part.index(), part);
         if (assembly.missing > 0) {
             return null;
         }
-        open.remove(sender);
-        return NioBuffer.wrapping(assembly.toBytes());
+        final NioBuffer whole = pool.take(assembly.length);
+        assembly.moveTo(whole);
+        packet.wrap(whole, 0, assembly.length);
+        pool.giveBack(whole); // only the next call can take it again
+        return packet;
     }
 
-    /** Drops all incomplete packets if no fragment has arrived within the timeout. */
+    /** Returns the sender's packet in progress, or else an unused assembly, or else the oldest. */
+    private Assembly assemblyFor(final long sender) {
+        Assembly unused = null;
+        for (int i = 0; i < assemblies.size(); i++) {
+            final Assembly assembly = assemblies.get(i);
+            if (assembly.missing == 0) {
+                unused = assembly;
+            } else if (assembly.sender == sender) {
+                return assembly;
+            }
+        }
+        if (unused != null) {
+            return unused;
+        }
+        return assemblies.size() < MAX_SENDERS ? new Assembly() : assemblies.get(0);
+    }
+
+    /** Drops all incomplete packets and all memory if no fragment has arrived within the timeout. */
     public void dropStale(final long nowNs) {
-        if (!open.isEmpty() && nowNs - latestNs > TIMEOUT_NS) {
-            open.clear();
+        if (!assemblies.isEmpty() && nowNs - latestNs > TIMEOUT_NS) {
+            assemblies.clear();
+            pool.trimTo(0);
+            packet.wrap(new byte[0]);
         }
     }
 }

@@ -74,6 +74,14 @@ class PartAssemblyTest {
     }
 
     @Test
+    void shouldShowNothingOfAnEarlierPacketWhenItsMemoryIsReused() {
+        assertNull(add(SENDER, 1, 0, 2, "a long first part"));
+        assertEquals("another long packet", add(SENDER + 1, 1, 0, 1, "another long packet"));
+        assertEquals("b", add(SENDER + 1, 2, 0, 1, "b"));
+        assertEquals("a long first part!", add(SENDER, 1, 1, 2, "!"));
+    }
+
+    @Test
     void shouldDropWhatWaitsInVain() {
         assertNull(add(SENDER, 1, 0, 2, "a"));
         assembly.dropStale(10_000_000_000L);

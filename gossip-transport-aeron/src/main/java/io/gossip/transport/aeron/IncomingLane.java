@@ -264,6 +264,7 @@ final class IncomingLane implements ControlledFragmentHandler {
 
     /** Drops messages whose rest does not come. */
     void work(final long now) {
+        memory.trimIfIdle(now);
         for (Image image = endedImages.poll(); image != null; image = endedImages.poll()) {
             onEnded(image, now);
         }

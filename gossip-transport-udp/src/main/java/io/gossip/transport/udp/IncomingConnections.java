@@ -144,6 +144,7 @@ final class IncomingConnections implements ReadyListener {
     }
 
     void runTimers(final long nowNs) {
+        parts.memory().trimIfIdle(nowNs);
         if (resumeNs <= nowNs) {
             resumeNs = UdpLanes.NEVER;
             serverKey.interestOps(SelectionKey.OP_ACCEPT);

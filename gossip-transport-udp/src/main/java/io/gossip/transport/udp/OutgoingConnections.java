@@ -168,6 +168,7 @@ final class OutgoingConnections {
     }
 
     void runTimers(final long nowNs) {
+        parts.memory().trimIfIdle(nowNs);
         if (nowNs < earliestNs) {
             return;
         }

@@ -13,11 +13,11 @@ import org.agrona.MutableDirectBuffer;
  * budget. One thread.
  */
 public final class ByteQueue {
-    private static final int MIN_CAPACITY = 512;
+    private static final NioBuffer EMPTY = NioBuffer.allocate(0);
     private static final int MAX_IDLE_CAPACITY = 8 * 1024;
 
     private final MemoryBudget budget;
-    private NioBuffer buffer = NioBuffer.allocate(0);
+    private NioBuffer buffer = EMPTY;
     private int head;
     private int tail;
 
@@ -67,16 +67,23 @@ public final class ByteQueue {
 
     private boolean tryGrow(final int more) {
         final long needed = (long) length() + more;
-        final long capacity = Math.min(Integer.MAX_VALUE - Long.BYTES, Math.max(MIN_CAPACITY, 2 * needed));
+        // With the rounding to a size class, a third more is at most twice as much.
+        final int wanted = (int) Math.min(Integer.MAX_VALUE - Long.BYTES, needed + needed / 3);
         // Both are there while the bytes move.
-        if (needed > capacity || !budget.tryTake(capacity)) {
+        final NioBuffer larger = needed > wanted ? null : budget.takeOrNull(wanted);
+        if (larger == null) {
             return false;
         }
-        final NioBuffer larger = NioBuffer.allocate((int) capacity);
         larger.putBytes(0, buffer, head, length());
-        budget.giveBack(buffer.capacity());
-        buffer = larger;
+        replaceBuffer(larger);
         return true;
+    }
+
+    private void replaceBuffer(final NioBuffer next) {
+        if (buffer.capacity() > 0) {
+            budget.giveBack(buffer);
+        }
+        buffer = next;
     }
 
     /** Adds bytes for which room was reserved. */
@@ -140,7 +147,6 @@ public final class ByteQueue {
     public void release() {
         head = 0;
         tail = 0;
-        budget.giveBack(buffer.capacity());
-        buffer = NioBuffer.allocate(0);
+        replaceBuffer(EMPTY);
     }
 }
