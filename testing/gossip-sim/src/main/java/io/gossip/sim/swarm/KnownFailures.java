@@ -5,6 +5,7 @@ import io.gossip.spi.Arguments;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 /**
  * The seeds of a deterministic test that are known to fail, each with its cause. With this list a build can run a consecutive range of
@@ -41,6 +42,11 @@ public final class KnownFailures {
             throw new InvalidValueException("the seed is listed twice, seed=" + seed + "; keep one entry");
         }
         return new KnownFailures(all);
+    }
+
+    /** {@return the listed seeds in ascending order} A test should also run those that lie outside its range. */
+    public LongStream seeds() {
+        return bySeed.keySet().stream().mapToLong(Long::longValue).sorted();
     }
 
     /**

@@ -22,6 +22,9 @@ final class ReplicaCheck {
     /** A ping that arrives earlier in a stall may have been sent before the write. */
     private static final long CONTACT_AFTER_MILLIS = 1_000;
 
+    /** A reader waits this long for a source that has stalled before it asks another member. */
+    private static final long STALLED_SOURCE_MILLIS = 5_000;
+
     final VirtualNode reader;
     private final SwarmRun run;
     private final VirtualNode owner;
@@ -69,7 +72,7 @@ final class ReplicaCheck {
         highest = Math.max(highest, sequence);
         final long stalledMillis = nowMillis - stalledSinceMillis;
         final boolean mustAdvance = isRepaired() && (run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN);
-        if (mustAdvance && stalledMillis > run.progressTimeout(owner, reader).toMillis()) {
+        if (mustAdvance && stalledMillis > progressTimeoutMillis(stalledMillis)) {
             run.fail(this + " has not advanced for " + stalledMillis + " ms");
         }
         if (reportsIsolation(nowMillis)) {
@@ -85,6 +88,15 @@ final class ReplicaCheck {
                 && reader.gossiper().health().ready()) {
             run.fail(this + " has been behind for " + stalledMillis + " ms without reporting it");
         }
+    }
+
+    /** The reader's source may have stalled if it can be a weak member, or if the transfer began while streams recovered from the faults. */
+    private long progressTimeoutMillis(final long stalledMillis) {
+        final boolean maySourceStall =
+                run.repaired().size() < run.cluster().nodes().size()
+                        || (run.phase() == Phase.PROGRESS
+                                && stalledMillis > run.timeInPhase().toMillis());
+        return run.progressTimeout(owner, reader).toMillis() + (maySourceStall ? STALLED_SOURCE_MILLIS : 0);
     }
 
     /**

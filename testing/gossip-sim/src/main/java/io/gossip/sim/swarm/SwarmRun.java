@@ -1,8 +1,10 @@
 package io.gossip.sim.swarm;
 
+import io.gossip.GossipEvent;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import io.gossip.StoreLimits;
+import io.gossip.sim.ObservedEvent;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.time.RandomStreams;
@@ -10,8 +12,10 @@ import io.gossip.spi.Arguments;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -35,6 +39,7 @@ public final class SwarmRun {
     /** Whether a second process with the id of a member is running. */
     boolean hasDuplicate;
 
+    private final Map<NodeId, Map<NodeId, Integer>> confirmedFailures = new HashMap<>();
     private final RandomStreams streams;
     private final VirtualCluster cluster;
     private Phase phase = Phase.FAULTS;
@@ -47,7 +52,7 @@ public final class SwarmRun {
         streams = new RandomStreams(seed);
         settings = SwarmSettings.draw(streams.stream("swarm/settings"), nodes);
         quorum = QuorumSettings.draw(streams.stream("swarm/quorum"), settings);
-        cluster = settings.start(seed, quorum);
+        cluster = settings.start(seed, quorum, this::onEvent);
         links = new Links(cluster, streams.stream("swarm/links"));
         schedule.add(settings.toString());
         schedule.add(quorum.toString());
@@ -114,6 +119,19 @@ public final class SwarmRun {
     /** Ends the run by throwing an {@link AssertionError} that describes the violation. */
     public void fail(final String violation) {
         throw new AssertionError(Arguments.notNull(violation, "violation"));
+    }
+
+    /** Counts a failure when the node reports it, because a workload may delay the node's listeners by seconds. */
+    private void onEvent(final NodeId observer, final ObservedEvent seen) {
+        if (seen.event() instanceof GossipEvent.MemberFailed failed
+                && !cluster.node(observer.value()).isFailureUnconfirmed(failed.node())) {
+            confirmedFailures(observer).merge(failed.node(), 1, Integer::sum);
+        }
+    }
+
+    /** Returns how often a member has seen each peer fail while it was in contact with the cluster. */
+    Map<NodeId, Integer> confirmedFailures(final NodeId observer) {
+        return confirmedFailures.computeIfAbsent(observer, id -> new HashMap<>());
     }
 
     /** Adds to the size of all records together, from which transfer times are derived. */

@@ -6,6 +6,7 @@ import io.gossip.QuorumProvider;
 import io.gossip.Retention;
 import io.gossip.StoreLimits;
 import io.gossip.core.seal.SealKey;
+import io.gossip.sim.ClusterListener;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.network.NetworkLimits;
@@ -54,10 +55,11 @@ record SwarmSettings(
                 random.nextInt(4) > 0);
     }
 
-    VirtualCluster start(final long seed, final QuorumSettings quorum) {
+    VirtualCluster start(final long seed, final QuorumSettings quorum, final ClusterListener listener) {
         final VirtualClusterBuilder builder = VirtualCluster.builder()
                 .nodes(nodes)
                 .seed(seed)
+                .listener(listener)
                 .membershipMode(mode)
                 .seedNodes(quorum.seedNodes())
                 .expectedMembers(quorum.expectedMembers())
