@@ -51,9 +51,10 @@ final class Doorkeeper {
             final JoinRequest join, final MemberClaim claim, final boolean isReached, final long nowNs) {
         final long hash = claim.idHash();
         final Incarnation known = knownIncarnation(join, hash);
-        final long knownVersion = knownVersion(join, hash);
-        if (isBehind(join, known) || knownVersion > join.ownVersion()) {
-            return Optional.of(new JoinReply(join.attempt(), JoinVerdict.OUTBID, known, knownVersion));
+
+        // After a validation the request's version is stale, because later writes arrive through other members.
+        if (isBehind(join, known) || (!isReached && hasLostWrites(join, hash))) {
+            return Optional.of(new JoinReply(join.attempt(), JoinVerdict.OUTBID, known, knownVersion(join, hash)));
         }
         final ClaimOutcome outcome = membership.apply(claim, true, isReached, nowNs);
         if (outcome == ClaimOutcome.UNREACHED) {
@@ -65,6 +66,11 @@ final class Doorkeeper {
                 isFull ? JoinVerdict.FULL : JoinVerdict.ACCEPTED,
                 join.incarnation(),
                 join.ownVersion()));
+    }
+
+    /** Returns whether this node holds a later version of the joiner's record than a request that has just arrived reports. */
+    boolean hasLostWrites(final JoinRequest join, final long hash) {
+        return knownVersion(join, hash) > join.ownVersion();
     }
 
     private static boolean isBehind(final JoinRequest join, final Incarnation known) {

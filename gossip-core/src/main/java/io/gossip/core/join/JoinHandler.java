@@ -92,7 +92,8 @@ public final class JoinHandler implements AddressValidator.Listener {
     public void onJoin(final JoinRequest join, final long hash, final NodeAddress source, final long nowNs) {
         final MemberClaim claim = join.toClaim(hash);
         final PendingMember pending = new PendingMember(claim, Optional.of(join), source);
-        if (parts.outbox().destinations().isElsewhere(join.address(), source)) {
+        if (parts.outbox().destinations().isElsewhere(join.address(), source)
+                && !doorkeeper.hasLostWrites(join, hash)) {
             // The joiner has moved, and its host name still resolves to the old address.
             addressValidator.ask(pending, nowNs);
             return;
