@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -104,7 +105,7 @@ final class VoterAgent {
 
     private void reply(final Asked<String, String> asked, final Ballot ballot) {
         final Reply reply = vote(asked.from(), ballot);
-        notificationsAfter(ballot).forEach(this::sendNotification);
+        notificationsAfter(asked.from(), ballot).forEach(this::sendNotification);
         if (ballot.lock().changesReservation() && reply.verdict() == Reply.Verdict.YES) {
             // The reservation must survive a crash right after the reply.
             // If the disk fails, which health() reports, the voter continues like one without a disk.
@@ -114,15 +115,33 @@ final class VoterAgent {
         }
     }
 
-    private synchronized Map<NodeId, QueueStatus> notificationsAfter(final Ballot ballot) {
+    private synchronized Map<NodeId, QueueStatus> notificationsAfter(final NodeId from, final Ballot ballot) {
+        Map<Long, QueueStatus> byProcess;
+        do {
+            byProcess = voter.notificationsAfter(ballot, nowNs());
+        } while (tryRemovePredecessor(from, byProcess.keySet()));
         final Map<NodeId, QueueStatus> notifications = new LinkedHashMap<>();
-        voter.notificationsAfter(ballot, nowNs()).forEach((process, status) -> {
+        byProcess.forEach((process, status) -> {
             final NodeId member = waitingMembers.get(process);
             if (member != null) {
                 notifications.put(member, status);
             }
         });
         return notifications;
+    }
+
+    /**
+     * Removes a waiter that is an earlier process of the sender's member. Its notification would reach the sender, whose withdrawal would
+     * cause the next one.
+     */
+    private boolean tryRemovePredecessor(final NodeId sender, final Set<Long> waiters) {
+        for (final long process : waiters) {
+            if (waitingMembers.remove(process, sender)) {
+                voter.removeWaiter(process);
+                return true;
+            }
+        }
+        return false;
     }
 
     private void sendNotification(final NodeId member, final QueueStatus status) {

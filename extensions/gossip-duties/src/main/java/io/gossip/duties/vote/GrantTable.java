@@ -231,6 +231,10 @@ final class GrantTable {
         return notifications;
     }
 
+    void removeWaiter(final long process) {
+        waiters.removeAll(process);
+    }
+
     /** See {@link Voter#poll}. */
     QueueStatus poll(final long process, final long nowNs) {
         final List<DutyPart> available = new ArrayList<>();

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ public final class LockTracker {
     /** Shorter than any voter's wait after its start, so that this member learns of a restart before the name can be granted. */
     private static final long RESTORE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(400);
 
+    /** A voter of an older release answers a withdrawal with another notification while this member's previous process is in its queue. */
+    private static final long WITHDRAWAL_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final DutyTimes times;
     private final int voterCount;
     private final LeaseTable leases;
@@ -46,6 +50,10 @@ public final class LockTracker {
 
     private final NavigableSet<LockLease> timers = new TreeSet<>(
             Comparator.<LockLease>comparingLong(lock -> lock.timerNs).thenComparingLong(lock -> lock.sequence));
+    /** The names whose queues this member has left since {@link #withdrawnSinceNs}, and has not requested again. */
+    private final Set<DutyPart> withdrawn = new HashSet<>();
+
+    private long withdrawnSinceNs;
     private long lastSequence;
     private boolean isLeaving;
     private boolean isClosed;
@@ -73,6 +81,7 @@ public final class LockTracker {
     /** Starts a request, which the next {@link Holder#run} sends. The listener may receive the result before this method returns. */
     public LockLease acquire(
             final DutyPart name, final LockLease.Request request, final LockLease.Listener listener, final long nowNs) {
+        withdrawn.remove(name);
         if (leases.get(name) instanceof LockLease previous) {
             endIfOver(previous, nowNs);
         }
@@ -183,12 +192,16 @@ public final class LockTracker {
     /** Wakes the requests for the locks that a voter reports as available. */
     public void onQueueStatus(final QueueStatus status, final long nowNs, final long epochMs) {
         rounds.tokens.observe(status.highestToken(), nowNs);
+        if (withdrawn.isEmpty() || nowNs - withdrawnSinceNs >= WITHDRAWAL_INTERVAL_NS) {
+            withdrawn.clear();
+            withdrawnSinceNs = nowNs;
+        }
         final List<DutyPart> unwanted = new ArrayList<>();
         for (final DutyPart name : status.available()) {
             final Lease lease = leases.get(name);
             if (lease instanceof LockLease lock) {
                 acquirer.wake(lock);
-            } else if (lease == null) {
+            } else if (lease == null && withdrawn.add(name)) {
                 unwanted.add(name);
             }
         }

@@ -208,6 +208,11 @@ public final class Voter {
                 : Map.of();
     }
 
+    /** Removes a process that has ended from all queues. Its grants stay, so a mistake costs it only its turn. */
+    public void removeWaiter(final long process) {
+        grants.removeWaiter(process);
+    }
+
     /** Keeps a process in all queues in which it waits, and returns its status. */
     public QueueStatus poll(final long process, final long nowNs) {
         return grants.poll(process, nowNs);

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -85,6 +86,11 @@ final class WaitQueues {
             byProcess.remove(process, Map.of());
             size--;
         }
+    }
+
+    /** Removes a process from all queues. */
+    void removeAll(final long process) {
+        List.copyOf(entriesOf(process).keySet()).forEach(name -> remove(name, process, Long.MAX_VALUE));
     }
 
     /** Restarts the timeout of all entries of a process, and returns their names. */

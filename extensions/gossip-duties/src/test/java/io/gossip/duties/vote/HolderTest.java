@@ -246,4 +246,16 @@ class HolderTest implements Holder.Effects {
         propose(Map.of("work", 1), SELF);
         assertEquals(List.of(new DutyPart("work", 1)), ended);
     }
+
+    /** Voters of older releases notify again after each withdrawal while this member's previous process is queued. */
+    @Test
+    void shouldWithdrawOnceASecondWhenNotificationsRepeat() {
+        final QueueStatus status = new QueueStatus(0, 1, List.of(new DutyPart("job", 0)));
+        for (int i = 0; i < 20; i++) {
+            holder.locks().onQueueStatus(status, nowNs, EPOCH_MS);
+            pass(Duration.ofMillis(100));
+        }
+
+        assertEquals(2 * 3, open.size(), "two withdrawals to three voters");
+    }
 }
