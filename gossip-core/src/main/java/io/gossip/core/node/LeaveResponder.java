@@ -56,6 +56,9 @@ final class LeaveResponder {
         }
         if (holds(source, fields[0], fields[1], fields[2])) {
             state |= messaging.isWaitingFor(source.hash()) ? 0 : HAS_WRITES;
+            if (order == 0 && source.state() == MemberState.LEFT) {
+                messaging.onLeaveConfirmed(source);
+            }
         } else if (replication.isRefused(source)) {
             state |= REFUSES_WRITES;
         } else if (source.isLeaving()) {

@@ -7,6 +7,7 @@ import io.gossip.core.membership.Member;
 import io.gossip.core.messenger.event.EventBoundaryClient;
 import io.gossip.core.messenger.event.EventBoundaryServer;
 import io.gossip.core.messenger.event.EventRetention;
+import io.gossip.core.messenger.event.TopicDispatcher;
 import io.gossip.core.messenger.unicast.UnicastProtocol;
 import io.gossip.core.probe.Pinger;
 import io.gossip.core.send.ProtocolContext;
@@ -20,6 +21,7 @@ import java.util.List;
  * their publisher's record. This class decides which of them a new member receives, and how long they are kept. Protocol thread only.
  */
 final class Messaging {
+    private final TopicDispatcher dispatcher;
     private final EventBoundaryClient boundaryClient;
     private final EventBoundaryServer boundaryServer;
     private final UnicastProtocol unicast;
@@ -32,8 +34,8 @@ final class Messaging {
             final Pinger pinger,
             final long nowNs) {
         final GossipIntervals intervals = memory.config.intervals();
-        boundaryClient =
-                new EventBoundaryClient(memory.messenger.events(), context, handshakes, intervals.tickNs(), nowNs);
+        dispatcher = memory.messenger.events();
+        boundaryClient = new EventBoundaryClient(dispatcher, context, handshakes, intervals.tickNs(), nowNs);
         boundaryServer = new EventBoundaryServer(memory.self().events(), handshakes, nowNs);
         unicast = memory.messenger.unicast().startProtocol(context, pinger::pingOnce, intervals.probeTimeoutNs());
         retention = new EventRetention(
@@ -91,12 +93,13 @@ final class Messaging {
 
     void onJoined(final Member member, final long ownJoinNs, final long nowNs) {
         boundaryClient.onJoined(member, ownJoinNs, nowNs);
-        boundaryServer.onUp(member);
+        onPresent(member);
     }
 
     /** Handles a present member that may be in a new generation. */
     void onPresent(final Member member) {
         boundaryServer.onUp(member);
+        dispatcher.onUp(member.id(), member.incarnation().generation());
     }
 
     /** Handles a claim about an absent member that arrives before this node has the whole table. */
@@ -108,8 +111,16 @@ final class Messaging {
         unicast.onLeft(member);
     }
 
+    /** Handles a member that has left, and whose last write this node has. */
+    void onLeaveConfirmed(final Member member) {
+        dispatcher.onLeaveConfirmed(member.id(), member.incarnation().generation());
+    }
+
     void onFailed(final Member member) {
         unicast.onFailed(member);
+        if (member.snapshot().isFailureUnconfirmed()) {
+            dispatcher.onDisconnected();
+        }
     }
 
     void onRemoved(final Member member, final long nowNs) {
@@ -121,5 +132,6 @@ final class Messaging {
     void end(final String reason) {
         unicast.end(reason);
         boundaryClient.end();
+        dispatcher.onDisconnected();
     }
 }

@@ -183,6 +183,9 @@ public final class EventBoundaryClient implements TimedTask {
             if (isOver || !mayFollowJoin) {
                 query.decide(OptionalLong.of(retained.last()));
             }
+            if (isOver && member.state() == MemberState.LEFT) {
+                dispatcher.onLeaveConfirmed(owner, known);
+            }
             if (isOver && mayFollowJoin && member.state() == MemberState.DEAD) {
                 skipped.put(ownerHash, new Skipped(known, retained));
             }

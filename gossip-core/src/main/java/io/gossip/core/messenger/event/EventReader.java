@@ -24,6 +24,8 @@ final class EventReader implements EntryVisitor, ViewVisitor {
     private static final float LOAD_FACTOR = 0.75f;
     private static final int FIRST_CAPACITY = 16;
 
+    final ConfirmedLeaves leaves;
+
     private final OwnerReader reader;
     private final Map<NodeId, Position> positions;
 
@@ -66,8 +68,11 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         /** The number of the last event read. */
         private long last;
 
-        private long versionOf(final long ofCounter, final long ofNonce) {
-            return counter == ofCounter && nonce == ofNonce ? version : 0;
+        /** Whether the end of {@link #run} has been reported before the first event of its successor. */
+        private boolean isEndReported;
+
+        private boolean isOf(final long ofCounter, final long ofNonce) {
+            return counter == ofCounter && nonce == ofNonce;
         }
 
         long counter() {
@@ -99,6 +104,7 @@ final class EventReader implements EntryVisitor, ViewVisitor {
 
     EventReader(final OwnerReader reader, final int maxOwners) {
         this.reader = reader;
+        this.leaves = new ConfirmedLeaves(maxOwners);
         this.positions = new LinkedHashMap<>(FIRST_CAPACITY, LOAD_FACTOR, true) {
             private static final long serialVersionUID = 1L;
 
@@ -148,30 +154,42 @@ final class EventReader implements EntryVisitor, ViewVisitor {
             return List.of();
         }
         final Position known = positions.get(owner);
-        final long readVersion = known == null ? 0 : known.versionOf(counter, nonce);
-        if (readVersion == version) {
+        final boolean isSameGeneration = known != null && known.isOf(counter, nonce);
+        if (isSameGeneration && known.version == version) {
             return List.of();
         }
-        read(owner, readVersion);
+        read(owner, isSameGeneration ? known.version : 0);
         final Position now = known == null ? new Position() : known;
         if (known == null) {
             positions.put(owner, now);
         }
+        final boolean hasGap = !isSameGeneration && mayHaveMissedEnd(owner, now);
         // The position moves last, so that a read that fails for lack of memory can be repeated.
-        final List<Event> events = found.isEmpty() ? List.of() : take(now);
+        final List<Event> events = found.isEmpty() && !hasGap ? List.of() : take(now, hasGap);
         now.counter = counter;
         now.nonce = nonce;
         now.version = version;
         return events;
     }
 
-    private List<Event> take(final Position position) {
+    /**
+     * Returns whether the record that a new generation has replaced may have had unread events. Only events show that both generations
+     * belong to one process, and then their numbers reveal any gap.
+     */
+    private boolean mayHaveMissedEnd(final NodeId owner, final Position position) {
+        final boolean mayHaveRestarted = position.run == 0 ? !position.isOf(0, 0) : position.run != run;
+        return mayHaveRestarted
+                && !owner.equals(reader.selfId())
+                && !leaves.contains(owner, position.counter, position.nonce);
+    }
+
+    private List<Event> take(final Position position, final boolean hasGap) {
         final List<Event> events = new ArrayList<>();
-        long last = position.last;
-        if (run != position.run && position.run != 0) {
+        final boolean isNewRun = !found.isEmpty() && run != position.run && position.run != 0;
+        if (hasGap || (isNewRun && !position.isEndReported)) {
             events.add(Event.REPLACED);
-            last = 0;
         }
+        long last = isNewRun ? 0 : position.last;
         for (final Entry entry : found) {
             if (entry.number > last) {
                 final long lost = entry.number - last - (entry.isGone ? 0 : 1);
@@ -179,7 +197,8 @@ final class EventReader implements EntryVisitor, ViewVisitor {
                 last = entry.number;
             }
         }
-        position.run = run;
+        position.isEndReported = found.isEmpty();
+        position.run = found.isEmpty() ? position.run : run;
         position.last = last;
         return events;
     }

@@ -1,5 +1,6 @@
 package io.gossip.core.messenger.event;
 
+import io.gossip.Generation;
 import io.gossip.LifecycleException;
 import io.gossip.MessageListener;
 import io.gossip.NodeCounter;
@@ -168,6 +169,27 @@ public final class TopicDispatcher {
             }
         }
         signalAll();
+    }
+
+    /** Notes that a member has left, and that this node lacks none of its events. */
+    public void onLeaveConfirmed(final NodeId member, final Generation generation) {
+        synchronized (events) {
+            events.leaves.add(member, generation);
+        }
+    }
+
+    /** Notes that a member is up, possibly in a new generation. */
+    public void onUp(final NodeId member, final Generation generation) {
+        synchronized (events) {
+            events.leaves.onUp(member, generation);
+        }
+    }
+
+    /** Notes that this node is cut off or stopped, so that members which have left can return and publish unnoticed. */
+    public void onDisconnected() {
+        synchronized (events) {
+            events.leaves.clear();
+        }
     }
 
     /** Returns whether the owner's events have been read from a generation with a higher counter. */
