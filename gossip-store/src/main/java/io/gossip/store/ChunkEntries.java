@@ -23,6 +23,7 @@ final class ChunkEntries {
             return false;
         }
         long last = chunk.fromVersionExclusive();
+        int tombstones = 0;
         final long to = chunk.toVersion();
         while (chunk.next()) {
             final NioBuffer buffer = chunk.entryBuffer();
@@ -32,9 +33,7 @@ final class ChunkEntries {
                 return false;
             }
             final long version = isEncoded ? EntryDescriptor.version(buffer, entry) : chunk.entryVersion();
-            // One more than the keys: the purge slot.
-            if (version <= last || version > to || writes.end() > limits.maxKeysPerOwner()) {
-                writes.exceeded(ifAbove(writes.end(), limits.maxKeysPerOwner(), ExceededLimit.KEYS));
+            if (version <= last || version > to) {
                 return false;
             }
             last = version;
@@ -43,6 +42,12 @@ final class ChunkEntries {
                             || tryAddEncoded(chunk, version, buffer, entry, limits, writes)
                     : tryAdd(chunk, version, buffer, limits, writes);
             if (!isAdded) {
+                return false;
+            }
+            tombstones += writes.isTombstone(writes.end() - 1) ? 1 : 0;
+            // One more than the keys: the purge slot.
+            if (writes.end() - tombstones > limits.maxKeysPerOwner() + 1 || tombstones > Merger.MAX_ENTRIES) {
+                writes.exceeded(ExceededLimit.KEYS);
                 return false;
             }
         }

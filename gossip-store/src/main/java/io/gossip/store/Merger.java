@@ -9,6 +9,9 @@ import io.gossip.store.memory.Memory;
  * thread only; allocates nothing on the heap in steady state.
  */
 final class Merger {
+    /** The highest {@code maxKeysPerOwner}. An owner whose limit is higher than this node's fills the difference with tombstones. */
+    static final int MAX_ENTRIES = 1_000_000;
+
     /**
      * A stage may hold this many times the entries of a record. While it fills, an owner that is at its limit purges
      * tombstones and writes new ones, and the stage has to keep both.
@@ -149,8 +152,7 @@ final class Merger {
         writes.skipTo(before);
         writes.rebase(owner.memory(), next.entries());
         change.plan(false);
-        if (change.liveCount() > limits.maxKeysPerOwner() + 1
-                || change.keyCount() > MAX_STAGE_FACTOR * limits.maxKeysPerOwner()) {
+        if (change.liveCount() > limits.maxKeysPerOwner() + 1 || exceedsEntries(MAX_STAGE_FACTOR)) {
             exceeded = ExceededLimit.KEYS;
             return MergeOutcome.REFUSED;
         }
@@ -189,7 +191,7 @@ final class Merger {
     /** Returns whether a whole stage can become visible as it is, which spares a joiner a third copy of the record. */
     private boolean isCompleteRecord(final PeerRecord owner, final long entries) {
         return !next.isOnVisible()
-                && change.keyCount() <= limits.maxKeysPerOwner()
+                && !exceedsKeys()
                 && rules.isForward(owner, next.counter(), next.nonce(), next.frontier())
                 && stagedView.wrap(owner.memory(), entries)
                 && !stagedView.hasTombstoneBetween(0, stagedView.purgeFloor());
@@ -214,7 +216,7 @@ final class Merger {
             return MergeOutcome.IGNORED;
         }
         change.plan(true);
-        if (change.keyCount() > limits.maxKeysPerOwner()) {
+        if (exceedsKeys()) {
             exceeded = ExceededLimit.KEYS;
             return MergeOutcome.REFUSED;
         }
@@ -225,6 +227,24 @@ final class Merger {
         }
         final long address = builder.build(owner.memory(), counter, nonce, version, 0);
         return address == Memory.NONE ? withoutMemory(owner) : publish(owner, address, counter, nonce, version);
+    }
+
+    private boolean exceedsKeys() {
+        return change.liveCount() > limits.maxKeysPerOwner() || exceedsEntries(1);
+    }
+
+    /**
+     * Returns whether the planned change exceeds a multiple of the entries that a record may have. Those beyond {@code maxKeysPerOwner} get
+     * only the bytes of tombstones, which bounds events and unknown kinds without counting them.
+     */
+    private boolean exceedsEntries(final long factor) {
+        final long keys = factor * limits.maxKeysPerOwner();
+        if (change.keyCount() <= keys) {
+            return false;
+        }
+        final long keyBytes = (long) change.entryCount() * (EntryDescriptor.OVERHEAD + limits.maxKeyLength());
+        return change.keyCount() > Math.max(keys, MAX_ENTRIES)
+                || change.entryBytes() > keyBytes + keys * limits.maxValueLength() + Entry.PURGE_LENGTH;
     }
 
     /** Returns whether the last publish added to the version before it, as opposed to replacing the whole record. */

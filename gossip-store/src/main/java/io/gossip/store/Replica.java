@@ -1,6 +1,7 @@
 package io.gossip.store;
 
 import io.gossip.NodeId;
+import io.gossip.spi.annotation.Internal;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
@@ -160,5 +161,15 @@ public interface Replica {
     interface DigestVisitor {
         /** {@return whether to go on} */
         boolean onDigest(OwnerDigest digest);
+    }
+
+    /**
+     * Returns the bytes that the peers' records occupy, without their stages.
+     *
+     * @hidden
+     */
+    @Internal
+    default long usedMemory() {
+        return 0;
     }
 }

@@ -216,9 +216,12 @@ public final class Updates {
 
     /** Returns the keys of a record by version. The empty key stands for its purge. */
     private static Map<Long, String> writes(final NodeInfo record, final StoreLimits limits) {
-        if (record.entries().size() > limits.maxKeysPerOwner()) {
-            throw new LimitExceededException("too many keys, id='" + record.id() + "' keys="
-                    + record.entries().size() + " maxKeysPerOwner=" + limits.maxKeysPerOwner());
+        final long keys = record.entries().values().stream()
+                .filter(entry -> entry.value().isPresent())
+                .count();
+        if (keys > limits.maxKeysPerOwner()) {
+            throw new LimitExceededException("too many keys, id='" + record.id() + "' keys=" + keys
+                    + " maxKeysPerOwner=" + limits.maxKeysPerOwner());
         }
         final Map<Long, String> writes = new TreeMap<>();
         if (record.purgeFloor() > 0) {
