@@ -168,6 +168,7 @@ public interface Replica {
      *
      * @hidden
      */
+    @SuppressWarnings("InvalidBlockTag")
     @Internal
     default long usedMemory() {
         return 0;

@@ -56,4 +56,16 @@ final class UnsettledRecords {
         }
         return copy;
     }
+
+    /** Returns the direct memory that the open stages occupy. */
+    long stagedLength() {
+        long length = 0;
+        for (int i = 0; i < records.size(); i++) {
+            final PeerRecord record = records.get(i);
+            length += record.stage() == null
+                    ? 0
+                    : record.memory().directLength(record.stage().entries());
+        }
+        return length;
+    }
 }
