@@ -6,7 +6,10 @@ import io.aeron.exceptions.AeronException;
 import io.aeron.status.ChannelEndpointStatus;
 import io.gossip.spi.Lane;
 import io.gossip.spi.address.IpLiteral;
+import io.gossip.transport.aeron.driver.ChannelOwner;
 import io.gossip.transport.aeron.driver.DriverConnection;
+import io.gossip.transport.aeron.driver.OvertakenFrames;
+import io.gossip.transport.aeron.message.MessageDescriptor;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -35,6 +38,7 @@ final class AeronEndpoint {
     private final EndpointStream nearPackets;
     private final EndpointStream nearMessages;
     private final List<EndpointStream> all;
+    private final OvertakenFrames overtaken;
     /** The UDP channel of the current attempt, without the parameters of a lane. Null between attempts. */
     private String channel;
 
@@ -53,6 +57,9 @@ final class AeronEndpoint {
         this.messages = overNetwork(node.messages());
         this.nearPackets = overMemory(node.packets());
         this.nearMessages = overMemory(node.messages());
+        this.overtaken = new OvertakenFrames(
+                node.packets().traits().streamId(),
+                MessageDescriptor.MAX_HEADER_LENGTH + node.config().maxPacketLength());
         this.all = List.of(this.packets, this.messages, nearPackets, nearMessages);
     }
 
@@ -98,6 +105,11 @@ final class AeronEndpoint {
         return (lane == Lane.BEST_EFFORT ? packets : messages).subscription();
     }
 
+    /** Returns the packets from the network that have bypassed their subscription. */
+    OvertakenFrames overtaken() {
+        return overtaken;
+    }
+
     /** @return what comes from those who share the driver, once it is ready */
     Subscription ofMemory(final Lane lane) {
         return (lane == Lane.BEST_EFFORT ? nearPackets : nearMessages).subscription();
@@ -117,7 +129,7 @@ final class AeronEndpoint {
             if (channel == null) {
                 // Before 1.49, a driver keeps an endpoint that it could not bind, and would find it again by its tag.
                 channel = "aeron:udp?endpoint=" + text(bind, bind.getPort()) + "|tags="
-                        + connection.newChannelTag(node.waiter());
+                        + connection.newChannelTag(new ChannelOwner(node.waiter(), overtaken));
             }
             if (!packets.subscribe(aeron) || !isBound()) {
                 return;

@@ -5,11 +5,13 @@ import io.aeron.Image;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.aeron.logbuffer.Header;
+import io.aeron.protocol.DataHeaderFlyweight;
 import io.gossip.NodeAddress;
 import io.gossip.core.net.address.AddressResolver;
 import io.gossip.core.net.queue.MemoryBudget;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.PacketHandler;
+import io.gossip.transport.aeron.driver.OvertakenFrames;
 import io.gossip.transport.aeron.message.MessageReader;
 import java.util.Iterator;
 import java.util.Queue;
@@ -105,6 +107,39 @@ final class IncomingLane implements ControlledFragmentHandler {
         return limit - left;
     }
 
+    /** Delivers the packets that have bypassed the images of a subscription, and returns their number. */
+    int pollOvertaken(
+            final OvertakenFrames frames,
+            final Subscription subscription,
+            final PacketHandler to,
+            final int limit,
+            final long now) {
+        if (frames.isEmpty()) {
+            return 0;
+        }
+        handler = to;
+        nowNs = now;
+        left = limit;
+        try {
+            for (int i = 0; i < PIECES_PER_POLL && !isOver() && !frames.isEmpty(); i++) {
+                final DataHeaderFlyweight frame = frames.remove();
+                final Image image = subscription.imageBySessionId(frame.sessionId());
+                if (image != null) {
+                    onPiece(
+                            image,
+                            frame.reservedValue(),
+                            frame,
+                            frame.dataOffset(),
+                            frame.frameLength() - frame.dataOffset());
+                }
+            }
+        } finally {
+            handler = null;
+        }
+        rethrow();
+        return limit - left;
+    }
+
     /** What a handler throws passes through, though Aeron would keep it for itself. */
     private void rethrow() {
         final Throwable toThrow = thrown;
@@ -124,7 +159,13 @@ final class IncomingLane implements ControlledFragmentHandler {
             return Action.ABORT;
         }
         final Image image = (Image) header.context();
-        final long reserved = header.reservedValue();
+        onPiece(image, header.reservedValue(), buffer, offset, length);
+        // The conductor of the application's client may have closed and unmapped the image during a slow handler.
+        return isOver() || image.isClosed() ? Action.BREAK : Action.CONTINUE;
+    }
+
+    private void onPiece(
+            final Image image, final long reserved, final DirectBuffer buffer, final int offset, final int length) {
         // A host on the network must not be able to create streams by inventing sender ids.
         final boolean isShared = SharedFrameDescriptor.isShared(reserved) && isIpc(image);
         final IncomingStream stream =
@@ -138,8 +179,6 @@ final class IncomingLane implements ControlledFragmentHandler {
             case NEXT -> onNext(stream, buffer, reader.bytesOffset(), end - reader.bytesOffset());
             case MALFORMED -> counters.increment(AeronCounter.STRANGERS_REFUSED);
         }
-        // The conductor of the application's client may have closed and unmapped the image during a slow handler.
-        return isOver() || image.isClosed() ? Action.BREAK : Action.CONTINUE;
     }
 
     private boolean isOver() {

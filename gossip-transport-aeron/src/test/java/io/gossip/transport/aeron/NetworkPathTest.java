@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.status.CountersManager;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Batching, tunnels, unresponsive destinations and unusual source addresses. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -124,6 +126,35 @@ class NetworkPathTest {
         }
         relayUntil(() -> b.received().size() == 101);
         assertTrue(tunnel.dataDatagrams() <= 15, "datagrams=" + tunnel.dataDatagrams());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"INVOKER", "SHARED"})
+    void shouldDeliverOvertakenPacketsOnceWithoutDelayingLaterOnes(final String threadingMode) throws IOException {
+        options.put("threadingMode", threadingMode);
+        connectThroughTunnel(Lane.BEST_EFFORT, 1_500);
+        for (int i = 0; i < 9; i++) {
+            assertEquals(
+                    Transport.SENT, a.send(Lane.BEST_EFFORT, tunnel.entrance(), TransportPeer.bytes(500 + i, 500 + i)));
+        }
+        TransportPeer.until(() -> tunnel.tryHold(9 * 540), a, b);
+        a.send(Lane.BEST_EFFORT, tunnel.entrance(), SMALL);
+        relayUntil(() -> b.received().size() == 2);
+        b.received().clear();
+
+        tunnel.release();
+
+        relayUntil(() -> b.received().size() >= 9);
+        assertEquals(
+                IntStream.range(500, 509).boxed().toList(),
+                b.received().stream()
+                        .map(packet -> packet.bytes().length)
+                        .sorted()
+                        .toList());
+        b.received().forEach(packet -> {
+            assertArrayEquals(TransportPeer.bytes(packet.bytes().length, packet.bytes().length), packet.bytes());
+            assertEquals(a.address(), packet.source());
+        });
     }
 
     @Test

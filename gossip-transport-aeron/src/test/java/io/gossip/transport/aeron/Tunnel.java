@@ -9,6 +9,8 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
 /** Relays datagrams between one sender and one receiver on the test's thread, and silently drops long ones. */
 final class Tunnel implements AutoCloseable {
@@ -19,6 +21,8 @@ final class Tunnel implements AutoCloseable {
     private final ByteBuffer datagram = ByteBuffer.allocate(8_192);
     private final InetSocketAddress receiver;
     private final int maxLength;
+    private final Deque<ByteBuffer> held = new ArrayDeque<>();
+    private boolean isHolding;
     private SocketAddress sender;
     private int dataDatagrams;
     private int dropped;
@@ -48,6 +52,10 @@ final class Tunnel implements AutoCloseable {
                     channel.send(datagram, sender);
                 } else if (datagram.remaining() > maxLength) {
                     dropped++;
+                } else if (isHolding && datagram.remaining() > MAX_CONTROL_LENGTH) {
+                    held.push(ByteBuffer.allocate(datagram.remaining())
+                            .put(datagram)
+                            .flip());
                 } else {
                     sender = from;
                     dataDatagrams += datagram.remaining() > MAX_CONTROL_LENGTH ? 1 : 0;
@@ -56,6 +64,21 @@ final class Tunnel implements AutoCloseable {
             }
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Relays only control frames and holds back data. Returns whether it holds the given number of bytes. */
+    boolean tryHold(final int length) {
+        isHolding = true;
+        relay();
+        isHolding = false;
+        return held.stream().mapToInt(ByteBuffer::remaining).sum() >= length;
+    }
+
+    /** Delivers the held datagrams in reverse order. */
+    void release() throws IOException {
+        while (!held.isEmpty()) {
+            channel.send(held.pop(), receiver);
         }
     }
 

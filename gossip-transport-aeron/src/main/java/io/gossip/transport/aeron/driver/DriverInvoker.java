@@ -3,16 +3,13 @@ package io.gossip.transport.aeron.driver;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.CongestionControlSupplier;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
-import org.agrona.concurrent.status.AtomicCounter;
 
 /**
  * Runs a media driver without a thread of its own on the threads of the nodes that use it, one at a time. Thread-safe.
@@ -28,7 +25,7 @@ final class DriverInvoker {
     private static final int LOCK_ATTEMPTS = 1_000;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final Map<Long, Waiter> waitersByChannelTag = new ConcurrentHashMap<>();
+    private final Map<Long, ChannelOwner> ownersByChannelTag;
     private final ErrorHandler errors;
     /** Null before the start and after the end of the driver. Guarded by the lock. */
     private Agent agent;
@@ -40,20 +37,13 @@ final class DriverInvoker {
     private volatile boolean isStopped;
     private volatile long invokedNs = System.nanoTime();
 
-    /** Installs the hooks through which the driver wakes the nodes. */
-    DriverInvoker(final MediaDriver.Context context, final ErrorHandler errors) {
+    /** Installs the hook through which the driver wakes the nodes. */
+    DriverInvoker(
+            final MediaDriver.Context context,
+            final Map<Long, ChannelOwner> ownersByChannelTag,
+            final ErrorHandler errors) {
+        this.ownersByChannelTag = ownersByChannelTag;
         this.errors = errors;
-        context.receiveChannelEndpointSupplier((channel, dispatcher, status, driverContext) ->
-                new ReceiveChannelEndpoint(channel, dispatcher, status, driverContext) {
-                    @Override
-                    public void openDatagramChannel(final AtomicCounter statusIndicator) {
-                        super.openDatagramChannel(statusIndicator);
-                        final Waiter owner = ownerOrNull(channel);
-                        if (owner != null) {
-                            owner.watchDriverSocket(receiveDatagramChannel());
-                        }
-                    }
-                });
         final CongestionControlSupplier configured = Configuration.congestionControlSupplier();
         context.congestControlSupplier(
                 (id, channel, stream, session, termLength, mtu, control, source, clock, driverContext, counters) ->
@@ -70,12 +60,13 @@ final class DriverInvoker {
                                         clock,
                                         driverContext,
                                         counters),
-                                ownerOrNull(channel),
+                                waiterOrNull(channel),
                                 () -> isGapFound = true));
     }
 
-    private Waiter ownerOrNull(final UdpChannel channel) {
-        return waitersByChannelTag.get(channel.tag());
+    private Waiter waiterOrNull(final UdpChannel channel) {
+        final ChannelOwner owner = ownersByChannelTag.get(channel.tag());
+        return owner == null ? null : owner.waiter();
     }
 
     void start(final MediaDriver driver) {
@@ -103,17 +94,6 @@ final class DriverInvoker {
 
     boolean isStopped() {
         return isStopped;
-    }
-
-    void addReceiver(final long channelTag, final Waiter waiter) {
-        waitersByChannelTag.put(channelTag, waiter);
-    }
-
-    void removeReceiver(final long channelTag) {
-        final Waiter waiter = waitersByChannelTag.remove(channelTag);
-        if (waiter != null) {
-            waiter.unwatchDriverSocket();
-        }
     }
 
     /** Returns whether an image lacks data. Aeron's timers for NAKs run only while the driver is invoked. */

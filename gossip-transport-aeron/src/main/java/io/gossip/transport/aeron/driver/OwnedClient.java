@@ -188,12 +188,12 @@ public final class OwnedClient implements DriverConnection {
     }
 
     @Override
-    public long newChannelTag(final Waiter waiter) {
+    public long newChannelTag(final ChannelOwner owner) {
         final long earlierTag = channelTag;
         channelTag = aeron.nextCorrelationId();
-        if (invoker != null) {
-            invoker.removeReceiver(earlierTag);
-            invoker.addReceiver(channelTag, waiter);
+        if (embedded != null) {
+            embedded.removeReceiver(earlierTag);
+            embedded.addReceiver(channelTag, owner);
         }
         return channelTag;
     }
@@ -217,8 +217,8 @@ public final class OwnedClient implements DriverConnection {
         final boolean isInterrupted = Interrupts.pause();
         try {
             aeron.close();
-            if (invoker != null) {
-                invoker.removeReceiver(channelTag);
+            if (embedded != null) {
+                embedded.removeReceiver(channelTag);
                 // Sends what has been published and releases the socket, even if no other node invokes the driver soon.
                 drainDriver();
             }
