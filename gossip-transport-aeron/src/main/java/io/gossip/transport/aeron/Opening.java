@@ -41,6 +41,7 @@ final class Opening {
     private static final long ANSWER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final int FREE_PORT_ATTEMPTS = 8;
+    private static final int INTERRUPTED_ATTEMPTS = 100;
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private final AeronTransportConfig config;
@@ -71,14 +72,25 @@ final class Opening {
             final AeronTransportConfig config,
             final ClientConfig client,
             final Optional<Supplier<Aeron>> applicationClient) {
-        final Opening opening = new Opening(config, client, applicationClient);
-        final boolean isInterrupted = Interrupts.pause();
+        boolean isInterrupted = Interrupts.pause();
         try {
-            return opening.assemble();
+            for (int attempt = 1; ; attempt++) {
+                final Opening opening = new Opening(config, client, applicationClient);
+                try {
+                    return opening.assemble();
+                } catch (final RuntimeException e) {
+                    // An interrupt stops an Aeron client for good, so only a new one can succeed.
+                    if (attempt == INTERRUPTED_ATTEMPTS || !Interrupts.pause()) {
+                        throw e;
+                    }
+                    isInterrupted = true;
+                } finally {
+                    opening.cleanups.forEach(Runnable::run);
+                }
+            }
         } catch (final LinkageError e) {
             throw AeronVersions.incompatible(e);
         } finally {
-            opening.cleanups.forEach(Runnable::run);
             Interrupts.resume(isInterrupted);
         }
     }

@@ -208,6 +208,12 @@ public final class Lifecycle {
             opened.start(callbacks.startingWith(threads));
         } catch (final Throwable e) {
             rollBackStart(opened, previous);
+            if (phase == Phase.CLOSED && e instanceof GossipException && !(e instanceof LifecycleException)) {
+                // The close has taken away something that the start needs, such as the journal.
+                final LifecycleException closed = closedWhileStarting();
+                closed.addSuppressed(e);
+                throw closed;
+            }
             throw e;
         }
         callbacks.onStart();
@@ -286,7 +292,7 @@ public final class Lifecycle {
     private void publish(final NodeRunner opened) {
         synchronized (lock) {
             if (phase != Phase.STARTING) {
-                throw wrongPhase("the node was closed while it was starting");
+                throw closedWhileStarting();
             }
             runner = opened;
             phase = Phase.RUNNING;
@@ -450,6 +456,10 @@ public final class Lifecycle {
 
     private NodeId nodeId() {
         return configuration.node().nodeId();
+    }
+
+    private LifecycleException closedWhileStarting() {
+        return wrongPhase("the node was closed while it was starting");
     }
 
     private LifecycleException notRunning() {

@@ -31,9 +31,9 @@ public final class ShutdownLeave implements Runnable {
         this.timeout = timeout;
     }
 
-    /** Registers the hook, unless it is registered or the JVM is shutting down. */
+    /** Registers the hook, unless it is registered, the node is closing or the JVM is shutting down. */
     synchronized void begin() {
-        if (hook != null) {
+        if (hook != null || isClosing) {
             return;
         }
         final Thread made = newThread(this, "-leave");
@@ -47,8 +47,8 @@ public final class ShutdownLeave implements Runnable {
 
     /** Removes the hook because the node is closing, and lets a postponed leave finish first. */
     public void end() {
-        removeHook();
         isClosing = true;
+        removeHook();
         if (wasPostponed && !Thread.currentThread().equals(leaving)) {
             awaitLeave();
         }

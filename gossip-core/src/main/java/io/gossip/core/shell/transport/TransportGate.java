@@ -56,7 +56,7 @@ public final class TransportGate extends TransportLayer implements Gate {
     private final Transport offline;
     private final Object lock = new Object();
     private boolean isClosed;
-    private volatile boolean isPutOff;
+
     /** Null unless a preparation is in progress, or its result has not been used. */
     private CompletableFuture<TransportConfiguration> preparation;
 
@@ -100,7 +100,6 @@ public final class TransportGate extends TransportLayer implements Gate {
             if (operations.seedSources().isEmpty()) {
                 throw e;
             }
-            isPutOff = true;
         }
     }
 
@@ -169,7 +168,8 @@ public final class TransportGate extends TransportLayer implements Gate {
         try {
             Futures.await(preparation, PREPARE_TIMEOUT_NS);
         } catch (final InterruptedException e) {
-            // The protocol thread ignores interrupts, and retries later.
+            // The node retries later. In invoker mode, the interrupt is the application's.
+            Thread.currentThread().interrupt();
         }
         if (!preparation.isDone()) {
             throw new GossipException("the bind address is still being looked up, bind=" + configuration.bind());
@@ -212,9 +212,10 @@ public final class TransportGate extends TransportLayer implements Gate {
         return inner() != offline;
     }
 
+    /** {@inheritDoc} If the domain becomes active during a start, the protocol thread opens the gate, because it can retry. */
     @Override
     public boolean isPutOff() {
-        return isPutOff;
+        return !isOpen();
     }
 
     @Override
