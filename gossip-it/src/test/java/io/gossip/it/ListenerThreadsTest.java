@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -33,6 +34,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -420,6 +422,63 @@ class ListenerThreadsTest {
             node.watch(LOAD, values -> called.complete(Thread.currentThread()));
             assertSame(ofFactory, called.join().getContextClassLoader());
             assertFalse(called.join().isDaemon());
+        }
+    }
+
+    @Test
+    void shouldPassThreadLocalsToLeadershipCallbacksWithoutCallingTheFactoryForThem() throws InterruptedException {
+        final CompletableFuture<String> user = new CompletableFuture<>();
+        final AtomicBoolean isOfFactory = new AtomicBoolean();
+        runAs(new Context(getClass().getClassLoader(), "shop"), () -> {
+            try (Gossiper node = builder("a")
+                            .dutyTime(Duration.ofSeconds(2))
+                            .threadFactory(this::newThread)
+                            .build();
+                    Duties duties = Duties.of(node, "a")) {
+                start(node);
+                duties.election("leader", new LeadershipListener() {
+                    @Override
+                    public void onElected(final long fencingToken) {
+                        isOfFactory.set(made.contains(Thread.currentThread()));
+                        user.complete(USER.get());
+                    }
+                });
+                user.join();
+            }
+        });
+
+        assertEquals("shop", user.join());
+        assertFalse(isOfFactory.get());
+    }
+
+    @Test
+    void shouldShowAListenerThePlacementAfterTheEventThatItHandles() throws InterruptedException {
+        final BlockingQueue<Boolean> isOwner = new LinkedBlockingQueue<>();
+        try (Gossiper a = builder("a").listenerExecutor(Runnable::run).build();
+                Gossiper b = builder("b").build();
+                Places seen = Places.of(a, "cache", 1);
+                Places joined = Places.of(b, "cache", 1)) {
+            a.subscribe(
+                    event -> {
+                        if (event instanceof GossipEvent.MemberLeft || event instanceof GossipEvent.KeysChanged) {
+                            isOwner.add(seen.members("key").contains(event.node()));
+                        }
+                    },
+                    LOAD);
+            start(a);
+            b.start(a.address());
+            for (long round = 0; round <= 10; round++) {
+                if (round % 2 == 0) {
+                    joined.join();
+                } else {
+                    joined.leave();
+                }
+                b.updateSelf(LOAD, round);
+                assertEquals(round % 2 == 0, isOwner.take(), "round " + round);
+            }
+
+            b.stop(TIMEOUT);
+            assertFalse(isOwner.take());
         }
     }
 }
