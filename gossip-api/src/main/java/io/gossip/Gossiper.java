@@ -70,6 +70,7 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * @return how that went; a node that reached nobody is usable and keeps trying
      * @throws InvalidValueException when the configuration is null, or the transport does not know an option
      * @throws io.gossip.spi.TransportException when the address cannot be bound
+     * @throws JournalException if the new generation cannot be written to the durable directory
      * @throws GossipException when no transport is there, or no thread; nothing stays open
      * @throws LifecycleException when it is running or closed, or is stopped meanwhile
      */
@@ -107,7 +108,11 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      *
      * <p>The result is true if every member has confirmed both. Members that are leaving themselves do not count. Nor do members that
      * are suspected or fail meanwhile, unless this node may be the one that is cut off. Members of older releases cannot confirm
-     * the leave, and count as told when it has been gossiped. With a time of zero, the result is whether no other member is up.
+     * the leave, and count as told when it has been gossiped. The result is false if this node has seeds and has met no member, or
+     * if only a minority that is leaving too has replied. With a time of zero, the result is whether no other member is up.
+     *
+     * <p>In invoker mode, the calling thread may be the one that drives the peers. If a peer is known to have all writes and none replies,
+     * this therefore returns false after three gossip rounds.
      *
      * <p>A second stop meanwhile fails at
      * once; a close meanwhile ends the wait. An interrupted thread does not wait for the others. If your code blocks the protocol thread,
@@ -205,6 +210,7 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * @param node the one that is gone
      * @return whether it was known
      * @throws InvalidValueException when it is null, this node, or not DOWN, or when the membership is managed
+     * @throws GossipException if the thread is interrupted or the protocol thread is blocked; the node may still be forgotten
      * @throws LifecycleException when this node does not run, or on the thread that drives it
      */
     default boolean forget(final NodeId node) {
@@ -273,7 +279,7 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      *
      * @param timeout longest wait, 0 to 365 days
      * @return true if the records have arrived, or if this node has neither peers nor seeds; false if one is missing, no seed has
-     *     admitted this node, or this node is not running
+     *     admitted this node, or this node is not running. Seeds whose lookup has not succeeded yet count as seeds
      * @throws InvalidValueException if the timeout is null or out of range
      * @throws LifecycleException on the thread that drives the node
      * @see GossiperBuilder#awaitRecords

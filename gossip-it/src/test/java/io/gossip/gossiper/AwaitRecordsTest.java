@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.AgentMode;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.InvalidValueException;
+import io.gossip.NodeAddress;
 import io.gossip.NodeHealth;
+import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +24,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node that waits for the first records of the members, on real sockets. */
 @ExtendWith(UdpByDefault.class)
@@ -178,5 +184,81 @@ class AwaitRecordsTest {
                 .getMessage();
 
         assertTrue(message.contains("awaitRecords"), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTreatUnresolvedSeedsLikeSeedsThatDoNotAnswer(final boolean isSlow) {
+        final CompletableFuture<Set<NodeAddress>> lookup = new CompletableFuture<>();
+        final Gossiper joiner = build(withSmallValues("joiner")
+                .expectedMembers(1)
+                .joinTime(isSlow ? Duration.ZERO : LIMIT)
+                .seeds(() -> {
+                    if (isSlow) {
+                        return lookup.join();
+                    }
+                    throw new UnknownHostException("gossip");
+                }));
+        try {
+            joiner.start();
+            assertFalse(joiner.awaitRecords(Duration.ZERO));
+            assertFalse(joiner.stop(LIMIT));
+
+            joiner.start();
+            assertTrue(joiner.health().ready(), "the first node of a cold start");
+            assertNotReadyOnceItMeetsALargeRecord(joiner);
+        } finally {
+            lookup.complete(Set.of());
+        }
+    }
+
+    @Test
+    void shouldWaitForTheMembersThatGiveALoneNodeItsFirstQuorum() {
+        final Gossiper first = build(withSmallValues("first").expectedMembers(2).seeds(Set::of));
+        first.start();
+
+        assertNotReadyOnceItMeetsALargeRecord(first);
+    }
+
+    private static GossiperBuilder withSmallValues(final String id) {
+        return node(id).limits(StoreLimits.defaults().withMaxValueLength(1_024)).awaitRecords(LIMIT);
+    }
+
+    private void assertNotReadyOnceItMeetsALargeRecord(final Gossiper node) {
+        final Gossiper large = build(node("large"));
+        large.updateSelf(ENDPOINT, "x".repeat(2_000));
+        large.start(node.address());
+        assertTrue(node.await(
+                store ->
+                        store.selfStatus() == NodeStatus.UP && store.view().up().size() == 2,
+                LIMIT));
+        assertFalse(node.health().ready());
+    }
+
+    @Test
+    void shouldBeAloneWhenTheOnlySeedTurnsOutToBeTheNodeItself() {
+        final CompletableFuture<Set<NodeAddress>> lookup = new CompletableFuture<>();
+        final Gossiper only = build(node("only")
+                .expectedMembers(1)
+                .joinTime(Duration.ZERO)
+                .awaitRecords(LIMIT)
+                .seeds(lookup::join));
+        only.start();
+        lookup.complete(Set.of(only.address()));
+
+        assertTrue(only.awaitRecords(LIMIT));
+        assertTrue(only.health().ready());
+        assertTrue(only.stop(LIMIT));
+    }
+
+    @Test
+    void shouldWaitWhenAJoinIsStillQueued() {
+        final Gossiper joiner = build(node("joiner").agentMode(AgentMode.INVOKER));
+        joiner.start();
+        final Object unused = joiner.joinAsync(List.of(startCluster().address()));
+
+        assertFalse(joiner.awaitRecords(Duration.ZERO));
+        assertTrue(joiner.awaitRecords(LIMIT));
+        assertHasEndpoints(joiner);
     }
 }

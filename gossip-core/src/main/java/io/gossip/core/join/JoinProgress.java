@@ -15,6 +15,7 @@ public final class JoinProgress implements BiConsumer<NodeAddress, ContactState>
     private boolean hasTable;
     private boolean isComplete;
     private boolean hasSeed;
+    private boolean areSeedsUnresolved;
 
     /** How far the join has come. */
     public enum Stage {
@@ -41,6 +42,11 @@ public final class JoinProgress implements BiConsumer<NodeAddress, ContactState>
         hasTable = true;
     }
 
+    /** Sets whether the node has seeds whose addresses it does not know. They count like seeds that do not answer. */
+    public void seedsUnresolved(final boolean areUnresolved) {
+        areSeedsUnresolved = areUnresolved;
+    }
+
     /** Returns whether the table of a peer has arrived. */
     public boolean hasTable() {
         return hasTable;
@@ -56,7 +62,7 @@ public final class JoinProgress implements BiConsumer<NodeAddress, ContactState>
         if (hasTable || !table.peers().isEmpty()) {
             return Stage.LEARNING;
         }
-        hasSeed = false;
+        hasSeed = areSeedsUnresolved;
         joiner.forEachWanted(this);
         return hasSeed ? Stage.CONTACTING : Stage.ALONE;
     }

@@ -104,8 +104,10 @@ final class GracefulLeave implements TimedTask {
     private boolean areWritesAtStake;
     private boolean isConfirmed;
 
-    /** Whether a member has confirmed the current step, which shows that this node is not cut off. */
+    /** Whether a member has confirmed the current step or is leaving too, which shows that this node can send and receive. */
     private boolean hasWitness;
+
+    private boolean blocksInvoker;
 
     GracefulLeave(
             final ProtocolContext context,
@@ -140,9 +142,14 @@ final class GracefulLeave implements TimedTask {
         return isConfirmed;
     }
 
-    /** Notes that a peer has all writes of this node. */
-    void onAgreement() {
-        agreedVersion = self.version();
+    /** Notes that a peer has the writes of this node up to a version. */
+    void onAgreement(final long ownVersion) {
+        agreedVersion = ownVersion;
+    }
+
+    /** Notes that the thread that waits for the leave may also have to drive the peers. */
+    void onBlocksInvoker() {
+        blocksInvoker = true;
     }
 
     /** Replicates the writes so far and tells the members that this node is about to leave, but stays a member. */
@@ -228,7 +235,7 @@ final class GracefulLeave implements TimedTask {
         }
         if (step == Step.NOTICE) {
             dueNs = nowNs >= endNs || isReplicated(nowNs) ? NEVER : dueNs;
-        } else if (nowNs >= endNs || table.peers().isEmpty() || isComplete(nowNs)) {
+        } else if (nowNs >= endNs || table.peers().isEmpty() || isComplete(nowNs) || seemsToBlockPeers(nowNs)) {
             isConfirmed = areAllConfirmed();
             step = Step.OVER;
         } else {
@@ -261,11 +268,24 @@ final class GracefulLeave implements TimedTask {
         self.sayGoodbye();
         swim.gossipSelf();
         replication.gossipNow();
+        tellLingeringMembers();
         hasWitness = false;
         for (final Peer peer : peers.values()) {
             hasWitness |= peer.repliedNs != Long.MIN_VALUE && !needsReply(peer);
             peer.attempts = 0;
             peer.nextNs = Long.MIN_VALUE;
+        }
+    }
+
+    /** A member that has just left may still be running, and its result must not rely on this node to keep its writes. */
+    private void tellLingeringMembers() {
+        if (table.all().stream().noneMatch(GracefulLeave::mayBeUnreachable)) {
+            return;
+        }
+        for (final Member member : table.all()) {
+            if (member.state() == MemberState.LEFT && startNs - member.goneSinceNs() < defaultTimeoutNs(intervals)) {
+                handshakes.tryAnnounce(member);
+            }
         }
     }
 
@@ -362,6 +382,15 @@ final class GracefulLeave implements TimedTask {
                 && !areWritesAtStake;
     }
 
+    /** Peers that share the waiting thread cannot reply, and lose their quorum if it waits for long. Only writes are worth that. */
+    private boolean seemsToBlockPeers(final long nowNs) {
+        return blocksInvoker
+                && !areWritesAtStake
+                && nowNs - startNs >= LINGER_TICKS * intervals.tickNs()
+                && isWaiting()
+                && peers.values().stream().allMatch(peer -> peer.repliedNs == Long.MIN_VALUE);
+    }
+
     private boolean isReplicated(final long nowNs) {
         final long elapsedNs = nowNs - startNs;
         return isFlushed
@@ -402,10 +431,37 @@ final class GracefulLeave implements TimedTask {
         return areOlderMembersTold() && !seemsCutOff();
     }
 
-    /** Members that seemed to fail before the leave began were not asked, but may be up. */
+    /**
+     * Returns whether the cluster may go on without the last writes. Members that are leaving too take their copies with them, so
+     * unless one that stays has confirmed, those that leave must outnumber those that may only be unreachable.
+     */
     private boolean seemsCutOff() {
-        return !hasWitness
-                && table.all().stream().anyMatch(member -> member.snapshot().isFailureUnconfirmed());
+        if (table.all().isEmpty()) {
+            return swim.joinProgress().stage() == JoinProgress.Stage.CONTACTING;
+        }
+        int reached = 1;
+        int unreachable = 0;
+        for (final Member member : table.all()) {
+            final Peer peer = peers.get(member.hash());
+            if (peer != null && (isLeaving(peer) || member.isLeaving())) {
+                reached++;
+            } else if (peer != null && peer.has(LeaveResponder.HAS_WRITES) && !needsReply(peer)) {
+                return false;
+            } else if (mayBeUnreachable(member)) {
+                unreachable++;
+            } else if (member.isPresent() && !member.knowsSchema(HELD_SCHEMA_VERSION)) {
+                reached++;
+            }
+        }
+        return reached <= unreachable;
+    }
+
+    /** Returns whether a member seems to have failed, although the fault may be a partition. */
+    private static boolean mayBeUnreachable(final Member member) {
+        final Suspicion suspicion = member.suspicion();
+        return suspicion == null
+                ? member.snapshot().isFailureUnconfirmed()
+                : suspicion.evidence() == Evidence.NONE || suspicion.evidence() == Evidence.SILENT;
     }
 
     /** Announces a leave that is cut short, so that the members do not take it for a failure. */
@@ -415,6 +471,7 @@ final class GracefulLeave implements TimedTask {
             for (final Member member : table.peers()) {
                 handshakes.tryAnnounce(member);
             }
+            tellLingeringMembers();
         }
         dueNs = NEVER;
     }

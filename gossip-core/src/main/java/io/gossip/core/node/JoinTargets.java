@@ -18,6 +18,9 @@ final class JoinTargets {
     private Set<NodeAddress> discovered = Set.of();
     private List<NodeAddress> formerMembers = List.of();
 
+    /** Whether a seed source has not given its addresses yet. */
+    boolean areUnresolved;
+
     JoinTargets(final NodeMemory memory) {
         this.memory = memory;
     }

@@ -248,7 +248,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
         final boolean isSame = rootHash == context.rootHash();
         replication.onRootHash(member, isSame);
         if (isSame) {
-            leave.onAgreement();
+            leave.onAgreement(foldedVersion);
             swim.joinProgress().onTable();
             messaging.onAgreement(member, foldedVersion < version ? foldedVersion : Long.MAX_VALUE);
         }

@@ -305,4 +305,49 @@ class LeaveSimulation {
 
         assertEquals(List.of(GossipEvent.MemberFailed.class), ends(cluster.node("n1")));
     }
+
+    @Test
+    void shouldReturnFalseWhenNoSeedWasEverReached() {
+        start(nodes(3));
+        cluster.crash("n2");
+        cluster.partition("n2");
+        cluster.restart("n2");
+        cluster.run(TIMEOUT);
+
+        assertFalse(cluster.node("n2").gossiper().stop(TIMEOUT));
+    }
+
+    @Test
+    void shouldReturnTrueAtOnceWhenTheNodeIsItsOwnOnlySeed() {
+        start(nodes(1));
+
+        assertTrue(stop(TIMEOUT));
+        assertUsualTime();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0, 0", "5, 2, 0", "5, 40, 0", "5, 40, 100", "4, 40, 0"})
+    void shouldReturnFalseWhenTwoThatAreCutOffLeaveTogether(final int size, final int cutOffS, final int spacingMs) {
+        start(nodes(size));
+        cluster.partition("n0", "n1");
+        cluster.run(Duration.ofSeconds(cutOffS));
+        final GossipNode first = cluster.node("n1").node();
+        cluster.write("n0", KEY, "last");
+        cluster.leave("n1");
+        cluster.run(Duration.ofMillis(spacingMs));
+
+        assertFalse(stop(TIMEOUT));
+        cluster.run(TIMEOUT);
+        assertFalse(first.isLeaveConfirmed());
+    }
+
+    @Test
+    void shouldReturnTrueWhenAllButAFrozenMemberLeaveTogether() {
+        start(nodes(5));
+        cluster.pause("n4");
+        List.of("n1", "n2", "n3").forEach(cluster::leave);
+
+        assertTrue(stop(TIMEOUT));
+        assertUsualTime();
+    }
 }

@@ -2,6 +2,7 @@ package io.gossip.core.shell.lifecycle;
 
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
+import io.gossip.NodeStatus;
 import io.gossip.core.join.JoinProgress.Stage;
 import io.gossip.core.monitoring.health.HealthEvaluator;
 import io.gossip.core.node.NodeMemory;
@@ -29,9 +30,24 @@ public final class FirstRecords implements Supplier<NodeHealth> {
 
     /** Returns the result of {@link io.gossip.Gossiper#awaitRecords} without waiting. */
     public static boolean haveArrived(final NodeMemory memory) {
-        final Stage stage = memory.joinStage();
+        return haveArrived(memory, memory.joinStage());
+    }
+
+    /** Does the same for a run in a real process. */
+    public static boolean haveArrived(final NodeMemory memory, final NodeRunner run) {
+        return haveArrived(memory, stageOf(memory, run));
+    }
+
+    private static boolean haveArrived(final NodeMemory memory, final Stage stage) {
         return (stage == Stage.ALONE || stage == Stage.COMPLETE)
                 && memory.membersWithoutRecord().isEmpty();
+    }
+
+    private static Stage stageOf(final NodeMemory memory, final NodeRunner run) {
+        // Read first, because a join leaves the queue after it has changed the stage.
+        final boolean hasQueuedJoin = run.hasQueuedJoin();
+        final Stage stage = memory.joinStage();
+        return stage == Stage.ALONE && hasQueuedJoin ? Stage.CONTACTING : stage;
     }
 
     /** Notes that the start of a run has finished waiting for its seeds. */
@@ -47,12 +63,18 @@ public final class FirstRecords implements Supplier<NodeHealth> {
         if (joined != run) {
             return false;
         }
-        final Stage stage = memory.joinStage();
-        if (haveArrived(memory)) {
-            satisfied = run;
+        final boolean isUp = memory.store().selfStatus() == NodeStatus.UP;
+        final Stage stage = stageOf(memory, run);
+        if (haveArrived(memory, stage)) {
+            // A lone node without a quorum has yet to find the members that it expects.
+            if (isUp || stage == Stage.COMPLETE) {
+                satisfied = run;
+            }
             return true;
         }
-        return stage == Stage.CONTACTING || stage == Stage.OFFLINE;
+        // The view shows the first peer a moment before the stage changes.
+        return stage == Stage.OFFLINE
+                || (stage == Stage.CONTACTING && memory.membersWithoutRecord().isEmpty());
     }
 
     @Override

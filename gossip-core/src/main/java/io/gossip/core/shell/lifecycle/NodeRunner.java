@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -35,6 +36,7 @@ public final class NodeRunner {
     /** Held by a caller while it acts as the protocol thread. */
     private final ReentrantLock cycleLock = new ReentrantLock();
 
+    private final AtomicInteger queuedJoins = new AtomicInteger();
     private volatile Thread thread;
 
     NodeRunner(final NodeAgent agent, final boolean hasOwnThread) {
@@ -168,11 +170,21 @@ public final class NodeRunner {
     /** Contacts more seeds. The future completes when they have answered, or after the timeout. */
     public CompletableFuture<JoinResult> join(final List<NodeAddress> seeds, final Duration timeout) {
         final CompletableFuture<JoinResult> result = new CompletableFuture<>();
+        queuedJoins.incrementAndGet();
         agent.submit(result, (node, nowNs) -> {
-            node.join(seeds, nowNs);
+            try {
+                node.join(seeds, nowNs);
+            } finally {
+                queuedJoins.decrementAndGet();
+            }
             agent.addJoin(new JoinWatch(seeds, Optional.empty(), nowNs + timeout.toNanos(), result));
         });
         return result;
+    }
+
+    /** Returns whether the protocol thread has yet to receive the seeds of a {@link #join}. */
+    boolean hasQueuedJoin() {
+        return queuedJoins.get() > 0;
     }
 
     /** Cancels a {@link #join} with these seeds and this future, unless it has failed. */
@@ -201,7 +213,12 @@ public final class NodeRunner {
     /** Starts a graceful leave, and returns a future of whether the members have confirmed it within the timeout. */
     public CompletableFuture<Boolean> leave(final long timeoutNs) {
         // The command fails only if the node has stopped, and then the returned future completes anyway.
-        agent.submit(new CompletableFuture<>(), (node, nowNs) -> node.leave(nowNs, timeoutNs));
+        agent.submit(new CompletableFuture<>(), (node, nowNs) -> {
+            if (!hasOwnThread) {
+                node.onLeaveBlocksInvoker();
+            }
+            node.leave(nowNs, timeoutNs);
+        });
         return agent.left;
     }
 

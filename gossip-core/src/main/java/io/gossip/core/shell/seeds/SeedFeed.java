@@ -150,14 +150,17 @@ public final class SeedFeed implements Upkeep {
     @Override
     public int run(final GossipNode node, final long nowNs) {
         int answers = 0;
+        boolean areUnresolved = false;
         for (final Feed feed : feeds) {
             final Answer answer = feed.source.answer();
+            areUnresolved |= answer.number() == feed.numberBeforeStart || !answer.isResolved();
             if (answer.number() != feed.seenNumber) {
                 feed.seenNumber = answer.number();
                 answers++;
                 report(feed, answer, node, nowNs);
             }
         }
+        node.seedsUnresolved(areUnresolved);
         if (answers > 0) {
             node.found(others(), nowNs);
         }

@@ -30,7 +30,12 @@ final class SeedLookup implements Runnable {
      * @param others those addresses that are reachable and not this node's
      * @param failure the failure of this lookup, or null
      */
-    record Answer(long number, Set<NodeAddress> all, Set<NodeAddress> others, Throwable failure) {}
+    record Answer(long number, Set<NodeAddress> all, Set<NodeAddress> others, Throwable failure) {
+        /** Returns whether this lookup has succeeded, or an earlier one has found addresses. */
+        boolean isResolved() {
+            return failure == null || !all.isEmpty();
+        }
+    }
 
     /** Creates an instance that calls {@code onAnswer} on the background thread after each lookup. */
     SeedLookup(final SeedSource source, final OwnAddress own, final Runnable onAnswer) {
