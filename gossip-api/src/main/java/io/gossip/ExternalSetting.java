@@ -25,6 +25,8 @@ enum ExternalSetting {
     SEEDS,
     /** {@code members}, as a comma-separated list. Without it the membership is OPEN. */
     MEMBERS,
+    /** {@code memberDomains}. The variable and the system property apply even without {@code configured()}. */
+    MEMBER_DOMAINS,
     /** {@code onlooker}: {@code true} or {@code false}. */
     ONLOOKER,
     /** {@code expectedMembers}. */
@@ -94,6 +96,7 @@ enum ExternalSetting {
             case ADVERTISE -> builder.advertise(value);
             case SEEDS -> builder.seeds(CommaList.split(value).toArray(new String[0]));
             case MEMBERS -> builder.members(MemberNames.split(value).toArray(new String[0]));
+            case MEMBER_DOMAINS -> builder.memberDomains(value);
             case ONLOOKER -> builder.onlooker(truth(value));
             case EXPECTED_MEMBERS -> builder.expectedMembers(number(value));
             case FORGET_FAILED_AFTER -> builder.forgetFailedAfter(TimeText.parse(value));
@@ -124,7 +127,7 @@ enum ExternalSetting {
     String warningOrNull(final String value) {
         final String ofSyntax =
                 switch (this) {
-                    case MEMBERS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
+                    case MEMBERS, MEMBER_DOMAINS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
                     case FORGET_FAILED_AFTER, AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE, DUTY_TIME ->
                         SettingWarnings.secondsWarningOrNull(value);
                     default -> SettingWarnings.warningOrNull(value);

@@ -73,6 +73,15 @@ final class ExternalSettings {
         });
     }
 
+    /** Applies one setting from the environment or the system properties of this process, and ignores all others. */
+    static void applyOnly(final ExternalSetting setting, final GossiperBuilder builder) {
+        final ExternalSettings only = new ExternalSettings(
+                Map.of(setting.variable(), System.getenv().getOrDefault(setting.variable(), "")),
+                Map.of(setting.property(), System.getProperty(setting.property(), "")));
+        only.warnings.forEach(SettingLog::log);
+        only.apply(builder);
+    }
+
     private static void apply(final ExternalSetting setting, final Entry entry, final GossiperBuilder builder) {
         try {
             setting.apply(entry.value(), builder);

@@ -203,6 +203,20 @@ public final class GossiperBuilder {
     }
 
     /**
+     * Declares the failure domains of members by id, as in {@code main[1-3]=main,standby[1-3]=standby}.
+     *
+     * <p>Standby members and older releases do not report their domains. An entry for this node must agree with {@link #clusterDomain}
+     * if that is set. A domain from {@link Gossiper#updateCluster} takes precedence. Replaces an earlier call.
+     *
+     * <p>Without this call and {@link #configured}, the node reads the system property {@code gossip.member-domains} or the variable {@code
+     * GOSSIP_MEMBER_DOMAINS}, so that an operator can set them for any program.
+     */
+    public GossiperBuilder memberDomains(final String... pairs) {
+        operations = operations.withMemberDomains(MemberDomains.parse(pairs));
+        return this;
+    }
+
+    /**
      * Makes this node a read-only observer that does not count for the quorum. Requires {@link #members}.
      *
      * <p>For gateways and tools: the quorum does not depend on them. An onlooker publishes nothing; what it writes is refused. Open membership
@@ -783,6 +797,14 @@ public final class GossiperBuilder {
         if (MemberNames.hasComma(voterNames)) {
             operations = operations.withVoters(resolveCommas(config.nodeId(), voterNames));
         }
+        // The names are spelled out, because loading the table of settings would slow down every start.
+        if (!isConfigured
+                && operations.memberDomains().isEmpty()
+                && (System.getenv("GOSSIP_MEMBER_DOMAINS") != null
+                        || System.getProperty("gossip.member-domains") != null)) {
+            ExternalSettings.applyOnly(ExternalSetting.MEMBER_DOMAINS, this);
+        }
+        MemberDomains.check(config, operations);
         SettingConflicts.refuse(config, operations, MemberNames.hasComma(memberNames));
         SettingConflicts.refuseTransport(transport, agentMode, operations());
         if (areKeysRequired && !hasKeys()) {

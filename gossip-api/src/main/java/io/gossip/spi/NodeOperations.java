@@ -5,13 +5,16 @@ import io.gossip.MessageLimits;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.SeedSource;
+import io.gossip.spi.annotation.Internal;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -27,6 +30,7 @@ public final class NodeOperations {
 
     private List<SeedSource> seedSources = List.of();
     private Set<NodeId> members = Set.of();
+    private Map<NodeId, String> memberDomains = Map.of();
     private Optional<Duration> forgetFailedAfter = Optional.empty();
     private Optional<Duration> leaveAtShutdown = Optional.empty();
     private Optional<Duration> leaveAtClose = Optional.empty();
@@ -50,6 +54,7 @@ public final class NodeOperations {
         final NodeOperations copy = new NodeOperations();
         copy.seedSources = seedSources;
         copy.members = members;
+        copy.memberDomains = memberDomains;
         copy.forgetFailedAfter = forgetFailedAfter;
         copy.leaveAtShutdown = leaveAtShutdown;
         copy.leaveAtClose = leaveAtClose;
@@ -105,6 +110,30 @@ public final class NodeOperations {
     public NodeOperations withMembers(final Set<NodeId> value) {
         final NodeOperations next = copy();
         next.members = Collections.unmodifiableSet(new TreeSet<>(Arguments.copyOf(value, "members")));
+        return next;
+    }
+
+    /**
+     * {@return the failure domains that are declared by node id; may be empty}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    public Map<NodeId, String> memberDomains() {
+        return memberDomains;
+    }
+
+    /**
+     * {@return a copy with these failure domains}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    public NodeOperations withMemberDomains(final Map<NodeId, String> value) {
+        final NodeOperations next = copy();
+        next.memberDomains = Collections.unmodifiableMap(new TreeMap<>(Arguments.notNull(value, "memberDomains")));
         return next;
     }
 
@@ -358,6 +387,7 @@ public final class NodeOperations {
         return List.of(
                 seedSources,
                 members,
+                memberDomains,
                 forgetFailedAfter,
                 leaveAtShutdown,
                 leaveAtClose,
@@ -394,6 +424,6 @@ public final class NodeOperations {
                 + " "
                 + messageLimits + " http=" + http + " voters=" + voters + " dutyTime=" + dutyTime
                 + " maxByteBudget=" + maxByteBudget + " zone=" + zone + " onlooker=" + isOnlooker + " idleStrategy="
-                + idleStrategy + " transportProvider=" + transportProvider;
+                + idleStrategy + " transportProvider=" + transportProvider + " memberDomains=" + memberDomains;
     }
 }

@@ -27,6 +27,7 @@ record GossipProperties(
         String advertise,
         List<String> seeds,
         List<String> members,
+        List<String> memberDomains,
         Boolean onlooker,
         Integer expectedMembers,
         String forgetFailedAfter,
@@ -72,6 +73,7 @@ record GossipProperties(
         setText(advertise, builder::advertise);
         setList(seeds, builder::seeds);
         setList(members, builder::members);
+        setList(memberDomains, builder::memberDomains);
         if (Boolean.TRUE.equals(onlooker)) {
             builder.onlooker();
         }

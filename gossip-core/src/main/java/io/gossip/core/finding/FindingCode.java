@@ -47,7 +47,8 @@ public enum FindingCode {
     DOMAINS_UNKNOWN(
             "domains-unknown",
             "members whose failure domain is unknown prevent a quorum",
-            "start them; standby members and older releases report no domain, so declare theirs by updateCluster"),
+            "start them; standby members and older releases report no domain, so declare theirs by"
+                    + " GOSSIP_MEMBER_DOMAINS or updateCluster"),
     MEMBERS_DIFFER(
             "members-differ",
             "the declared members of two nodes differ enough to allow two majorities",

@@ -8,7 +8,6 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeConfig;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
-import io.gossip.NodeStatus;
 import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.flow.TrafficClass;
@@ -51,6 +50,7 @@ import io.gossip.core.spread.News;
 import io.gossip.core.spread.UrgentNews;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.view.Census;
+import io.gossip.core.view.QuorumTracker;
 import io.gossip.core.view.UndeclaredBound;
 import io.gossip.core.wire.JoinReply;
 import io.gossip.core.wire.JoinRequest;
@@ -67,7 +67,6 @@ import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * The membership subsystem: joins, probes, suspicions and the gossip about them. It creates its components, handles their messages, and
@@ -143,7 +142,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
             final NodeMemory memory,
             final ProtocolContext context,
             final Transport transport,
-            final Supplier<NodeStatus> status,
+            final QuorumTracker quorum,
             final NodeReports reports,
             final Listener listener,
             final long nowNs) {
@@ -178,7 +177,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
         news = new News(RETRANSMIT_MULTIPLIER, table::presentCount, self.hash());
         urgentNews = new UrgentNews(news, context.sampler(), outbox, intervals.fanOut());
 
-        final OwnWord ownWord = new OwnWord(self, context::rootHash, status);
+        final OwnWord ownWord = new OwnWord(self, context::rootHash, quorum);
         probeParts = new ProbeParts(
                 self, table, membership, context.sampler(), news, outbox, ownWord, health, new LossEstimator());
         detector = FailureDetector.create(
@@ -202,7 +201,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
                 maxOwners);
         joinProgress = new JoinProgress(table, joiner, validator);
         loopback = new LoopbackWatch(transport, joiner, memory.findings, nowNs);
-        responder = new Responder(probeParts, validator::addressOrNull, validator::isWaiting);
+        responder = new Responder(probeParts, validator::addressOrNull, validator::isWaiting, quorum::appendDomain);
         handshakes = new Handshakes(context, ownWord, intervals.probeTimeoutNs());
         corrections = new Corrections(context, gone, defence, memory.findings);
         trustsUntilNs = nowNs + TRUST_TICKS * intervals.tickNs();

@@ -88,7 +88,7 @@ public record Declaration(
                 Collections.unmodifiableMap(copy),
                 Collections.unmodifiableMap(dates),
                 own == null ? domains : new Domains(own.clusterDomain(), domains.activeMap()),
-                new PeerDomains(Set.copyOf(withoutDomain), peerDomains.learned())
+                new PeerDomains(Set.copyOf(withoutDomain), peerDomains.configured(), peerDomains.learned())
                         .withoutLearned(
                                 id -> copy.containsKey(id) ? !withoutDomain.contains(id) : undeclared.contains(id)),
                 quorumProvider,
@@ -101,6 +101,12 @@ public record Declaration(
 
     public Declaration withDomains(final Domains next) {
         return new Declaration(number + 1, nodes, since, next, peerDomains, quorumProvider, opinions);
+    }
+
+    /** Returns this declaration with the domains of {@link io.gossip.GossiperBuilder#memberDomains}, which may include this node's. */
+    public Declaration withConfiguredDomains(final Map<NodeId, String> configured, final NodeId self) {
+        return withPeerDomains(new PeerDomains(peerDomains.undeclared(), configured, peerDomains.learned()))
+                .withDomains(new Domains(configured.getOrDefault(self, domains.own()), domains.activeMap()));
     }
 
     /** Returns this declaration with other learned domains, or the same object if they are unchanged. */
@@ -164,6 +170,10 @@ public record Declaration(
     }
 
     boolean isDomainDeclared(final NodeId id) {
+        return isDeclaredWithDomain(id) || peerDomains.configured().containsKey(id);
+    }
+
+    private boolean isDeclaredWithDomain(final NodeId id) {
         return nodes.containsKey(id) && !peerDomains.undeclared().contains(id);
     }
 
@@ -173,7 +183,9 @@ public record Declaration(
      */
     String domainOf(final NodeId id) {
         if (isDomainDeclared(id)) {
-            return nodes.get(id).clusterDomain();
+            return isDeclaredWithDomain(id)
+                    ? nodes.get(id).clusterDomain()
+                    : peerDomains.configured().get(id);
         }
         final String learned = peerDomains.learned().getOrDefault(id, "");
         return domains.activeMap().get("") == ClusterDomainState.ACTIVE

@@ -12,6 +12,7 @@ import io.gossip.core.probe.ProbeParts;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.DeclarationMessage;
 import io.gossip.core.wire.MemberSetSummary;
+import io.gossip.core.wire.PacketEncoder;
 import io.gossip.store.KeyedHash;
 import java.util.Map;
 
@@ -131,16 +132,22 @@ public final class DeclarationExchange implements TimedTask {
         }
     }
 
+    /** Appends this node's domain to the packet on which a peer admits it, if that raises the size of the peer's quorum. */
+    void appendDomain(final PacketEncoder packet) {
+        if (!isManaged && declaration.quorumProvider().goesByDomains()) {
+            append(packet, false);
+        }
+    }
+
     private void send(final Member member, final boolean requestsReply) {
-        hasSent = true;
-        parts.outbox()
-                .packet()
-                .tryDeclaration(new DeclarationMessage(
-                        requestsReply,
-                        parts.self().incarnation(),
-                        declaration.domains().own(),
-                        members));
+        append(parts.outbox().packet(), requestsReply);
         parts.outbox().sendCheck(member);
+    }
+
+    private void append(final PacketEncoder packet, final boolean requestsReply) {
+        hasSent = true;
+        packet.tryDeclaration(new DeclarationMessage(
+                requestsReply, parts.self().incarnation(), declaration.domains().own(), members));
     }
 
     @Override

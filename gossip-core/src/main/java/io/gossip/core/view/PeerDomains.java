@@ -7,13 +7,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * The failure domains that the application has not declared. Immutable.
+ * The failure domains that the application has not declared together with their members. Immutable.
  *
  * @param undeclared the members that were declared by id alone
+ * @param configured the domains of the setting {@code memberDomains}
  * @param learned the domains that peers have reported for themselves
  */
-public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> learned) {
-    static final PeerDomains NONE = new PeerDomains(Set.of(), Map.of());
+public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> configured, Map<NodeId, String> learned) {
+    static final PeerDomains NONE = new PeerDomains(Set.of(), Map.of(), Map.of());
 
     /** Returns this with a peer's domain, or the same object if that is known already. */
     PeerDomains withLearned(final NodeId peer, final String domain) {
@@ -22,7 +23,7 @@ public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> learned) {
         }
         final Map<NodeId, String> next = new HashMap<>(learned);
         next.put(peer, domain);
-        return new PeerDomains(undeclared, next);
+        return new PeerDomains(undeclared, configured, next);
     }
 
     /** Returns this without the learned domains of some peers, or the same object if none of them has one. */
@@ -32,6 +33,6 @@ public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> learned) {
         }
         final Map<NodeId, String> next = new HashMap<>(learned);
         next.keySet().removeIf(peers);
-        return new PeerDomains(undeclared, next);
+        return new PeerDomains(undeclared, configured, next);
     }
 }

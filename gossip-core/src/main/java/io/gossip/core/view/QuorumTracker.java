@@ -237,6 +237,11 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
         online.downReports.onAck(senderHash, sequence, isReportedDown, nowNs);
     }
 
+    /** See {@link DeclarationExchange#appendDomain}. */
+    public void appendDomain(final PacketEncoder packet) {
+        online.declarations.appendDomain(packet);
+    }
+
     /** Handles the Declaration message of a present member. */
     public void onDeclaration(final Member sender, final DeclarationMessage message, final long nowNs) {
         online.declarations.onMessage(sender, message, nowNs);

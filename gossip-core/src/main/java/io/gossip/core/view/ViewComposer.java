@@ -110,33 +110,44 @@ final class ViewComposer {
         }
         final int up = table.upCount() + (table.selfStatus().countsAsUp() ? 1 : 0);
         return declaration.isQuorumHeld(
-                openCount(table), up, () -> membership(view.get().members().values(), table, declaration));
+                openCount(table, 0), up, () -> membership(view.get().members().values(), table, declaration));
     }
 
     private QuorumMembership membership(
             final Collection<ClusterView.Member> members, final TableSnapshot table, final Declaration declaration) {
-        return new QuorumMembership(
-                self,
-                declaration.domains().own(),
-                mode == MembershipMode.MANAGED ? declaration.quorumMembers() : openCount(table),
-                voters(members, table, declaration),
-                declaration.domains().activeMap());
-    }
-
-    /** @return how many nodes count in open membership, this one included */
-    private int openCount(final TableSnapshot table) {
-        return Math.max(expectedMembers, table.members().voterCount() + 1 + table.buriedFailures());
-    }
-
-    private List<ClusterView.Member> voters(
-            final Collection<ClusterView.Member> members, final TableSnapshot table, final Declaration declaration) {
         final List<ClusterView.Member> voters = new ArrayList<>(members.size());
+        int omitted = 0;
         for (final ClusterView.Member member : members) {
-            if (member.quorumMember()) {
+            if (member.quorumMember() && isOmitted(member, table, declaration)) {
+                omitted++;
+            } else if (member.quorumMember()) {
                 voters.add(asVoter(member, table, declaration));
             }
         }
-        return voters;
+        return new QuorumMembership(
+                self,
+                declaration.domains().own(),
+                mode == MembershipMode.MANAGED ? declaration.quorumMembers() : openCount(table, omitted),
+                voters,
+                declaration.domains().activeMap());
+    }
+
+    /** Returns how many nodes count in open membership, this one included. */
+    private int openCount(final TableSnapshot table, final int omitted) {
+        return Math.max(expectedMembers, table.members().voterCount() - omitted + 1 + table.buriedFailures());
+    }
+
+    /**
+     * A joiner's domain can be unknown, as when a member table introduces it. While it is up, it either counts as up or does not count
+     * at all, so omitting it never gives a quorum that its domain would deny.
+     */
+    private boolean isOmitted(
+            final ClusterView.Member member, final TableSnapshot table, final Declaration declaration) {
+        return mode == MembershipMode.OPEN
+                && !member.id().equals(self)
+                && declaration.isDomainUnknown(member.id())
+                && member.status() == NodeStatus.UP
+                && table.lostSince(member.id()).isEmpty();
     }
 
     /**

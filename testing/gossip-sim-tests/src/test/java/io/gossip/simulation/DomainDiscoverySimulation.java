@@ -1,10 +1,12 @@
 package io.gossip.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.ClusterDomainState;
+import io.gossip.GossipEvent;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
@@ -17,6 +19,7 @@ import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,5 +191,65 @@ class DomainDiscoverySimulation {
         cluster.node("n0").gossiper().updateClusterDomainsActiveMap(active("", "zone-0"));
 
         assertTrue(quorum(cluster).explanation().startsWith("held, 3 of 3 up"), quorum(cluster)::explanation);
+    }
+
+    /** Members that are younger than 10 s admit the nodes of a member table without a ping. */
+    @ParameterizedTest
+    @CsvSource({"1, 1, 20, 0", "3, 4, 20, 0", "3, 9, 0, 0", "1, 4, 0, 0.1"})
+    void shouldKeepEveryQuorumWhenHealthyMembersJoin(
+            final int size, final int joiners, final int ageS, final double loss) {
+        for (int seed = 1; seed <= 3; seed++) {
+            final VirtualCluster cluster = builder(MembershipMode.OPEN, size)
+                    .seedNodes(1)
+                    .expectedMembers(1)
+                    .seed(seed)
+                    .link(LinkModel.lan().withLoss(loss))
+                    .start();
+            awaitCounted(cluster, size);
+            cluster.run(Duration.ofSeconds(ageS));
+            for (int i = size; i < size + joiners; i++) {
+                cluster.add("n" + i);
+            }
+            awaitCounted(cluster, size + joiners);
+
+            for (final VirtualNode node : cluster.nodes()) {
+                assertFalse(
+                        node.events().stream()
+                                .anyMatch(observed -> observed.event() instanceof GossipEvent.SelfStatusChanged change
+                                        && change.before() == NodeStatus.UP),
+                        node.id() + " has lost its quorum, seed=" + seed);
+            }
+        }
+    }
+
+    @Test
+    void shouldKnowTheDomainOfAJoinerWhenItsJoinIsReported() {
+        final VirtualCluster cluster = connected(MembershipMode.OPEN);
+        cluster.run(LIMIT);
+        final List<String> domains = new ArrayList<>();
+        cluster.nodes().forEach(node -> node.gossiper().subscribe(event -> {
+            if (event instanceof GossipEvent.MemberJoined) {
+                domains.add(node.store().view().members().get(event.node()).clusterDomain());
+            }
+        }));
+        cluster.run(SETTLE);
+
+        cluster.add("n4");
+        cluster.run(SETTLE);
+
+        assertEquals(List.of("zone-1", "zone-1", "zone-1"), domains);
+    }
+
+    @Test
+    void shouldGiveAJoinerNoQuorumWhenItReachesOnlyAMinorityAndCannotLearnTheOtherDomains() {
+        final VirtualCluster cluster =
+                builder(MembershipMode.OPEN, 5).expectedMembers(1).start();
+        awaitCounted(cluster, 5);
+        final VirtualNode joiner = cluster.add("n5");
+        cluster.partition("n0", "n5");
+        cluster.run(LIMIT);
+
+        assertNotEquals(NodeStatus.UP, joiner.store().selfStatus());
+        assertEquals(6, joiner.store().view().quorum().members());
     }
 }

@@ -98,6 +98,7 @@ public final class QuorumCheck {
         final AbbreviatedList standby = new AbbreviatedList();
         final AbbreviatedList unknown = new AbbreviatedList();
         int unknownUp = 0;
+        int active = 1;
         for (final ClusterView.Member member : view.members().values()) {
             if (!member.quorumMember() || member.id().equals(view.self())) {
                 continue;
@@ -107,10 +108,12 @@ public final class QuorumCheck {
                 unknownUp += member.status().countsAsUp() ? 1 : 0;
             } else if (declaration.isStandby(member.id())) {
                 standby.add(member.id().value(), member.id() + " in '" + member.clusterDomain() + "'");
+            } else {
+                active++;
             }
         }
         final QuorumStatus quorum = view.quorum();
-        if (quorum.inQuorum() && quorum.members() == 1 && standby.count > 0) {
+        if (quorum.inQuorum() && quorum.members() == 1 && standby.count > 0 && unknown.count == 0) {
             report(
                     FindingCode.SOLE_MEMBER,
                     "this node has a quorum by itself, because the failure domains of all other members are inactive: "
@@ -119,7 +122,8 @@ public final class QuorumCheck {
             findings.end(FindingCode.SOLE_MEMBER);
         }
         // At best, the unknown members that are up are active, and the others are standby members.
-        final boolean couldHold = 2 * (quorum.up() + unknownUp) > quorum.members() - (unknown.count - unknownUp);
+        final int size = isOpen ? Math.max(quorum.members(), active + unknown.count) : quorum.members();
+        final boolean couldHold = 2 * (quorum.up() + unknownUp) > size - (unknown.count - unknownUp);
         reportUnknown(unknown, !quorum.inQuorum() && couldHold && declaration.isSelfActive());
     }
 
