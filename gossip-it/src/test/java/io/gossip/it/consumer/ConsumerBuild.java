@@ -24,7 +24,6 @@ final class ConsumerBuild {
     static final Path ROOT = Path.of("").toAbsolutePath().getParent();
     private static final String CODE_BEGINS = "```java\n";
     private static final String CODE_ENDS = "```";
-    private static final String MARK = "// README";
 
     /** For Maven, and the JVMs of its tests. */
     private static final String SHORT_LIVED = String.join(" ", JavaInstallation.SHORT_LIVED);
@@ -47,9 +46,7 @@ final class ConsumerBuild {
             deleteJars(consumer.libraries());
             final Path sources = consumer.directory().resolve("src/main/java/consumer");
             Files.createDirectories(sources);
-            Files.writeString(sources.resolve("Main.java"), shared("Main.java"));
-            Files.writeString(
-                    sources.resolve("Example.java"), shared("Example.java").replace(MARK, readmeExample()));
+            Files.writeString(sources.resolve("Main.java"), "package consumer;\n" + readmeExample());
         }
         copyLaws();
         // Marks the root of a build: otherwise Maven takes the settings of the build around it.
@@ -95,10 +92,6 @@ final class ConsumerBuild {
                 }
             }
         }
-    }
-
-    private static String shared(final String name) throws IOException {
-        return Files.readString(DIRECTORY.resolve("shared/consumer").resolve(name));
     }
 
     private static String readmeExample() throws IOException {

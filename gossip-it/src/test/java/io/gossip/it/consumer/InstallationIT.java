@@ -97,11 +97,7 @@ class InstallationIT {
     private Path createProject(final String dependency, final String example) throws IOException {
         final Path project = folder.resolve("consumer");
         final Path sources = Files.createDirectories(project.resolve("src/main/java/consumer"));
-        final Path shared = checkout().resolve("gossip-it/src/consumers/shared/consumer");
-        Files.copy(shared.resolve("Main.java"), sources.resolve("Main.java"));
-        Files.writeString(
-                sources.resolve("Example.java"),
-                Files.readString(shared.resolve("Example.java")).replace("// README", example));
+        Files.writeString(sources.resolve("Main.java"), "package consumer;\n" + example);
         Files.writeString(project.resolve("pom.xml"), POM.replace("DEPENDENCY", dependency));
         // Marks the root of a build, in case the temporary folder lies within another one.
         Files.createDirectories(project.resolve(".mvn"));

@@ -7,6 +7,7 @@ import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.store.OwnerStore;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,12 +16,21 @@ import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/store-library.md as a user does. */
-class StoreGuideIT {
+/** Saves the first program of a page outside the checkout, and runs it as a user does. */
+class FirstProgramsIT {
+    @TempDir
+    Path directory;
+
     @Test
-    void shouldRunOutsideTheCheckoutWithoutTheCore(@TempDir final Path directory) throws Exception {
-        final String page = Files.readString(ConsumerBuild.ROOT.resolve("docs/store-library.md"));
-        Files.writeString(directory.resolve("TwoStores.java"), ConsumerBuild.firstJava(page));
+    void shouldRunTheProgramOfTheReadme() throws IOException {
+        assertPrints(
+                "a=primary",
+                "README.md",
+                ConsumerBuild.ROOT.resolve("gossip-cli/target/gossip.jar").toString());
+    }
+
+    @Test
+    void shouldReplicateAStoreWithoutTheCore() throws Exception {
         final StringJoiner classPath = new StringJoiner(File.pathSeparator);
         for (final Class<?> type : List.of(OwnerStore.class, NodeId.class, DirectBuffer.class)) {
             classPath.add(Path.of(type.getProtectionDomain()
@@ -29,15 +39,21 @@ class StoreGuideIT {
                             .toURI())
                     .toString());
         }
+        assertPrints("42", "docs/store-library.md", classPath.toString());
+    }
 
+    private void assertPrints(final String expected, final String page, final String classPath) throws IOException {
+        Files.writeString(
+                directory.resolve("Main.java"),
+                ConsumerBuild.firstJava(Files.readString(ConsumerBuild.ROOT.resolve(page))));
         final FinishedProcess run = FinishedProcess.run(new ProcessBuilder(
                         JavaInstallation.current().launcher(),
                         JavaInstallation.errorsOnly(),
+                        "-Dio.gossip.transport=udp",
                         "-cp",
-                        classPath.toString(),
-                        "TwoStores.java")
+                        classPath,
+                        "Main.java")
                 .directory(directory.toFile()));
-
-        assertEquals("42", run.output().strip(), run::errors);
+        assertEquals(expected, run.output().strip(), run::errors);
     }
 }
