@@ -57,6 +57,8 @@ enum ExternalSetting {
     TRANSPORT_OPTIONS,
     /** {@code durableDirectory}. */
     DURABLE_DIRECTORY,
+    /** {@code formerClusterId}. */
+    FORMER_CLUSTER_ID,
     /** {@code idleStrategy}: {@code block}, {@code backoff}, {@code yield} or {@code spin}. */
     IDLE_STRATEGY,
     /** {@code limits}: {@code maxKeyLength}, as a size. */
@@ -111,6 +113,7 @@ enum ExternalSetting {
             case REQUIRE_KEYS -> builder.requireKeys(truth(value));
             case TRANSPORT -> builder.transport(value);
             case TRANSPORT_OPTIONS -> setTransportOptions(value, builder);
+            case FORMER_CLUSTER_ID -> builder.formerClusterId(value);
             case DURABLE_DIRECTORY -> builder.durableDirectory(path(value));
             case IDLE_STRATEGY -> builder.idleStrategy(value);
             case MAX_KEY_LENGTH,
@@ -136,7 +139,7 @@ enum ExternalSetting {
             return ofSyntax;
         }
         return switch (this) {
-            case NODE_ID, CLUSTER_ID, ZONE -> SettingWarnings.idWarningOrNull(value);
+            case NODE_ID, CLUSTER_ID, FORMER_CLUSTER_ID, ZONE -> SettingWarnings.idWarningOrNull(value);
             case MEMBERS, VOTERS -> SettingWarnings.idWarningOrNull(String.join(",", MemberNames.split(value)));
             case BIND, ADVERTISE, SEEDS -> AddressText.warningOrNull(value);
             default -> SettingWarnings.placeholderWarningOrNull(value);

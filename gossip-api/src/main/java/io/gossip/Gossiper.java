@@ -142,9 +142,9 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * that depend on the future run on threads for callbacks, as with {@link #joinAsync}.
      *
      * @return completes when every write that had returned before this call is in the durable directory, forced to disk; fails
-     *     with a {@link JournalException} when the disk does not take it, or no {@code durableDirectory} is configured, and
-     *     with a {@link LifecycleException} when this gossiper is closed. After a failure the node goes on, and writes are
-     *     tried again by themselves, and by the next call
+     *     with a {@link JournalException} when the disk does not take it, the directory was deleted or replaced, or no
+     *     {@code durableDirectory} is configured, and with a {@link LifecycleException} when this gossiper is closed. After a failure the
+     *     node goes on, and writes are tried again by themselves, and by the next call
      */
     CompletableFuture<Void> durable();
 

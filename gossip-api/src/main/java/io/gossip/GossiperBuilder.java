@@ -643,10 +643,23 @@ public final class GossiperBuilder {
      * A directory in which the node persists its generation, its own values and its known peers. Each node needs its own.
      *
      * <p>Made if need be, and locked from {@link #build} to {@link Gossiper#close}. One more thread writes there. The peers are seeds of each
-     * start. The first build of a process takes some 0.1 s longer.
+     * start, until the node has joined. The first build of a process takes some 0.1 s longer.
      */
     public GossiperBuilder durableDirectory(final Path value) {
         durableDirectory = Optional.of(Arguments.notNull(value, "durableDirectory"));
+        return this;
+    }
+
+    /**
+     * Adopts a durable directory that was written under this cluster id.
+     *
+     * <p>The node keeps its values, its generation, and a voter's fencing tokens and reservations. It drops its stored peers, so it needs seeds.
+     * The setting has no effect without a directory, or once the directory has been adopted. It must differ from {@link #clusterId}. A cluster
+     * that had no id was called {@code default}.
+     */
+    public GossiperBuilder formerClusterId(final String value) {
+        Checks.utf8(value, NodeConfig.MAX_NAME_LENGTH, "formerClusterId");
+        operations = operations.withFormerClusterId(value);
         return this;
     }
 

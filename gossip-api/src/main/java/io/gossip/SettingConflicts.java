@@ -19,6 +19,10 @@ final class SettingConflicts {
         if (operations.isOnlooker()) {
             refuseOnlooker(config, operations);
         }
+        if (config.clusterId().equals(operations.formerClusterId().orElse(null))) {
+            throw new InvalidValueException("the former cluster id equals the current one: set clusterId to the new"
+                    + " name, or remove the setting, formerClusterId=" + config.clusterId());
+        }
         final boolean isCounted = config.quorumProvider() == QuorumProvider.majority()
                 || config.quorumProvider() == QuorumProvider.failureDomains();
         final Set<NodeId> members = operations.members();

@@ -43,6 +43,7 @@ public final class NodeOperations {
     private Optional<Duration> dutyTime = Optional.empty();
     private OptionalLong maxByteBudget = OptionalLong.empty();
     private boolean hasDefaultByteBudgets;
+    private Optional<String> formerClusterId = Optional.empty();
     private String zone = "";
     private boolean isOnlooker;
     private Optional<IdleStrategy> idleStrategy = Optional.empty();
@@ -67,6 +68,7 @@ public final class NodeOperations {
         copy.dutyTime = dutyTime;
         copy.maxByteBudget = maxByteBudget;
         copy.hasDefaultByteBudgets = hasDefaultByteBudgets;
+        copy.formerClusterId = formerClusterId;
         copy.zone = zone;
         copy.isOnlooker = isOnlooker;
         copy.idleStrategy = idleStrategy;
@@ -323,6 +325,30 @@ public final class NodeOperations {
         return next;
     }
 
+    /**
+     * {@return the cluster whose durable directory the node adopts, if any}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public Optional<String> formerClusterId() {
+        return formerClusterId;
+    }
+
+    /**
+     * {@return a copy with this former cluster id}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public NodeOperations withFormerClusterId(final String value) {
+        final NodeOperations next = copy();
+        next.formerClusterId = Optional.of(Arguments.notNull(value, "formerClusterId"));
+        return next;
+    }
+
     /** {@return the node's zone; empty if it is derived from the node id} */
     public String zone() {
         return zone;
@@ -400,6 +426,7 @@ public final class NodeOperations {
                 dutyTime,
                 maxByteBudget,
                 hasDefaultByteBudgets,
+                formerClusterId,
                 zone,
                 isOnlooker,
                 idleStrategy,
@@ -424,6 +451,7 @@ public final class NodeOperations {
                 + " "
                 + messageLimits + " http=" + http + " voters=" + voters + " dutyTime=" + dutyTime
                 + " maxByteBudget=" + maxByteBudget + " zone=" + zone + " onlooker=" + isOnlooker + " idleStrategy="
-                + idleStrategy + " transportProvider=" + transportProvider + " memberDomains=" + memberDomains;
+                + idleStrategy + " transportProvider=" + transportProvider + " memberDomains=" + memberDomains
+                + " formerClusterId=" + formerClusterId;
     }
 }

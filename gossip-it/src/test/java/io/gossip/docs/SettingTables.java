@@ -25,6 +25,7 @@ final class SettingTables {
             Map.entry("countersFile", "monitoring.md#the-counters-file"),
             Map.entry("durableDirectory", "store.md#durability"),
             Map.entry("dutyTime", "leases.md"),
+            Map.entry("formerClusterId", "store.md#renaming-a-cluster-and-opening-a-backup"),
             Map.entry("http", "monitoring.md#over-http"),
             Map.entry("idleStrategy", "transports.md#the-low-latency-recipe"),
             Map.entry("intervals", "#timing"),

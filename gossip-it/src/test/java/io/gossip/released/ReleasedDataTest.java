@@ -75,7 +75,7 @@ class ReleasedDataTest {
         try (Journal journal = Journal.open(folder, owner, new SplittableRandom(1))) {
             final Recovered recovered = journal.recovered();
             assertEquals(Map.of(StoredData.LEASE.name(), stored.lease().toNanos()), recovered.timesLeft());
-            assertEquals(stored.peers(), recovered.peers());
+            assertEquals(stored.peers(), List.copyOf(recovered.peers().keySet()));
         }
     }
 

@@ -263,7 +263,8 @@ final class Expiries {
         for (Expiry expiry = newest; expiry != null && expiry.version > versionExclusive; expiry = expiry.older) {
             copy.addTimeLeft(expiry.key.name(), expiry.leftNs(nowNs));
         }
-        for (final String key : keys) {
+        for (int i = 0; i < keys.size(); i++) { // avoids allocating an iterator
+            final String key = keys.get(i);
             final Expiry expiry = byKey.get(key);
             if (expiry != null) {
                 copy.addTimeLeft(key, expiry.leftNs(nowNs));

@@ -1,8 +1,10 @@
 package io.gossip.store;
 
 import io.gossip.Generation;
+import io.gossip.spi.annotation.Internal;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -12,18 +14,71 @@ import java.util.Map;
  * @see SelfWriter#copyAfter
  */
 public final class RecordCopy {
-    private final CopyBuffer entries = new CopyBuffer();
-    private final Generation generation;
-    private final long version;
-    private final long purgeFloor;
+    /** A larger buffer is not kept for the next copy. */
+    private static final int MAX_KEPT_LENGTH = 256 << 10;
+
+    private static final String[] NO_KEYS = {};
+    private static final long[] NO_TIMES = {};
+
+    private final SelfRecord source;
+    private CopyBuffer entries = new CopyBuffer();
+    private Generation generation = Generation.NONE;
+    private long version;
+    private long purgeFloor;
 
     // Plain arrays, because they are filled under the lock.
-    private String[] expiringKeys = {};
-    private long[] timesLeftNs = {};
+    private String[] expiringKeys = NO_KEYS;
+    private long[] timesLeftNs = NO_TIMES;
     private int expiringCount;
 
-    RecordCopy(final View view, final long versionExclusive) {
-        generation = view.generation();
+    RecordCopy(final SelfRecord source) {
+        this.source = source;
+    }
+
+    /**
+     * Copies the same record again as {@link SelfWriter#copyAfter} does, but reuses this object and its buffer.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public void refill(final long versionExclusive, final List<String> furtherKeys, final long nowNs) {
+        clear();
+        source.copyTo(this, versionExclusive, furtherKeys, nowNs);
+    }
+
+    /**
+     * Drops the entries and their times to live, and releases a large buffer.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public void clear() {
+        if (entries.buffer().capacity() > MAX_KEPT_LENGTH) {
+            entries = new CopyBuffer();
+        }
+        entries.clear();
+        expiringKeys = NO_KEYS;
+        timesLeftNs = NO_TIMES;
+        expiringCount = 0;
+    }
+
+    /**
+     * {@return whether {@link #timesLeftNs} has any entry}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public boolean hasTimesLeft() {
+        return expiringCount > 0;
+    }
+
+    void addEntries(final View view, final long versionExclusive) {
+        if (generation.counter() != view.counter() || generation.nonce() != view.nonce()) {
+            generation = view.generation();
+        }
         version = view.version();
         purgeFloor = view.purgeFloor();
         if (versionExclusive == 0) {

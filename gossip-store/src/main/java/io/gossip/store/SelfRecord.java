@@ -457,13 +457,19 @@ final class SelfRecord extends OwnerRecord implements SelfWriter {
     @Override
     public RecordCopy copyAfter(final long versionExclusive, final List<String> expiringKeys, final long nowNs) {
         Arguments.notNull(expiringKeys, "expiringKeys");
+        final RecordCopy copy = new RecordCopy(this);
+        copyTo(copy, versionExclusive, expiringKeys, nowNs);
+        return copy;
+    }
+
+    /** Fills an empty copy. */
+    void copyTo(final RecordCopy copy, final long versionExclusive, final List<String> expiringKeys, final long nowNs) {
         lock.lock();
         try {
             overwrites.fold();
             present.wrap(memory(), address());
-            final RecordCopy copy = new RecordCopy(present, versionExclusive);
+            copy.addEntries(present, versionExclusive);
             expiries.copyTo(copy, versionExclusive, expiringKeys, nowNs);
-            return copy;
         } finally {
             unlock();
         }

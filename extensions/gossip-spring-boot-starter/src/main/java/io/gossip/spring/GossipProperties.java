@@ -43,6 +43,7 @@ record GossipProperties(
         Boolean requireKeys,
         String transport,
         String durableDirectory,
+        String formerClusterId,
         String idleStrategy,
         String maxKeyLength,
         String maxValueLength,
@@ -69,6 +70,7 @@ record GossipProperties(
     void applyTo(final GossiperBuilder builder) {
         setText(nodeId, builder::nodeId);
         setText(clusterId, builder::clusterId);
+        setText(formerClusterId, builder::formerClusterId);
         setText(bind, builder::bind);
         setText(advertise, builder::advertise);
         setList(seeds, builder::seeds);

@@ -223,6 +223,24 @@ class GossipAutoConfigurationTest {
     }
 
     @Test
+    void shouldAdoptTheDirectoryOfTheFormerCluster(@TempDir final Path folder) {
+        Gossiper.node("a")
+                .clusterId("old")
+                .durableDirectory(folder)
+                .generation(7)
+                .build()
+                .close();
+        try (ConfigurableApplicationContext context = run(
+                Plain.class,
+                "gossip.node-id=a",
+                "gossip.former-cluster-id=old",
+                "gossip.durable-directory=" + folder)) {
+            assertEquals(
+                    8, context.getBean(Gossiper.class).metaInfo().generation().counter());
+        }
+    }
+
+    @Test
     void shouldRefuseMissingKeysAndUnknownTransportsOrOptions() {
         Map.of(
                         "gossip.require-keys=true", "keys are required",

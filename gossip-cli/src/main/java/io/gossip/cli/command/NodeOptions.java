@@ -109,6 +109,12 @@ final class NodeOptions {
     private Optional<Path> durableDirectory;
 
     @Option(
+            names = "--former-cluster",
+            paramLabel = "ID",
+            description = "Adopts a durable directory that was written under this cluster id.")
+    private Optional<String> formerClusterId;
+
+    @Option(
             names = "--http",
             paramLabel = "[HOST:]PORT",
             description =
@@ -196,6 +202,7 @@ final class NodeOptions {
         advertise.ifPresent(builder::advertise);
         keyFile.ifPresent(builder::keyFile);
         durableDirectory.ifPresent(builder::durableDirectory);
+        formerClusterId.ifPresent(builder::formerClusterId);
         http.ifPresent(builder::http);
     }
 

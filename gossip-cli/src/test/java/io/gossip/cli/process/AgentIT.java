@@ -75,16 +75,26 @@ class AgentIT {
     }
 
     @Test
-    void shouldLoadItsValuesFromADurableDirectoryAfterARestart() throws IOException, InterruptedException {
+    void shouldLoadItsValuesFromADurableDirectoryAfterARestartUnderANewClusterId()
+            throws IOException, InterruptedException {
         final String directory = folder.resolve("durable data").toString();
         try (Cli cli = new Cli(folder)) {
-            final Cli.Running first =
-                    cli.start("agent", "--id", "a", "--durable-directory", directory, "--set", "role=kept");
+            final Cli.Running first = cli.start(
+                    "agent", "--id", "a", "--durable-directory", directory, "--cluster", "old", "--set", "role=kept");
             Cli.await(() -> isListening(cli, "a"));
             assertEquals(0, cli.run("leave").exitCode());
             assertEquals(0, first.process().waitFor());
 
-            cli.start("agent", "--id", "a", "--durable-directory", directory);
+            cli.start(
+                    "agent",
+                    "--id",
+                    "a",
+                    "--durable-directory",
+                    directory,
+                    "--cluster",
+                    "shop",
+                    "--former-cluster",
+                    "old");
             Cli.await(() -> isListening(cli, "a"));
             final Cli.Result values = cli.run("get", "role");
             assertTrue(values.out().contains("kept"), values::toString);

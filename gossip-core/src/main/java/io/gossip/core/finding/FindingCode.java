@@ -75,8 +75,8 @@ public enum FindingCode {
             "remove its id from the members; OPEN clusters cannot have onlookers"),
     NOT_DURABLE(
             "not-durable",
-            "writes to the durable directory fail",
-            "free disk space or correct the permissions; pending writes are then saved"),
+            "writes to the durable directory fail or hang",
+            "check the directory, its permissions and its disk's free space; pending writes are then saved"),
     VALUES_REFUSED(
             "values-refused",
             "a peer's values exceed a store limit or the memory of this node, and are not visible here",
@@ -142,7 +142,7 @@ public enum FindingCode {
     DEFAULT_CLUSTER(
             "default-cluster",
             "no clusterId is set, so this cluster would merge with any other unnamed cluster that it meets",
-            "give each cluster its own clusterId"),
+            "give each cluster its own clusterId; durable nodes also need formerClusterId"),
     LISTENERS_DELAYED(
             "listeners-delayed",
             "the listenerExecutor rejects tasks or was shut down, or a listener has made no progress for ten seconds",

@@ -13,6 +13,8 @@ final class Contact implements Comparable<Contact> {
     enum Ground {
         /** The application asked for it; for ever. */
         SEED,
+        /** The journal has it. It counts as a seed until the join is complete. */
+        STORED,
         /** It is in the present declaration. */
         DECLARED,
         /** A source of seeds knows it, or did lately. */
@@ -24,7 +26,7 @@ final class Contact implements Comparable<Contact> {
 
         /** @return whether the application named this very address: such a contact has its place in any case */
         boolean isAskedFor() {
-            return this == SEED || this == DECLARED;
+            return this == SEED || this == STORED || this == DECLARED;
         }
     }
 
@@ -59,6 +61,10 @@ final class Contact implements Comparable<Contact> {
     boolean isSought;
     /** Hash of the member that was found there, or came there, last; 0 when none was. */
     long takenBy;
+    /** Hash of the member that the journal has at this address, or 0. */
+    long storedMember;
+    /** Whether this stored address still awaits its first join request, which any node may answer. */
+    boolean isJoinOwed;
 
     /** Whether who was there is there again: it gets a join. */
     boolean isAnswering;
@@ -87,6 +93,10 @@ final class Contact implements Comparable<Contact> {
     public int compareTo(final Contact other) {
         final int byTurn = Long.compare(nextNs, other.nextNs);
         return byTurn != 0 ? byTurn : Integer.compare(number, other.number);
+    }
+
+    boolean has(final Ground ground) {
+        return grounds.contains(ground);
     }
 
     void add(final Ground ground) {

@@ -55,7 +55,10 @@ public final class JoinProgress implements BiConsumer<NodeAddress, ContactState>
     /** Returns the current stage. {@link Stage#COMPLETE} is final. */
     public Stage stage() {
         // The members of a table that arrives late are added only when they have answered a ping.
-        isComplete = isComplete || (hasTable && validator.deadlineNs() == TimedTask.NEVER);
+        if (!isComplete && hasTable && validator.deadlineNs() == TimedTask.NEVER) {
+            joiner.onJoinComplete();
+            isComplete = true;
+        }
         if (isComplete) {
             return Stage.COMPLETE;
         }

@@ -1,9 +1,14 @@
 package io.gossip.core.node;
 
+import io.gossip.NodeAddress;
+import io.gossip.NodeId;
+import io.gossip.spi.annotation.Internal;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongPredicate;
 
 /**
- * Keeps what a node must not lose when its process ends. Neither method waits. Any thread.
+ * Keeps what a node must not lose when its process ends. No method waits. Any thread.
  */
 public interface Durability extends LongPredicate {
     /** Keeps nothing: every counter may be used at once. */
@@ -33,4 +38,15 @@ public interface Durability extends LongPredicate {
 
     /** This node's own values, or the members it knows, may be others now. */
     void onChange();
+
+    /**
+     * {@return the stored addresses of members, each with the member's id if that is known}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    default Map<NodeAddress, Optional<NodeId>> storedPeers() {
+        return Map.of();
+    }
 }

@@ -1,11 +1,13 @@
 package io.gossip.core.node;
 
 import io.gossip.NodeAddress;
+import io.gossip.NodeId;
 import io.gossip.core.join.Joiner;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** The addresses that a node contacts each time it goes online. Protocol thread only. */
@@ -61,6 +63,10 @@ final class JoinTargets {
     void addTo(final Joiner joiner, final long nowNs) {
         for (final NodeAddress seed : seeds.keySet()) {
             joiner.addSeed(seed, nowNs);
+        }
+        for (final Map.Entry<NodeAddress, Optional<NodeId>> peer :
+                memory.durability.storedPeers().entrySet()) {
+            joiner.addStored(peer.getKey(), peer.getValue(), nowNs);
         }
         joiner.found(discovered, nowNs);
         for (final NodeAddress address : formerMembers) {

@@ -11,9 +11,11 @@ import io.gossip.NodeStatus;
 import io.gossip.core.membership.MemberList;
 import io.gossip.core.membership.MemberSnapshot;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -28,12 +30,15 @@ import org.agrona.concurrent.EpochClock;
 public final class Snapshots implements Supplier<ClusterView> {
     private record Cached(TableSnapshot table, Declaration declaration, ClusterView view) {}
 
+    private record KnownMembers(MemberList members, int max, Map<NodeAddress, Optional<NodeId>> byAddress) {}
+
     private final ViewComposer composer;
     private final EpochClock clock;
     private final Declaration firstDeclaration;
     private final AtomicReference<Declaration> declaration;
     private volatile TableSnapshot table;
     private volatile Cached cached;
+    private volatile KnownMembers known;
     /** The members at the time when this node last went offline. */
     private volatile MemberList lastMembers = MemberList.NONE;
 
@@ -241,15 +246,39 @@ public final class Snapshots implements Supplier<ClusterView> {
 
     /** Returns the sorted addresses of the members that have not left. For an offline node, they are those of its last members. */
     public List<NodeAddress> knownPeers(final int max) {
+        return List.copyOf(byAddress(latestMembers(), max).keySet());
+    }
+
+    /** Returns the {@link #knownPeers} with their ids. Allocates only if the members have changed. */
+    public Map<NodeAddress, Optional<NodeId>> knownMembers(final int max) {
+        final MemberList members = latestMembers();
+        KnownMembers last = known;
+        if (last == null || last.members() != members || last.max() != max) {
+            last = new KnownMembers(members, max, byAddress(members, max));
+            known = last;
+        }
+        return last.byAddress();
+    }
+
+    private MemberList latestMembers() {
         final MemberList present = table.members();
-        return (present == MemberList.NONE ? lastMembers : present)
-                .all().stream()
-                        .filter(member -> !member.hasLeft() && member.address().port() != 0)
-                        .map(MemberSnapshot::address)
-                        .distinct()
-                        .sorted()
-                        .limit(max)
-                        .toList();
+        return present == MemberList.NONE ? lastMembers : present;
+    }
+
+    /** Of several members with one address, the one that is present counts. */
+    private static Map<NodeAddress, Optional<NodeId>> byAddress(final MemberList members, final int max) {
+        final TreeMap<NodeAddress, Optional<NodeId>> sorted = new TreeMap<>();
+        for (final MemberSnapshot member : members.all()) {
+            if (!member.hasLeft()
+                    && member.address().port() != 0
+                    && (member.isPresent() || !sorted.containsKey(member.address()))) {
+                sorted.put(member.address(), Optional.of(member.id()));
+            }
+            if (sorted.size() > max) {
+                sorted.pollLastEntry();
+            }
+        }
+        return Collections.unmodifiableMap(sorted);
     }
 
     /** Returns this node's address in the view. */

@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -358,6 +359,52 @@ class JoinerTest {
         joiner.onFailed(parts.member(1), TICK_NS);
         assertEquals(3 * TICK_NS, joiner.deadlineNs());
         assertEquals(List.of(Cluster.address(1)), joinedAt(3 * TICK_NS));
+    }
+
+    private List<NodeAddress> wanted() {
+        final List<NodeAddress> wanted = new ArrayList<>();
+        joiner.forEachWanted((address, state) -> wanted.add(address));
+        return wanted;
+    }
+
+    @Test
+    void shouldSeekOnlyItsMemberAtAStoredAddressWhenTheJoinIsComplete() {
+        final List<NodeAddress> stored = List.of(Cluster.address(1));
+        joiner.addStored(Cluster.address(1), Optional.of(Cluster.id(1)), 0);
+        assertEquals(stored, joinedAt(0));
+        assertEquals(stored, joinedAt(joiner.deadlineNs()));
+        assertEquals(stored, wanted());
+
+        joiner.onJoinComplete();
+
+        final long nowNs = joiner.deadlineNs();
+        assertEquals(List.of(), wanted());
+        assertEquals(List.of(), joinedAt(nowNs));
+        assertFalse(joiner.tryAck(Cluster.hash(2), 1, nowNs), "another node");
+        assertTrue(joiner.tryAck(Cluster.hash(1), 1, nowNs));
+        assertEquals(stored, joinedAt(nowNs));
+    }
+
+    /** The members may have exchanged their addresses, and the journal of a release has no ids. */
+    @Test
+    void shouldJoinAStoredAddressOnceInAnyCaseAndAgainWhenItsMemberIsUnknown() {
+        joiner.addStored(Cluster.address(1), Optional.of(Cluster.id(1)), 0);
+        joiner.addStored(Cluster.address(2), Optional.empty(), 0);
+        joiner.onJoinComplete();
+        assertEquals(List.of(Cluster.address(1), Cluster.address(2)), joinedAt(0));
+        assertEquals(List.of(Cluster.address(2)), joinedAt(10 * TICK_NS));
+    }
+
+    @Test
+    void shouldDropAStoredAddressWhenItsMemberLeavesBeforeOrAfterTheJoin() {
+        parts.withMembers(2);
+        joiner.addStored(Cluster.address(1), Optional.empty(), 0);
+        joiner.addStored(Cluster.address(2), Optional.empty(), 0);
+        parts.membership.apply(Cluster.claim(MemberState.LEFT, 1, Cluster.inc(1_000, 0)), false, 0);
+        joiner.onJoinComplete();
+        assertEquals(ContactState.CONTACTED, joiner.state(Cluster.address(2)));
+        joiner.onLeft(parts.member(2));
+        assertEquals(TimedTask.NEVER, joiner.deadlineNs());
     }
 
     @Test

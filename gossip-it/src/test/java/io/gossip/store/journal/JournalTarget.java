@@ -16,6 +16,9 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A file of a journal, read and made a store of as at a start. The first byte of an input says whether the rest is the file as it is, or the
@@ -95,7 +98,7 @@ public final class JournalTarget implements FuzzTarget {
         while (in.remaining() > Short.BYTES) {
             final byte[] body = new byte[Math.min(in.getShort() & 0xFFFF, in.remaining())];
             in.get(body);
-            file.put(frame.encode(file.position(), body, body.length)).put(body);
+            file.put(new EntryEncoder().entries(body).toRecord(frame, file.position()));
         }
         return Arrays.copyOf(file.array(), file.position());
     }
@@ -104,13 +107,18 @@ public final class JournalTarget implements FuzzTarget {
     public static List<byte[]> samples() {
         final EntryEncoder entries = new EntryEncoder()
                 .counter(5)
-                .peers(List.of(NodeAddress.parse("10.0.0.1:7946"), NodeAddress.parse("db-1:1")))
+                .peers(new TreeMap<>(Map.of(
+                        NodeAddress.parse("10.0.0.1:7946"),
+                        Optional.of(NodeId.of("b")),
+                        NodeAddress.parse("db-1:1"),
+                        Optional.empty())))
+                .rewrite(false)
                 .value(new byte[] {'k'}, new byte[] {1, 2, 3})
                 .timeLeft("k", 5_000_000_000L)
                 .value(new byte[] {'l'}, new byte[40]);
-        final byte[] body = Arrays.copyOf(entries.array(), entries.length());
+        final byte[] body = entries.toBody();
         final byte[] removed = {JournalDescriptor.REMOVED, 1, 0, 0, 0, 'l'};
-        final byte[] later = {(byte) JournalDescriptor.FIRST_OPTIONAL_KIND, 1, 0, 0, 0, 'l'};
+        final byte[] later = {(byte) 0xFF, 1, 0, 0, 0, 'l'};
         final byte[] input = ByteBuffer.allocate(1 + 3 * Short.BYTES + body.length + removed.length + later.length)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put((byte) 0)

@@ -21,6 +21,7 @@ final class CounterFile {
     private final Disk disk;
     private final RandomGenerator random;
     private final EntryEncoder entries = new EntryEncoder();
+    private final long length;
     private boolean isSpareChecked;
     private boolean hasSpare;
 
@@ -31,6 +32,9 @@ final class CounterFile {
         this.owner = owner;
         this.disk = disk;
         this.random = random;
+        this.length = (long) JournalHeader.encode(owner, 0).limit()
+                + JournalDescriptor.RECORD_HEADER_LENGTH
+                + entries.counter(0).length();
     }
 
     /** Finds the spare file that an earlier process has left. */
@@ -42,13 +46,33 @@ final class CounterFile {
             // That process ended before it had renamed the file.
             disk.replace(former, spare);
         }
-        hasSpare = Files.exists(spare) && !Files.isSameFile(spare, path) && Files.size(spare) == Files.size(path);
+        hasSpare = Files.exists(spare) && !Files.isSameFile(spare, path);
         isSpareChecked = true;
+    }
+
+    /** Returns false if the file was deleted or truncated. If the spare was, {@link #keepSpare} makes a new one. */
+    boolean isInPlace() {
+        checkSpare();
+        return hasLength(path);
+    }
+
+    /** A spare of another length is left from a former cluster id. */
+    private void checkSpare() {
+        hasSpare = hasSpare && hasLength(spare);
+    }
+
+    private boolean hasLength(final Path file) {
+        try {
+            return Files.size(file) == length;
+        } catch (final IOException e) {
+            return false;
+        }
     }
 
     /** Returns when the counter is on disk. */
     void write(final long counter) throws IOException {
         findSpare();
+        checkSpare();
         final long salt = random.nextLong();
         try (JournalFile file = hasSpare
                 ? JournalFile.over(disk, path, spare, owner, salt)
@@ -67,7 +91,7 @@ final class CounterFile {
 
     /** Without hard links the replaced file is deleted, which frees the space for a new spare. */
     private boolean tryKeepFormer() throws IOException {
-        Files.deleteIfExists(former);
+        disk.delete(former);
         try {
             disk.link(path, former);
             return true;
@@ -80,8 +104,8 @@ final class CounterFile {
     void keepSpare() throws IOException {
         if (!hasSpare) {
             // Either may be a hard link to the current file.
-            Files.deleteIfExists(former);
-            Files.deleteIfExists(spare);
+            disk.delete(former);
+            disk.delete(spare);
             try (JournalFile file = JournalFile.create(disk, spare, owner, random.nextLong())) {
                 file.append(entries.clear().counter(0));
                 file.moveToName();

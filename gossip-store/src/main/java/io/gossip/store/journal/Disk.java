@@ -67,6 +67,11 @@ interface Disk {
      */
     void link(Path file, Path name) throws IOException;
 
+    /** Removes a name, if it exists. */
+    default void delete(final Path path) throws IOException {
+        Files.deleteIfExists(path);
+    }
+
     /** Makes the names in the directory durable. */
     void forceDirectory(Path directory) throws IOException;
 }

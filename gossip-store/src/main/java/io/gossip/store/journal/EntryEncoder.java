@@ -1,15 +1,18 @@
 package io.gossip.store.journal;
 
+import static io.gossip.store.journal.JournalDescriptor.RECORD_HEADER_LENGTH;
+
 import io.gossip.NodeAddress;
+import io.gossip.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.agrona.DirectBuffer;
 
-/** Encodes entries behind each other, the body of one record. Reused; grows to the largest it ever held. One thread. */
+/** Encodes entries as the body of one record, after room for its header. Reusable, and not thread-safe. */
 final class EntryEncoder {
     private static final int FIRST_CAPACITY = 1 << 10;
     /** A larger one is not kept. */
@@ -17,28 +20,52 @@ final class EntryEncoder {
 
     private byte[] array = new byte[FIRST_CAPACITY];
     private ByteBuffer bytes = writing(array);
+    private ByteBuffer record = ByteBuffer.wrap(array);
 
     private static ByteBuffer writing(final byte[] array) {
-        return ByteBuffer.wrap(array).order(ByteOrder.nativeOrder());
+        return ByteBuffer.wrap(array).order(ByteOrder.nativeOrder()).position(RECORD_HEADER_LENGTH);
     }
 
     EntryEncoder clear() {
         if (length() > MAX_KEPT_LENGTH) {
-            array = new byte[FIRST_CAPACITY];
-            bytes = writing(array);
+            use(new byte[FIRST_CAPACITY]);
         }
-        bytes.clear();
+        bytes.position(RECORD_HEADER_LENGTH);
         return this;
+    }
+
+    private void use(final byte[] next) {
+        final ByteBuffer nextRecord = ByteBuffer.wrap(next);
+        bytes = writing(next);
+        record = nextRecord;
+        array = next;
     }
 
     /** {@return bytes so far} */
     int length() {
-        return bytes.position();
+        return bytes.position() - RECORD_HEADER_LENGTH;
     }
 
-    /** {@return holds them, from 0 on; valid until more is added} */
-    byte[] array() {
-        return array;
+    /** {@return the record with its header for that position of a file, valid until the next call} */
+    ByteBuffer toRecord(final RecordFrame frame, final long position) {
+        frame.encode(position, array, length());
+        return record.clear().limit(bytes.position());
+    }
+
+    /** {@return a copy of the entries} */
+    byte[] toBody() {
+        return Arrays.copyOfRange(array, RECORD_HEADER_LENGTH, bytes.position());
+    }
+
+    /** Adds entries that are already encoded. */
+    EntryEncoder entries(final byte[] body) {
+        reserve(body.length).put(body);
+        return this;
+    }
+
+    EntryEncoder rewrite(final boolean isContinued) {
+        begin(JournalDescriptor.REWRITE, 1).put((byte) (isContinued ? 1 : 0));
+        return this;
     }
 
     EntryEncoder counter(final long counter) {
@@ -77,31 +104,46 @@ final class EntryEncoder {
         return this;
     }
 
-    EntryEncoder peers(final List<NodeAddress> peers) {
-        final List<byte[]> hosts = new ArrayList<>(peers.size());
-        int length = 0;
-        for (final NodeAddress peer : peers) {
-            final byte[] host = peer.host().getBytes(StandardCharsets.UTF_8);
-            hosts.add(host);
-            length += 1 + host.length + Short.BYTES;
+    EntryEncoder peers(final Map<NodeAddress, Optional<NodeId>> peers) {
+        final int addresses = begin(JournalDescriptor.PEERS, 0).position();
+        for (final NodeAddress peer : peers.keySet()) {
+            putName(peer.host().getBytes(StandardCharsets.UTF_8));
+            reserve(Short.BYTES).putShort((short) peer.port());
         }
-        begin(JournalDescriptor.PEERS, length);
-        for (int i = 0; i < hosts.size(); i++) {
-            final byte[] host = hosts.get(i);
-            bytes.put((byte) host.length).put(host).putShort((short)
-                    peers.get(i).port());
+        setLength(addresses);
+        if (!peers.isEmpty()) {
+            final int ids = begin(JournalDescriptor.PEER_IDS, 0).position();
+            for (final Optional<NodeId> id : peers.values()) {
+                putName(id.isPresent() ? id.get().toUtf8() : new byte[0]);
+            }
+            setLength(ids);
         }
         return this;
     }
 
+    private void putName(final byte[] name) {
+        reserve(1 + name.length).put((byte) name.length).put(name);
+    }
+
+    /** Ends the entry whose payload began at that index. */
+    private void setLength(final int payloadIndex) {
+        bytes.putInt(payloadIndex - Integer.BYTES, bytes.position() - payloadIndex);
+    }
+
     /** {@return takes the payload, which it has room for} */
     private ByteBuffer begin(final int kind, final int length) {
-        final int begin = length();
-        final int end = Math.addExact(begin, JournalDescriptor.ENTRY_HEADER_LENGTH + length);
+        return reserve(JournalDescriptor.ENTRY_HEADER_LENGTH + length)
+                .put((byte) kind)
+                .putInt(length);
+    }
+
+    private ByteBuffer reserve(final int length) {
+        final int begin = bytes.position();
+        final int end = Math.addExact(begin, length);
         if (end > array.length) {
-            array = Arrays.copyOf(array, Math.max(end, 2 * array.length));
-            bytes = writing(array).position(begin);
+            use(Arrays.copyOf(array, Math.max(end, 2 * array.length)));
+            bytes.position(begin);
         }
-        return bytes.put((byte) kind).putInt(length);
+        return bytes;
     }
 }

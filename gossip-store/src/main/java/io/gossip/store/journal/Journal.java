@@ -3,6 +3,7 @@ package io.gossip.store.journal;
 import io.gossip.Generation;
 import io.gossip.JournalException;
 import io.gossip.NodeAddress;
+import io.gossip.NodeId;
 import io.gossip.StoreLimits;
 import io.gossip.spi.Arguments;
 import io.gossip.store.ChunkSource;
@@ -12,7 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.random.RandomGenerator;
 
 /**
@@ -36,6 +40,8 @@ public final class Journal implements AutoCloseable {
 
     private final Path directory;
     private final ProcessLock lock;
+    private final LockedDisk disk;
+    private final Queue<String> warnings = new ArrayDeque<>();
     private final CounterFile counters;
     private final StateLog log;
     private final Recovered recovered;
@@ -44,22 +50,23 @@ public final class Journal implements AutoCloseable {
     private Journal(
             final Path directory,
             final JournalOwner owner,
-            final Disk disk,
+            final LockedDisk disk,
             final RandomGenerator random,
             final ProcessLock lock) {
         this.directory = directory;
         this.lock = lock;
+        this.disk = disk;
         final JournalState state = JournalReader.read(disk, directory.resolve(JournalDescriptor.STATE_FILE), owner);
         final JournalState newest = JournalReader.read(disk, directory.resolve(JournalDescriptor.COUNTER_FILE), owner);
         counter = Math.max(state.counter(), newest.counter());
         recovered = new Recovered(owner, directory, counter, state.values(), state.timesLeft(), state.peers());
-        log = new StateLog(
-                directory.resolve(JournalDescriptor.STATE_FILE), owner, disk, random, new EntryEncoder(), recovered);
+        warnings.addAll(DataLoss.report(disk, directory, state, newest));
+        log = new StateLog(recovered, disk, random, warnings);
         counters = new CounterFile(directory, owner, disk, random);
     }
 
     /**
-     * Opens a directory, made if need be, for one node. What is in it stays as it is until the first {@link #reserve}.
+     * Opens a directory, made if need be, for one node. Its files stay as they are until the first {@link #reserve}.
      *
      * @param directory of this node alone
      * @param owner whose it is
@@ -80,9 +87,11 @@ public final class Journal implements AutoCloseable {
         final ProcessLock lock = lock(absolute);
         boolean isOpen = false;
         try {
-            final Journal journal = new Journal(absolute, owner, able, random, lock);
+            final Journal journal = new Journal(absolute, owner, new LockedDisk(able, absolute), random, lock);
             isOpen = true;
             return journal;
+        } catch (final IOException e) {
+            throw new JournalException("cannot lock durable directory, path=" + absolute + " cause=" + e + NOT_OURS, e);
         } finally {
             if (!isOpen) {
                 lock.close();
@@ -168,6 +177,16 @@ public final class Journal implements AutoCloseable {
         if (next <= counter) {
             return;
         }
+        writeCounter(next);
+        counter = next;
+        try {
+            log.raiseCounter(next);
+        } catch (final IOException e) {
+            throw cannotWrite(JournalDescriptor.STATE_FILE, e);
+        }
+    }
+
+    private void writeCounter(final long next) {
         try {
             counters.write(next);
         } catch (final IOException e) {
@@ -176,8 +195,10 @@ public final class Journal implements AutoCloseable {
                             + next + " cause=" + e,
                     e);
         }
-        counter = next;
-        log.raiseCounter(next);
+    }
+
+    private JournalException cannotWrite(final String file, final IOException cause) {
+        return new JournalException("cannot write journal, path=" + directory.resolve(file) + " cause=" + cause, cause);
     }
 
     /**
@@ -189,8 +210,7 @@ public final class Journal implements AutoCloseable {
         try {
             counters.keepSpare();
         } catch (final IOException e) {
-            throw new JournalException(
-                    "cannot write journal, path=" + directory.resolve(JournalDescriptor.SPARE_FILE) + " cause=" + e, e);
+            throw cannotWrite(JournalDescriptor.SPARE_FILE, e);
         }
     }
 
@@ -204,34 +224,69 @@ public final class Journal implements AutoCloseable {
      */
     public ChunkSource image(final Generation life, final StoreLimits limits) {
         final ChunkSource image = recovered.image(life, limits);
-        log.beginLife(life, image.toVersion());
+        log.onRestored(life, image.toVersion());
         recovered.values().clear(); // they may be large, and from here on the store has them
         return image;
     }
 
     /**
-     * Writes what changed since the last time.
+     * Writes what changed since the last time. Only {@link #verify} notices a file that was deleted meanwhile.
      *
-     * @param self this node's record
+     * @param self this node's record, the same in each call
      * @param nowNs in the time by which values expire
-     * @param peers addresses to ask at the next start; none keeps those of before
+     * @param peers an immutable map of the addresses to ask at the next start, with their members; none keeps those of before
      * @return whether there was anything to write
      * @throws JournalException when it is not on disk
      */
-    public boolean write(final SelfWriter self, final long nowNs, final List<NodeAddress> peers) {
-        return log.write(self, nowNs, peers, counter);
+    public boolean write(final SelfWriter self, final long nowNs, final Map<NodeAddress, Optional<NodeId>> peers) {
+        try {
+            log.peers(peers);
+            return log.write(self, nowNs, counter, false);
+        } catch (final IOException e) {
+            throw cannotWrite(JournalDescriptor.STATE_FILE, e);
+        }
     }
 
     /**
-     * @return nanoseconds from the last write on, until {@link #write} has a time to note again; {@link Long#MAX_VALUE} when
-     *     there is none
+     * Prepares the file for a clean stop: saves the exact times to live, and marks the last append as complete. More writes may follow.
+     *
+     * @throws JournalException if that is not on disk
      */
-    public long untilNextTimeNs() {
-        return log.untilNextTimeNs();
+    public void checkpoint(final SelfWriter self, final long nowNs) {
+        try {
+            log.write(self, nowNs, counter, true);
+            log.seal(counter);
+        } catch (final IOException e) {
+            throw cannotWrite(JournalDescriptor.STATE_FILE, e);
+        }
     }
 
-    /** @return addresses to ask at the next start, as written last */
-    public List<NodeAddress> peers() {
+    /**
+     * Ensures that the next start would find what was written. Files that another program has deleted or replaced are written again.
+     *
+     * @throws JournalException if that fails, or the directory is no longer this node's
+     */
+    public void verify(final SelfWriter self, final long nowNs) {
+        try {
+            disk.checkLock();
+            if (!log.isInPlace()) {
+                log.write(self, nowNs, counter, false);
+            }
+        } catch (final IOException e) {
+            throw cannotWrite(JournalDescriptor.STATE_FILE, e);
+        }
+        if (!counters.isInPlace()) {
+            writeCounter(counter);
+        }
+    }
+
+    /** Removes and returns the oldest warning of lost data or files, or null. The caller logs it. */
+    public String pollWarning() {
+        return warnings.poll();
+    }
+
+    /** @return addresses to ask at the next start, each with its member if that is known; any thread */
+    public Map<NodeAddress, Optional<NodeId>> peers() {
         return log.peers();
     }
 

@@ -28,15 +28,21 @@ import java.nio.ByteOrder;
  *   |      |        | REMOVED: key                                               |
  *   |      |        | PEERS:   any number of: host length u8, host, port u16     |
  *   |      |        | TIME:    nanoseconds left i64, key                         |
+ *   |      |        | REWRITE: 1 if the next record continues it, else 0, u8     |
+ *   |      |        | PEER_IDS: for each of the PEERS: id length u8, node id     |
  *   +------+--------+------------------------------------------------------------+
  * </pre>
  *
  * A record counts as a whole or not at all. Versions that do not know a kind pass over it from {@link #FIRST_OPTIONAL_KIND} on, and refuse a
  * file with another one. A TIME is of the key's value before it.
  *
- * <p>A record is one write and one force, for which the next one waits. So behind a torn record there is never a whole one, which tells a
+ * <p>A file begins with a <i>rewrite</i>: one or more records that hold a whole state. They are forced before the file gets its name, so a crash
+ * cannot tear them, and any fault in them is damage. In the state file each of them has a REWRITE entry. In a file without such entries, only
+ * the first record is known to belong to the rewrite.
+ *
+ * <p>An appended record is one write and one force, for which the next one waits. So behind a torn record there is never a whole one, which tells a
  * torn tail from damage. The salt and the position in the header's sum keep old blocks of a disk, and values that look like records, from
- * being taken for one.
+ * being taken for one. A clean stop appends a record that only repeats the counter, so that no value is in the last record.
  *
  * <p>All live values go to a new file that replaces the old one when the file is larger than 64 KiB and four times what it was the last time,
  * after a new generation, after a failed write, and when tombstones may have been purged unseen.
@@ -48,6 +54,8 @@ final class JournalDescriptor {
     static final String SPARE_FILE = "gossip.spare";
     /** Counter, values and peers: appended to, and rewritten now and then. */
     static final String STATE_FILE = "gossip.journal";
+    /** The last state file without REWRITE entries whose end was unreadable. It is kept for the operator, and never read. */
+    static final String DAMAGED_FILE = "gossip.journal.damaged";
     /** Locked while the directory is in use; empty. */
     static final String LOCK_FILE = "gossip.lock";
     /** Behind the name of a file that is not whole yet. */
@@ -84,6 +92,10 @@ final class JournalDescriptor {
     static final int TIME = 5;
 
     static final int FIRST_OPTIONAL_KIND = 128;
+
+    static final int REWRITE = 128;
+    /** Follows a PEERS entry. An id of length 0 is unknown. */
+    static final int PEER_IDS = 129;
 
     private JournalDescriptor() {}
 }

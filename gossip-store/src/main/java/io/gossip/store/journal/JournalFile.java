@@ -4,6 +4,7 @@ import io.gossip.JournalException;
 import io.gossip.spi.file.Uninterrupted;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -17,6 +18,18 @@ final class JournalFile implements AutoCloseable {
     private final Disk disk;
     private final Path path;
     private final RecordFrame frame;
+    private final long salt;
+    private final ByteBuffer saltOnDisk = ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+
+    // Created once, so that an append allocates nothing.
+    private final Uninterrupted.Call<Void> writeCall = this::writePending;
+    private final Uninterrupted.Call<Void> forceCall = this::forceChannel;
+    private final Uninterrupted.Call<Boolean> checkCall = this::checkChannel;
+    private ByteBuffer pending;
+
+    /** Null until the file has its name. */
+    private FileIdentity identity;
+
     private FileChannel channel;
     /** Where it is now. */
     private Path name;
@@ -29,6 +42,7 @@ final class JournalFile implements AutoCloseable {
         this.path = path;
         this.channel = channel;
         this.name = unfinished;
+        this.salt = salt;
         this.frame = new RecordFrame(salt);
     }
 
@@ -48,6 +62,7 @@ final class JournalFile implements AutoCloseable {
                 salt,
                 StandardOpenOption.CREATE,
                 StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.READ,
                 StandardOpenOption.WRITE);
     }
 
@@ -59,7 +74,7 @@ final class JournalFile implements AutoCloseable {
     static JournalFile over(
             final Disk disk, final Path path, final Path spare, final JournalOwner owner, final long salt)
             throws IOException {
-        return begin(disk, path, spare, owner, salt, StandardOpenOption.WRITE);
+        return begin(disk, path, spare, owner, salt, StandardOpenOption.READ, StandardOpenOption.WRITE);
     }
 
     private static JournalFile begin(
@@ -74,7 +89,7 @@ final class JournalFile implements AutoCloseable {
         try {
             file.write(JournalHeader.encode(owner, salt));
             return file;
-        } catch (final IOException e) {
+        } catch (final Throwable e) {
             file.close();
             throw e;
         }
@@ -87,52 +102,73 @@ final class JournalFile implements AutoCloseable {
             throw new JournalException("record too long, path=" + path + " length=" + bodyLength);
         }
         if (bodyLength > 0) {
-            final ByteBuffer head = frame.encode(length, entries.array(), bodyLength);
-            // One write: what a crash cuts off is the end of one record.
-            write(ByteBuffer.allocate(head.remaining() + bodyLength)
-                    .put(head)
-                    .put(entries.array(), 0, bodyLength)
-                    .flip());
+            write(entries.toRecord(frame, length));
         }
     }
 
     private void write(final ByteBuffer bytes) throws IOException {
-        length += Uninterrupted.call(() -> {
-            final FileChannel open = channel();
-            final ByteBuffer left = bytes.duplicate();
-            while (left.hasRemaining()) {
-                open.write(left, length + left.position());
-            }
-            return bytes.limit();
-        });
+        pending = bytes;
+        try {
+            Uninterrupted.call(writeCall);
+        } finally {
+            pending = null;
+        }
+        length += bytes.limit();
+    }
+
+    private Void writePending() throws IOException {
+        final FileChannel open = channel();
+        pending.rewind();
+        while (pending.hasRemaining()) {
+            open.write(pending, length + pending.position());
+        }
+        return null;
     }
 
     /** An interrupt closes it in the middle of a call, which is made again then. */
     private FileChannel channel() throws IOException {
         if (!channel.isOpen()) {
-            channel = disk.open(name, StandardOpenOption.WRITE);
+            channel = disk.open(name, StandardOpenOption.READ, StandardOpenOption.WRITE);
         }
         return channel;
     }
 
     /** Returns when all that was written is on disk. */
     void force() throws IOException {
-        force(false);
+        Uninterrupted.call(forceCall);
     }
 
-    private void force(final boolean isLengthNew) throws IOException {
-        Uninterrupted.call(() -> {
-            channel().force(isLengthNew);
-            return null;
-        });
+    private Void forceChannel() throws IOException {
+        final boolean isNewFile = identity == null;
+        channel().force(isNewFile);
+        return null;
     }
 
     /** Puts it in the place of the one before, durably. */
     void moveToName() throws IOException {
-        force(true);
+        force();
         disk.replace(name, path);
         name = path;
+        identity = FileIdentity.of(path);
         disk.forceDirectory(path.getParent());
+    }
+
+    /** Returns false if another program has truncated the open file, or copied another one over it. Does not allocate. */
+    boolean isUnchanged() throws IOException {
+        return Uninterrupted.call(checkCall);
+    }
+
+    private boolean checkChannel() throws IOException {
+        final FileChannel open = channel();
+        return open.size() == length
+                && open.read(saltOnDisk.clear(), JournalDescriptor.HEADER_SALT_OFFSET) == Long.BYTES
+                && saltOnDisk.getLong(0) == salt;
+    }
+
+    /** Returns whether the next start would read what was written to this file. */
+    boolean isInPlace() throws IOException {
+        // Without file keys, the length reveals a replacement, at the latest after the next append.
+        return identity.lengthAt(path) == length && isUnchanged();
     }
 
     /** {@return bytes in it} */

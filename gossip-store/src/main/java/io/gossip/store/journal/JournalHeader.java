@@ -22,8 +22,9 @@ import java.util.zip.CRC32C;
  *
  * @param salt drawn for each file, so that blocks of a file that was here before are not taken for records
  * @param length bytes of the header
+ * @param isAdopted whether the file belongs to the owner's former cluster
  */
-record JournalHeader(long salt, int length) {
+record JournalHeader(long salt, int length, boolean isAdopted) {
 
     /** @return the header of a file of this owner */
     static ByteBuffer encode(final JournalOwner owner, final long salt) {
@@ -55,42 +56,49 @@ record JournalHeader(long salt, int length) {
         final int available = buffer.limit();
         if (available >= Long.BYTES && buffer.getLong(0) != MAGIC) {
             throw new JournalException("not a file of a gossip journal, path=" + path + " begin="
-                    + Long.toHexString(Long.reverseBytes(buffer.getLong(0))));
+                    + Long.toHexString(Long.reverseBytes(buffer.getLong(0))) + "; " + DataLoss.remedy(path));
         }
         final int version = available >= HEADER_LENGTH_OFFSET ? buffer.getInt(HEADER_VERSION_OFFSET) : FORMAT_VERSION;
         if (version != FORMAT_VERSION) {
-            throw new JournalException("unknown format of journal, path=" + path + " formatVersion=" + version
-                    + " known=" + FORMAT_VERSION);
+            throw new JournalException(
+                    "unknown format of journal, path=" + path + " formatVersion=" + version + " known=" + FORMAT_VERSION
+                            + "; if a newer release wrote the file, run that release. Otherwise it is damaged: "
+                            + DataLoss.remedy(path));
         }
         final int length = available >= HEADER_NAMES_OFFSET ? buffer.getInt(HEADER_LENGTH_OFFSET) : 0;
         if (length < HEADER_NAMES_OFFSET + Integer.BYTES
                 || length > Math.min(available, MAX_HEADER_LENGTH)
                 || buffer.getInt(length - Integer.BYTES) != crc(buffer, length)) {
-            throw new JournalException("damaged journal, path=" + path + " position=0 length=" + available);
+            throw DataLoss.refusal("the header is unreadable", path, 0);
         }
-        checkOwner(buffer, length, path, owner);
-        return new JournalHeader(buffer.getLong(HEADER_SALT_OFFSET), length);
+        final String cluster = checkOwner(buffer, length, path, owner);
+        return new JournalHeader(buffer.getLong(HEADER_SALT_OFFSET), length, !cluster.equals(owner.clusterId()));
     }
 
-    private static void checkOwner(
+    /** Returns the cluster id of the file. */
+    private static String checkOwner(
             final ByteBuffer buffer, final int length, final Path path, final JournalOwner owner) {
         final int idLength = buffer.getShort(HEADER_ID_LENGTH_OFFSET);
         final int clusterLength = buffer.getShort(HEADER_CLUSTER_LENGTH_OFFSET);
         if (idLength < 0
                 || clusterLength < 0
                 || length != HEADER_NAMES_OFFSET + idLength + clusterLength + Integer.BYTES) {
-            throw new JournalException("damaged journal, path=" + path + " position=" + HEADER_ID_LENGTH_OFFSET);
+            throw DataLoss.refusal("the header is unreadable", path, HEADER_ID_LENGTH_OFFSET);
         }
         final String id = new String(buffer.array(), HEADER_NAMES_OFFSET, idLength, StandardCharsets.UTF_8);
         final String cluster =
                 new String(buffer.array(), HEADER_NAMES_OFFSET + idLength, clusterLength, StandardCharsets.UTF_8);
         if (!id.equals(owner.nodeId().value())) {
-            throw new JournalException(
-                    "journal of another node, path=" + path + " nodeId=" + id + " expected=" + owner.nodeId());
+            throw new JournalException("journal of another node, path=" + path + " nodeId=" + id + " expected="
+                    + owner.nodeId() + "; correct the node id, or give this node a directory of its own");
         }
-        if (!cluster.equals(owner.clusterId())) {
+        if (!cluster.equals(owner.clusterId())
+                && !cluster.equals(owner.formerClusterId().orElse(null))) {
             throw new JournalException("journal of another cluster, path=" + path + " clusterId=" + cluster
-                    + " expected=" + owner.clusterId());
+                    + " expected=" + owner.clusterId()
+                    + "; correct the clusterId, or adopt the directory with its values:"
+                    + " set formerClusterId (GOSSIP_FORMER_CLUSTER_ID, --former-cluster) to '" + cluster + "'");
         }
+        return cluster;
     }
 }

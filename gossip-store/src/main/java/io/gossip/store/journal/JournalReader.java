@@ -14,9 +14,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Reads one file from begin to end. A record that is not whole ends it when nothing whole comes behind: the write that a
- * crash cut off, which nobody was told to be durable. With a whole record behind, it is damage, and an error: what was
- * durable is not thrown away in silence.
+ * Reads one file. An unreadable record is damage, and an error, if it belongs to the rewrite or a whole record follows it. Otherwise it
+ * may be an append that a crash has torn, and is discarded.
  */
 final class JournalReader {
     private static final int WINDOW_LENGTH = 1 << 20;
@@ -56,18 +55,22 @@ final class JournalReader {
     private JournalState readRecords() throws IOException {
         final JournalState state = new JournalState();
         long position = header.length();
-        while (position < size) {
+        while (position < size || state.isInRewrite()) {
             final byte[] body = body(position);
             if (body == null) {
-                requireTornTail(position);
-                return state;
+                requireTornAppend(state, position);
+                state.discardedLength(size - position);
+                break;
             }
             final String fault = state.apply(body);
             if (fault != null) {
                 throw new JournalException("journal has an entry that this version cannot read, path=" + path
-                        + " position=" + position + " " + fault);
+                        + " position=" + position + " " + fault + "; run the release that wrote it");
             }
             position += RECORD_HEADER_LENGTH + body.length;
+        }
+        if (header.isAdopted()) {
+            state.dropPeers();
         }
         return state;
     }
@@ -87,11 +90,12 @@ final class JournalReader {
         return frame.isWhole(head, 0, body) ? body : null;
     }
 
-    private void requireTornTail(final long tornAt) throws IOException {
-        final long whole = findRecordAfter(tornAt);
-        if (whole >= 0) {
-            throw new JournalException("damaged journal, whole records follow, path=" + path + " position=" + tornAt
-                    + " nextRecord=" + whole + " length=" + size);
+    private void requireTornAppend(final JournalState state, final long position) throws IOException {
+        if (findRecordAfter(position) >= 0) {
+            throw DataLoss.refusal("whole records follow", path, position);
+        }
+        if (state.isInRewrite()) {
+            throw DataLoss.refusal("a record that was completely written is unreadable", path, position);
         }
     }
 

@@ -4,19 +4,24 @@ import static io.gossip.store.journal.JournalDescriptor.COUNTER;
 import static io.gossip.store.journal.JournalDescriptor.ENTRY_HEADER_LENGTH;
 import static io.gossip.store.journal.JournalDescriptor.FIRST_OPTIONAL_KIND;
 import static io.gossip.store.journal.JournalDescriptor.PEERS;
+import static io.gossip.store.journal.JournalDescriptor.PEER_IDS;
 import static io.gossip.store.journal.JournalDescriptor.REMOVED;
+import static io.gossip.store.journal.JournalDescriptor.REWRITE;
 import static io.gossip.store.journal.JournalDescriptor.TIME;
 import static io.gossip.store.journal.JournalDescriptor.VALUE;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
+import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -27,8 +32,36 @@ final class JournalState {
 
     private final SortedMap<String, byte[]> values = new TreeMap<>();
     private final SortedMap<String, Long> timesLeft = new TreeMap<>();
-    private List<NodeAddress> peers = List.of();
+    private Map<NodeAddress, Optional<NodeId>> peers = Map.of();
     private long counter;
+    private boolean hasRecords;
+    private boolean hasRewriteEntries;
+    private boolean isRewriteContinued;
+    private long discardedLength;
+
+    /** {@return whether there was no file} A file without a record is refused. */
+    boolean isMissing() {
+        return !hasRecords;
+    }
+
+    /** {@return whether another record must follow, because the rewrite is not complete} */
+    boolean isInRewrite() {
+        return !hasRecords || isRewriteContinued;
+    }
+
+    /** {@return whether the file says where its rewrite ends} */
+    boolean hasRewriteEntries() {
+        return hasRewriteEntries;
+    }
+
+    /** {@return the number of bytes after the last whole record} */
+    long discardedLength() {
+        return discardedLength;
+    }
+
+    void discardedLength(final long length) {
+        discardedLength = length;
+    }
 
     /** {@return the highest counter noted, 0 when there is none} */
     long counter() {
@@ -45,8 +78,12 @@ final class JournalState {
         return timesLeft;
     }
 
-    List<NodeAddress> peers() {
-        return peers;
+    Map<NodeAddress, Optional<NodeId>> peers() {
+        return Collections.unmodifiableMap(peers);
+    }
+
+    void dropPeers() {
+        peers = Map.of();
     }
 
     void raiseCounter(final long other) {
@@ -61,6 +98,7 @@ final class JournalState {
      */
     String apply(final byte[] body) {
         final ByteBuffer in = reading(body);
+        hasRecords = true;
         String fault = null;
         while (fault == null && in.hasRemaining()) {
             fault = applyNext(in);
@@ -88,6 +126,8 @@ final class JournalState {
             case REMOVED -> applyRemoved(payload);
             case PEERS -> applyPeers(payload);
             case TIME -> applyTime(payload);
+            case REWRITE -> applyRewrite(payload);
+            case PEER_IDS -> applyPeerIds(payload);
             default -> kind >= FIRST_OPTIONAL_KIND ? null : "entryKind=" + kind;
         };
     }
@@ -162,7 +202,7 @@ final class JournalState {
     }
 
     private String applyPeers(final byte[] payload) {
-        final List<NodeAddress> listed = new ArrayList<>();
+        final Map<NodeAddress, Optional<NodeId>> listed = new LinkedHashMap<>();
         final ByteBuffer in = reading(payload);
         while (in.hasRemaining()) {
             final int hostLength = in.get() & 0xFF;
@@ -174,9 +214,30 @@ final class JournalState {
             if (peer == null) {
                 return "peer=malformed";
             }
-            listed.add(peer);
+            listed.put(peer, Optional.empty());
         }
-        peers = List.copyOf(listed);
+        peers = listed;
+        return null;
+    }
+
+    private String applyPeerIds(final byte[] payload) {
+        final ByteBuffer in = reading(payload);
+        for (final Map.Entry<NodeAddress, Optional<NodeId>> peer : peers.entrySet()) {
+            final int length = in.hasRemaining() ? in.get() & 0xFF : 0;
+            if (length > in.remaining()) {
+                return "peerId=cut";
+            }
+            peer.setValue(Optional.ofNullable(NodeId.fromUtf8OrNull(take(in, length))));
+        }
+        return null;
+    }
+
+    private String applyRewrite(final byte[] payload) {
+        if (payload.length != 1) {
+            return "rewriteLength=" + payload.length;
+        }
+        hasRewriteEntries = true;
+        isRewriteContinued = payload[0] != 0;
         return null;
     }
 }

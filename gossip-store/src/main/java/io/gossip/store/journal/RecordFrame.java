@@ -16,21 +16,18 @@ final class RecordFrame {
     private final long salt;
     private final CRC32C crc = new CRC32C();
     private final ByteBuffer summed = ByteBuffer.allocate(SUMMED_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+    private final ByteBuffer header = ByteBuffer.allocate(RECORD_HEADER_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
 
     /** @param salt of the file */
     RecordFrame(final long salt) {
         this.salt = salt;
     }
 
-    /** @return the frame of a body at that position of the file */
-    ByteBuffer encode(final long position, final byte[] body, final int length) {
-        final int bodyCrc = bodyCrc(body, length);
-        return ByteBuffer.allocate(RECORD_HEADER_LENGTH)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .putInt(length)
-                .putInt(bodyCrc)
-                .putInt(headerCrc(position, length, bodyCrc))
-                .flip();
+    /** Fills in the header of a record for that position of the file. The body follows the header in the array. */
+    void encode(final long position, final byte[] record, final int bodyLength) {
+        final int bodyCrc = bodyCrc(record, RECORD_HEADER_LENGTH, bodyLength);
+        header.clear().putInt(bodyLength).putInt(bodyCrc).putInt(headerCrc(position, bodyLength, bodyCrc));
+        header.get(0, record, 0, RECORD_HEADER_LENGTH);
     }
 
     /**
@@ -52,12 +49,12 @@ final class RecordFrame {
 
     /** @return whether the body is the one that the header at index was made for */
     boolean isWhole(final ByteBuffer buffer, final int index, final byte[] body) {
-        return bodyCrc(body, body.length) == buffer.getInt(index + RECORD_BODY_CRC_OFFSET);
+        return bodyCrc(body, 0, body.length) == buffer.getInt(index + RECORD_BODY_CRC_OFFSET);
     }
 
-    private int bodyCrc(final byte[] body, final int length) {
+    private int bodyCrc(final byte[] bytes, final int offset, final int length) {
         crc.reset();
-        crc.update(body, 0, length);
+        crc.update(bytes, offset, length);
         return (int) crc.getValue();
     }
 

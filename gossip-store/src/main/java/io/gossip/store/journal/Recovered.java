@@ -3,6 +3,7 @@ package io.gossip.store.journal;
 import io.gossip.Generation;
 import io.gossip.JournalException;
 import io.gossip.NodeAddress;
+import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.store.ChunkBuffer;
@@ -12,8 +13,8 @@ import io.gossip.store.KeyedHash;
 import io.gossip.store.SelfWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -24,7 +25,7 @@ import java.util.SortedMap;
  * @param counter the highest counter that may have been used, 0 when there was none
  * @param values live values by key
  * @param timesLeft nanoseconds left, from 1, by key, of those values that do not stay
- * @param peers addresses known last
+ * @param peers addresses known last, each with the id of its member if the file has that
  */
 public record Recovered(
         JournalOwner owner,
@@ -32,7 +33,7 @@ public record Recovered(
         long counter,
         SortedMap<String, byte[]> values,
         SortedMap<String, Long> timesLeft,
-        List<NodeAddress> peers) {
+        Map<NodeAddress, Optional<NodeId>> peers) {
 
     /** Lets the times to live go on, in a store that was opened with what was recovered. */
     public void restoreTimes(final SelfWriter self) {

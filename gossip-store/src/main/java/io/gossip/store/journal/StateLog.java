@@ -1,267 +1,335 @@
 package io.gossip.store.journal;
 
 import io.gossip.Generation;
-import io.gossip.JournalException;
 import io.gossip.NodeAddress;
+import io.gossip.NodeId;
 import io.gossip.store.EntryKind;
+import io.gossip.store.EntryVisitor;
 import io.gossip.store.RecordCopy;
 import io.gossip.store.SelfWriter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.random.RandomGenerator;
+import org.agrona.DirectBuffer;
 
 /**
- * The file of counter, values and peers. A write appends what changed as one record; where that is not known (another
- * life, a purge of tombstones not seen, a failed write), or the file has outgrown what is live, all is written to a new
- * file that takes its place. One thread.
+ * The file of counter, values and peers. A write appends the changes as one record. The whole state goes to a new file instead if the changes
+ * are unknown (after a new generation or an unseen purge of tombstones), if the file's content is unknown, or if the file has grown too large.
+ * An append of values without a time to live allocates nothing. Not thread-safe.
  */
 final class StateLog {
-    /** Times its size after the last rewrite that a file may grow to, which bounds both disk and rewriting. */
+    /** The factor by which a file may grow after a rewrite, which bounds both disk space and write amplification. */
     private static final int MAX_GROWTH = 4;
     /** Smaller files are not worth rewriting. */
     private static final long MIN_REWRITTEN_LENGTH = 64 << 10;
-    /** Values of a rewritten file come in records of about this length. */
+    /** A rewrite consists of records of about this length. */
     private static final int RECORD_LENGTH = 1 << 20;
-    /** More than this is no change but another state: with one more value, it is still below the longest record. */
+    /** Larger changes cause a rewrite. With one more value, this is still below the longest record. */
     private static final int MAX_APPENDED_LENGTH = 32 << 20;
 
     private final Path path;
     private final JournalOwner owner;
     private final Disk disk;
     private final RandomGenerator random;
-    private final EntryEncoder entries;
+    private final Queue<String> warnings;
+    private final EntryEncoder entries = new EntryEncoder();
     private final TimesLeft times = new TimesLeft();
-    private Recovered recovered;
-    private JournalFile file;
-    private boolean isTailKnown;
-    private long rewrittenLength;
-    private Generation life = Generation.NONE;
-    private long version;
-    private volatile List<NodeAddress> peers;
-    private volatile long rewriteCount;
+    private final EntryVisitor changeEncoder = new ChangeEncoder();
 
-    StateLog(
-            final Path path,
-            final JournalOwner owner,
-            final Disk disk,
-            final RandomGenerator random,
-            final EntryEncoder entries,
-            final Recovered recovered) {
-        this.path = path;
-        this.owner = owner;
+    /** Null once the store holds the values. */
+    private Recovered recovered;
+
+    /** Null before the first write. */
+    private RecordCopy copy;
+
+    /** Null while the content of the file is unknown, so that the next write must replace it. */
+    private JournalFile file;
+
+    private long rewrittenLength;
+    private boolean endsWithChanges;
+    private Generation generation = Generation.NONE;
+    private long version;
+    private volatile Map<NodeAddress, Optional<NodeId>> peers;
+    private byte[] encodedPeers;
+    private boolean arePeersWritten;
+    private long rewriteCount;
+
+    StateLog(final Recovered recovered, final Disk disk, final RandomGenerator random, final Queue<String> warnings) {
+        this.path = recovered.directory().resolve(JournalDescriptor.STATE_FILE);
+        this.owner = recovered.owner();
         this.disk = disk;
         this.random = random;
-        this.entries = entries;
+        this.warnings = warnings;
         this.recovered = recovered;
         this.peers = recovered.peers();
+        this.encodedPeers = entries.peers(peers).toBody();
     }
 
-    List<NodeAddress> peers() {
+    Map<NodeAddress, Optional<NodeId>> peers() {
         return peers;
+    }
+
+    /** Sets the peers for the next write. An empty map keeps the earlier ones. */
+    @SuppressWarnings("ReferenceEquality") // the caller repeats the same map while the members stay the same
+    void peers(final Map<NodeAddress, Optional<NodeId>> known) {
+        if (known != peers && !known.isEmpty()) {
+            final byte[] encoded = entries.clear().peers(known).toBody();
+            arePeersWritten &= Arrays.equals(encoded, encodedPeers);
+            encodedPeers = encoded;
+            peers = known;
+        }
     }
 
     long rewriteCount() {
         return rewriteCount;
     }
 
-    /** The store now has what was recovered, as writes 1 to n of that life. */
-    void beginLife(final Generation first, final long lastVersion) {
-        life = first;
+    /** Notes that the store now holds the recovered values, as the first writes of a generation. */
+    void onRestored(final Generation first, final long lastVersion) {
+        generation = first;
         version = lastVersion;
         times.begin(recovered.timesLeft());
-        recovered = null; // from here on the store has it
+        recovered = null;
     }
 
-    /** Notes a counter, durably. */
-    void raiseCounter(final long counter) {
-        attempt(() -> {
-            if (isTailKnown) {
-                append(entries.clear().counter(counter));
-            } else if (recovered != null) {
-                rewrite(encodeRecovered(counter));
+    /** Writes a counter durably, or leaves that to the next write if the file must be replaced. */
+    void raiseCounter(final long counter) throws IOException {
+        if (canAppend()) {
+            appendCounter(counter);
+        } else if (recovered != null) {
+            rewriteRecovered(counter);
+        }
+    }
+
+    /** Appends a record after the last changes, so that damage to them cannot pass for a torn append. */
+    void seal(final long counter) throws IOException {
+        if (endsWithChanges && canAppend()) {
+            appendCounter(counter);
+        }
+    }
+
+    /**
+     * Writes the changes durably, and returns whether there were any.
+     *
+     * @param self the same record in each call
+     * @param areTimesExact whether to save all times to live, rather than those that have halved
+     */
+    boolean write(final SelfWriter self, final long nowNs, final long counter, final boolean areTimesExact)
+            throws IOException {
+        times.advanceTo(nowNs);
+        try {
+            if (canAppend() && !isOutgrown() && tryEncodeChanges(self, nowNs, areTimesExact)) {
+                return appendChanges();
             }
-            // Else the next write makes a new file, with the counter in it; the file of the counter alone has it
-            // already.
-        });
-    }
-
-    private Records encodeRecovered(final long counter) {
-        final Records records = new Records(counter);
-        for (final Map.Entry<String, byte[]> entry : recovered.values().entrySet()) {
-            final EntryEncoder record = records.next();
-            record.value(entry.getKey().getBytes(StandardCharsets.UTF_8), entry.getValue());
-            final Long leftNs = recovered.timesLeft().get(entry.getKey());
-            if (leftNs != null) {
-                record.timeLeft(entry.getKey(), leftNs);
+            rewriteAll(self, nowNs, counter);
+            return true;
+        } finally {
+            times.use(Map.of());
+            if (copy != null) {
+                copy.clear();
             }
         }
-        return records;
     }
 
-    /** @return whether there was anything to write */
-    boolean write(final SelfWriter self, final long nowNs, final List<NodeAddress> present, final long counter) {
-        final List<NodeAddress> nextPeers = present.isEmpty() ? peers : List.copyOf(present);
-        return attempt(() -> {
-            final boolean isOutgrown =
-                    file != null && file.length() > Math.max(MIN_REWRITTEN_LENGTH, MAX_GROWTH * rewrittenLength);
-            times.advanceTo(nowNs);
-            final RecordCopy changes =
-                    isTailKnown && !isOutgrown ? self.copyAfter(version, times.dueKeys(), nowNs) : null;
-            if (changes == null || !tryCollectChanges(changes)) {
-                rewriteAll(self.copyAfter(0, List.of(), nowNs), nextPeers, counter);
-                return true;
-            }
-            if (!nextPeers.equals(peers)) {
-                entries.peers(nextPeers);
-            }
-            final boolean isNews = entries.length() > 0;
-            if (isNews) {
-                append(entries);
-                peers = nextPeers;
-            }
-            version = changes.version();
-            return isNews;
-        });
+    /** Returns whether the next start would find all that was written. If not, the next write replaces the file. */
+    boolean isInPlace() {
+        return check(true);
     }
 
-    long untilNextTimeNs() {
-        return times.untilNextNs();
+    /** An append to a truncated file would restore its length, and hide the gap from later checks. */
+    private boolean canAppend() {
+        return check(false);
     }
 
-    /** @return whether the entries now are all that changed; if not, nobody knows what was deleted meanwhile */
-    private boolean tryCollectChanges(final RecordCopy own) {
+    private boolean check(final boolean includesName) {
+        try {
+            if (file != null && !(includesName ? file.isInPlace() : file.isUnchanged())) {
+                close();
+                warnings.add("the journal of a running node was deleted or replaced, and is written again, path=" + path
+                        + "; exclude the directory from cleanups");
+            }
+        } catch (final IOException e) {
+            // If the fault lasts, the rewrite reports it.
+            close();
+        }
+        return file != null;
+    }
+
+    private boolean isOutgrown() {
+        return file.length() > Math.max(MIN_REWRITTEN_LENGTH, MAX_GROWTH * rewrittenLength);
+    }
+
+    private void copyAfter(
+            final SelfWriter self, final long versionExclusive, final List<String> expiringKeys, final long nowNs) {
+        if (copy == null) {
+            copy = self.copyAfter(versionExclusive, expiringKeys, nowNs);
+        } else {
+            copy.refill(versionExclusive, expiringKeys, nowNs);
+        }
+        times.use(copy.hasTimesLeft() ? copy.timesLeftNs() : Map.of());
+    }
+
+    /** Returns false if the changes are unknown, or too large for one record. */
+    private boolean tryEncodeChanges(final SelfWriter self, final long nowNs, final boolean areTimesExact) {
+        final List<String> expiringKeys = areTimesExact ? times.allKeys() : times.dueKeys();
+        copyAfter(self, version, expiringKeys, nowNs);
+        if (!copy.generation().equals(generation) || copy.purgeFloor() > version) {
+            return false;
+        }
         entries.clear();
-        final Map<String, Long> timesLeftNs = own.timesLeftNs();
-        own.forEachEntry((entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
+        copy.forEachEntry(changeEncoder);
+        times.update(expiringKeys, areTimesExact, entries);
+        if (!arePeersWritten) {
+            entries.entries(encodedPeers);
+        }
+        return entries.length() <= MAX_APPENDED_LENGTH;
+    }
+
+    private boolean appendChanges() throws IOException {
+        final boolean hasChanges = entries.length() > 0;
+        if (hasChanges) {
+            append();
+            endsWithChanges = true;
+            arePeersWritten = true;
+        }
+        version = copy.version();
+        return hasChanges;
+    }
+
+    private void appendCounter(final long counter) throws IOException {
+        entries.clear().counter(counter);
+        append();
+        endsWithChanges = false;
+    }
+
+    private void append() throws IOException {
+        try {
+            file.append(entries);
+            file.force();
+        } catch (final Throwable e) {
+            close();
+            throw e;
+        }
+    }
+
+    private void rewriteRecovered(final long counter) throws IOException {
+        try (Rewrite rewrite = new Rewrite(counter)) {
+            for (final Map.Entry<String, byte[]> entry : recovered.values().entrySet()) {
+                rewrite.makeRoom();
+                entries.value(entry.getKey().getBytes(StandardCharsets.UTF_8), entry.getValue());
+                final Long leftNs = recovered.timesLeft().get(entry.getKey());
+                if (leftNs != null) {
+                    entries.timeLeft(entry.getKey(), leftNs);
+                }
+            }
+            rewrite.commit();
+        }
+    }
+
+    private void rewriteAll(final SelfWriter self, final long nowNs, final long counter) throws IOException {
+        // Windows cannot replace a file that is open.
+        close();
+        try (Rewrite rewrite = new Rewrite(counter)) {
+            times.clear();
+            copyAfter(self, 0, List.of(), nowNs);
+            copy.forEachEntry(rewrite);
+            rewrite.commit();
+        } catch (final UncheckedIOException e) {
+            throw e.getCause();
+        }
+        generation = copy.generation();
+        version = copy.version();
+    }
+
+    void close() {
+        final JournalFile open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    /** Encodes the entries of an append. */
+    private final class ChangeEncoder implements EntryVisitor {
+        @Override
+        public void onEntry(
+                final long entryVersion,
+                final int kind,
+                final DirectBuffer buffer,
+                final int keyOffset,
+                final int keyLength,
+                final int valueOffset,
+                final int valueLength) {
             if (entries.length() > MAX_APPENDED_LENGTH) {
                 return; // a new file is written anyway
             }
             if (kind == EntryKind.SET) {
                 entries.value(buffer, keyOffset, keyLength, valueOffset, valueLength);
-                times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), timesLeftNs, entries);
+                times.onValue(buffer, keyOffset, keyLength, entries);
             } else if (kind == EntryKind.TOMBSTONE) {
                 entries.removed(buffer, keyOffset, keyLength);
-                times.onRemoved(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength));
-            }
-        });
-        times.noteHalved(timesLeftNs, entries);
-        return own.generation().equals(life) && own.purgeFloor() <= version && entries.length() <= MAX_APPENDED_LENGTH;
-    }
-
-    private void append(final EntryEncoder record) throws IOException {
-        isTailKnown = false; // until it is forced
-        file.append(record);
-        file.force();
-        isTailKnown = true;
-    }
-
-    private void rewriteAll(final RecordCopy own, final List<NodeAddress> nextPeers, final long counter)
-            throws IOException {
-        final List<NodeAddress> before = peers;
-        peers = nextPeers;
-        boolean isWritten = false;
-        try {
-            rewrite(encodeAll(own, counter));
-            isWritten = true;
-            life = own.generation();
-            version = own.version();
-        } finally {
-            if (!isWritten) {
-                peers = before;
             }
         }
     }
 
-    private Records encodeAll(final RecordCopy own, final long counter) {
-        final Records records = new Records(counter);
-        times.clear();
-        final Map<String, Long> timesLeftNs = own.timesLeftNs();
-        own.forEachEntry((entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength) -> {
-            if (kind == EntryKind.SET) {
-                final EntryEncoder record =
-                        records.next().value(buffer, keyOffset, keyLength, valueOffset, valueLength);
-                times.onValue(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength), timesLeftNs, record);
-            }
-        });
-        return records;
-    }
+    /** A new file, which is filled record by record and then replaces the current one. */
+    private final class Rewrite implements EntryVisitor, AutoCloseable {
+        private final JournalFile next;
 
-    private void rewrite(final Records content) throws IOException {
-        final JournalFile next = JournalFile.create(disk, path, owner, random.nextLong());
-        boolean isInPlace = false;
-        try {
-            next.append(entries);
-            for (final EntryEncoder record : content.further) {
-                next.append(record);
+        Rewrite(final long counter) throws IOException {
+            entries.clear().counter(counter).entries(encodedPeers);
+            next = JournalFile.create(disk, path, owner, random.nextLong());
+        }
+
+        /** Begins another record if the current one is full. */
+        void makeRoom() throws IOException {
+            if (entries.length() >= RECORD_LENGTH) {
+                next.append(entries.rewrite(true));
+                entries.clear();
             }
-            // Windows cannot replace a file that is open.
-            isTailKnown = false;
-            close();
+        }
+
+        @Override
+        public void onEntry(
+                final long entryVersion,
+                final int kind,
+                final DirectBuffer buffer,
+                final int keyOffset,
+                final int keyLength,
+                final int valueOffset,
+                final int valueLength) {
+            if (kind == EntryKind.SET) {
+                try {
+                    makeRoom();
+                } catch (final IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+                changeEncoder.onEntry(entryVersion, kind, buffer, keyOffset, keyLength, valueOffset, valueLength);
+            }
+        }
+
+        void commit() throws IOException {
+            next.append(entries.rewrite(false));
             next.moveToName();
-            isInPlace = true;
-        } finally {
-            if (!isInPlace) {
+            file = next;
+            rewrittenLength = next.length();
+            endsWithChanges = false;
+            arePeersWritten = true;
+            rewriteCount++;
+        }
+
+        @Override
+        public void close() {
+            if (file == null) {
                 next.close();
             }
-        }
-        file = next;
-        isTailKnown = true;
-        rewrittenLength = next.length();
-        rewriteCount++;
-    }
-
-    void close() {
-        if (file != null) {
-            file.close();
-        }
-    }
-
-    private <T> T attempt(final Write<T> write) {
-        try {
-            return write.run();
-        } catch (final IOException e) {
-            isTailKnown = false;
-            throw new JournalException("cannot write journal, path=" + path + " cause=" + e, e);
-        }
-    }
-
-    private void attempt(final PlainWrite write) {
-        attempt(() -> {
-            write.run();
-            return null;
-        });
-    }
-
-    /** Something that ends at the disk. */
-    private interface Write<T> {
-        T run() throws IOException;
-    }
-
-    /** The same without a result. */
-    private interface PlainWrite {
-        void run() throws IOException;
-    }
-
-    /** What a new file is filled with, in bodies of about one length: the first in {@link #entries}, and further ones. */
-    private final class Records {
-        private final List<EntryEncoder> further = new ArrayList<>();
-        private EntryEncoder last;
-
-        Records(final long counter) {
-            last = entries.clear().counter(counter).peers(peers);
-        }
-
-        /** @return where the next value goes, with what belongs to it */
-        EntryEncoder next() {
-            if (last.length() >= RECORD_LENGTH) {
-                last = new EntryEncoder();
-                further.add(last);
-            }
-            return last;
         }
     }
 }

@@ -10,10 +10,14 @@ import io.gossip.store.OwnerStore;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One process of a node as the shell would run it, on one thread: open, reserve, restore, write, close. */
 final class DurableNode implements AutoCloseable {
@@ -22,7 +26,7 @@ final class DurableNode implements AutoCloseable {
 
     private final Journal journal;
     private final OwnerStore store;
-    private List<NodeAddress> peers = List.of();
+    private Map<NodeAddress, Optional<NodeId>> peers = Map.of();
     /** Each process has a time of its own. */
     private long nowNs;
 
@@ -41,7 +45,10 @@ final class DurableNode implements AutoCloseable {
 
     /** The next life of what is in the directory, or the first one, of counter 1. */
     static DurableNode start(final Path directory, final Disk disk) {
-        final Journal journal = open(directory, disk);
+        return start(open(directory, disk));
+    }
+
+    static DurableNode start(final Journal journal) {
         boolean isStarted = false;
         try {
             journal.reserve(journal.counter() + 1);
@@ -76,7 +83,25 @@ final class DurableNode implements AutoCloseable {
     }
 
     void peers(final List<NodeAddress> known) {
-        peers = known;
+        peers = new LinkedHashMap<>();
+        known.forEach(address -> peers.put(address, Optional.of(NodeId.of("peer-" + address.port()))));
+    }
+
+    /** Writes as {@code durable()} does. */
+    void confirm() {
+        write();
+        journal.verify(store.self(), nowNs);
+        journal.keepSpare();
+    }
+
+    /** Writes as a clean stop does. */
+    void checkpoint() {
+        write();
+        journal.checkpoint(store.self(), nowNs);
+    }
+
+    List<String> warnings() {
+        return Stream.generate(journal::pollWarning).takeWhile(Objects::nonNull).toList();
     }
 
     boolean write() {

@@ -61,7 +61,7 @@ final class JournalFormatTest {
                 JOURNAL,
                 written(
                         JOURNAL,
-                        new EntryEncoder().counter(COUNTER_OF_LIFE).peers(List.of()),
+                        new EntryEncoder().counter(COUNTER_OF_LIFE).peers(Map.of()),
                         new EntryEncoder()
                                 .value(utf8("rolle"), utf8("primär 你好"))
                                 .value(utf8("load"), load)

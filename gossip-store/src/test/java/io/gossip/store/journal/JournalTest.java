@@ -72,7 +72,7 @@ final class JournalTest {
         try (Journal journal = DurableNode.open(directory, Disk.REAL)) {
             assertEquals(0, journal.counter());
             assertEquals(Map.of(), journal.recovered().values());
-            assertEquals(List.of(), journal.peers());
+            assertEquals(List.of(), List.copyOf(journal.peers().keySet()));
         }
     }
 
@@ -118,7 +118,7 @@ final class JournalTest {
             assertEquals(2, next.journal().counter());
             assertEquals(Map.of("b", "", "c", "ö"), next.values());
             assertEquals(2, next.store().self().version());
-            assertEquals(List.of(PEER), next.journal().peers());
+            assertEquals(List.of(PEER), List.copyOf(next.journal().peers().keySet()));
         }
     }
 
@@ -154,7 +154,7 @@ final class JournalTest {
             assertFalse(node.write());
         }
         try (DurableNode node = DurableNode.start(directory)) {
-            assertEquals(List.of(PEER), node.journal().peers());
+            assertEquals(List.of(PEER), List.copyOf(node.journal().peers().keySet()));
         }
     }
 
@@ -311,19 +311,18 @@ final class JournalTest {
     }
 
     private void append(final EntryEncoder entries) throws IOException {
-        append(Arrays.copyOf(entries.array(), entries.length()));
+        append(entries.toBody());
     }
 
     private void append(final byte[] body) throws IOException {
         final ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(stateFile)).order(ByteOrder.LITTLE_ENDIAN);
         final RecordFrame frame = new RecordFrame(bytes.getLong(JournalDescriptor.HEADER_SALT_OFFSET));
-        final ByteBuffer head = frame.encode(bytes.capacity(), body, body.length);
+        final ByteBuffer record = new EntryEncoder().entries(body).toRecord(frame, bytes.capacity());
         Files.write(
                 stateFile,
-                ByteBuffer.allocate(bytes.capacity() + head.remaining() + body.length)
+                ByteBuffer.allocate(bytes.capacity() + record.remaining())
                         .put(bytes)
-                        .put(head)
-                        .put(body)
+                        .put(record)
                         .array());
     }
 
@@ -608,7 +607,8 @@ final class JournalTest {
         }
         try (DurableNode next = DurableNode.start(directory)) {
             assertEquals(Map.of(key, "v"), next.values());
-            assertEquals(List.of(longest, PEER), next.journal().peers());
+            assertEquals(
+                    List.of(longest, PEER), List.copyOf(next.journal().peers().keySet()));
         }
     }
 }

@@ -54,6 +54,7 @@ final class JournalTimeProperties {
         REMOVE,
         PASS,
         WRITE,
+        CHECKPOINT,
         OUTBID,
         RESTART
     }
@@ -74,6 +75,7 @@ final class JournalTimeProperties {
                                 Tuple.of(1, Kind.REMOVE),
                                 Tuple.of(6, Kind.PASS),
                                 Tuple.of(8, Kind.WRITE),
+                                Tuple.of(2, Kind.CHECKPOINT),
                                 Tuple.of(1, Kind.OUTBID),
                                 Tuple.of(4, Kind.RESTART)),
                         Arbitraries.of("a", "b", "c"),
@@ -112,7 +114,7 @@ final class JournalTimeProperties {
                 apply(step, node, now);
                 assertEquals(now.values(), node.values());
                 assertEquals(now.leftNs(), node.timesLeft());
-                written = step.kind() == Kind.WRITE ? now.copy() : written;
+                written = step.kind() == Kind.WRITE || step.kind() == Kind.CHECKPOINT ? now.copy() : written;
             }
         } finally {
             node.close();
@@ -142,6 +144,7 @@ final class JournalTimeProperties {
                 now.pass(step.time());
             }
             case OUTBID -> node.outbid(node.journal().counter() + 1);
+            case CHECKPOINT -> node.checkpoint();
             default -> node.write();
         }
     }

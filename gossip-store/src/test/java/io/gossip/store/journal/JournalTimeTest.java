@@ -44,18 +44,34 @@ final class JournalTimeTest {
     void shouldNoteATimeAgainWhenHalfOfItHasPassed() {
         try (DurableNode node = DurableNode.start(directory)) {
             node.put("goes", "2", MINUTE);
-            assertEquals(Long.MAX_VALUE, node.journal().untilNextTimeNs(), "nothing is written yet");
             node.write();
-            assertEquals(MINUTE.toNanos() / 2, node.journal().untilNextTimeNs());
             node.pass(Duration.ofSeconds(29));
             assertFalse(node.write());
-            assertEquals(Duration.ofSeconds(1).toNanos(), node.journal().untilNextTimeNs());
             node.pass(Duration.ofSeconds(1));
             assertTrue(node.write());
-            assertEquals(Duration.ofSeconds(15).toNanos(), node.journal().untilNextTimeNs());
+            node.pass(Duration.ofSeconds(14));
+            assertFalse(node.write());
         }
         try (DurableNode next = DurableNode.start(directory)) {
             assertEquals(Map.of("goes", Duration.ofSeconds(30).toNanos()), next.timesLeft());
+        }
+    }
+
+    @Test
+    void shouldExpireOnTimeWhenEachShortRunEndsCleanly() {
+        for (int run = 0; run < 6; run++) {
+            try (DurableNode node = DurableNode.start(directory)) {
+                if (run == 0) {
+                    node.put("gehört", "1", MINUTE);
+                }
+                node.write();
+                assertEquals(Map.of("gehört", MINUTE.minusSeconds(10L * run).toNanos()), node.timesLeft());
+                node.pass(Duration.ofSeconds(10));
+                node.checkpoint();
+            }
+        }
+        try (DurableNode last = DurableNode.start(directory)) {
+            assertEquals(Map.of(), last.values());
         }
     }
 
@@ -114,6 +130,6 @@ final class JournalTimeTest {
     }
 
     private static byte[] body(final EntryEncoder entries) {
-        return java.util.Arrays.copyOf(entries.array(), entries.length());
+        return entries.toBody();
     }
 }

@@ -183,14 +183,10 @@ public final class Lifecycle {
         for (final GossipNodeConfiguration node : start.nodes().values()) {
             seeds.add(node.address());
         }
-        if (seeds.isEmpty()) {
-            seeds.addAll(journaledPeers());
+        if (seeds.isEmpty() && journal.isPresent()) {
+            seeds.addAll(journal.get().storedPeers().keySet());
         }
         return seeds;
-    }
-
-    private List<NodeAddress> journaledPeers() {
-        return journal.isPresent() ? journal.get().peers() : List.of();
     }
 
     /** Moves through STARTING to RUNNING, or back to the previous phase. The run completes {@code result}. */
@@ -270,7 +266,6 @@ public final class Lifecycle {
             memory.declarations().declare(start, gate.localAddress());
             final long nowNs = surroundings.monotonicClock().nanoTime();
             final Set<NodeAddress> contacts = new LinkedHashSet<>(start.seeds());
-            contacts.addAll(journaledPeers());
             seedSources.listener(agent.wakeup);
             log.onStart();
             agent.start(nowNs, List.copyOf(contacts));

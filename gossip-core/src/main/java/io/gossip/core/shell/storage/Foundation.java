@@ -8,6 +8,7 @@ import io.gossip.LimitExceededException;
 import io.gossip.NodeAddress;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.system.Surroundings;
+import io.gossip.spi.NodeOperations;
 import io.gossip.spi.name.ZoneRecord;
 import io.gossip.store.journal.Journal;
 import io.gossip.store.journal.JournalOwner;
@@ -25,12 +26,14 @@ import java.util.random.RandomGenerator;
 public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
 
     public static Foundation lay(
-            final GossiperConfiguration configuration, final String zone, final Surroundings surroundings) {
+            final GossiperConfiguration configuration,
+            final NodeOperations operations,
+            final Surroundings surroundings) {
         final Optional<Path> directory = configuration.durableDirectory();
         warnOfTilde("durableDirectory", directory);
         warnOfTilde("countersFile", configuration.countersFile());
         if (directory.isPresent()) {
-            return onDisk(directory.get(), configuration, zone, surroundings);
+            return onDisk(directory.get(), configuration, operations, surroundings);
         }
         final NodeMemory memory = NodeMemory.create(
                 configuration.node(),
@@ -38,7 +41,7 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
                 shownAddress(configuration),
                 surroundings.randomness().get(),
                 surroundings.wallClock());
-        sayZone(memory, zone);
+        sayZone(memory, operations);
         return new Foundation(memory, Optional.empty());
     }
 
@@ -54,7 +57,8 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
     }
 
     /** In the node's own record, which all members have. What an earlier process said there goes. */
-    private static void sayZone(final NodeMemory memory, final String zone) {
+    private static void sayZone(final NodeMemory memory, final NodeOperations operations) {
+        final String zone = operations.isOnlooker() ? "" : operations.zone();
         if (zone.isEmpty()) {
             memory.store().removeSelf(ZoneRecord.KEY);
         } else {
@@ -70,14 +74,15 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
     private static Foundation onDisk(
             final Path directory,
             final GossiperConfiguration configuration,
-            final String zone,
+            final NodeOperations operations,
             final Surroundings surroundings) {
         final RandomGenerator random = surroundings.randomness().get();
         final JournalOwner owner = new JournalOwner(
-                configuration.node().nodeId(), configuration.node().clusterId());
+                configuration.node().nodeId(), configuration.node().clusterId(), operations.formerClusterId());
         final Journal journal = Journal.open(directory, owner, random);
         boolean isLaid = false;
         try {
+            JournalAgent.logWarnings(owner.nodeId(), journal);
             final Generation life =
                     new Generation(firstCounter(journal, directory, configuration, surroundings), random.nextLong());
             journal.reserve(life.counter());
@@ -90,7 +95,7 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
                     surroundings.wallClock(),
                     agent);
             journal.recovered().restoreTimes(memory.self());
-            sayZone(memory, zone);
+            sayZone(memory, operations);
             isLaid = true;
             return new Foundation(memory, Optional.of(agent));
         } catch (final LimitExceededException e) {

@@ -17,6 +17,8 @@ import io.gossip.store.journal.Journal;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -40,8 +42,8 @@ import org.agrona.concurrent.NanoClock;
 public final class JournalAgent implements Durability, Runnable, UserCode.Steps, Supplier<Finding> {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_REST_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Shorter times to live are not worth another write of the disk. */
-    private static final long MIN_TIME_NS = TimeUnit.SECONDS.toNanos(1);
+    /** How often the files and the times to live are checked if no request asks for it. */
+    private static final long CHECK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
     /** For a disk that hangs: then what it did not take is not durable, as with a crash. */
     private static final long MAX_FLUSH_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -67,7 +69,14 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     private CountedFailures failures;
     private volatile Finding problem;
     private boolean isFailing;
-    private long untilNextTimeNs = Long.MAX_VALUE;
+    private long checkedNs = System.nanoTime();
+
+    /** Set before the request of a stop is queued. */
+    private final AtomicBoolean isCheckpointWanted = new AtomicBoolean();
+
+    private volatile long cycleStartNs;
+    private volatile boolean isInCycle;
+    private final AtomicBoolean isHangCounted = new AtomicBoolean();
 
     /**
      * @param journal opened, with the counter of the first life reserved; closed by this
@@ -178,13 +187,16 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         return next;
     }
 
-    /** Waits for all writes so far; a failure is counted elsewhere. */
+    /** Waits for all writes so far, and for their exact times to live. A failure is counted elsewhere. */
     public void flush() {
+        isCheckpointWanted.set(true);
         if (Thread.currentThread() == thread) {
             return; // an action behind a future: the next cycle is this thread's own
         }
         try {
-            await(durable());
+            if (!await(durable())) {
+                warnIfStillWriting();
+            }
         } catch (final JournalException e) {
             // The thread has counted and told it; the node stops all the same.
         }
@@ -221,8 +233,33 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         }
     }
 
-    /** @return addresses to ask at a start */
-    public List<NodeAddress> peers() {
+    private void warnIfStillWriting() {
+        if (isInCycle) {
+            warn(node, "the node stops although its last writes are not on disk: " + hang());
+        }
+    }
+
+    private static String hang() {
+        return "the disk has not completed a write for " + TimeUnit.NANOSECONDS.toSeconds(MAX_FLUSH_NS) + " s";
+    }
+
+    /** Logs the losses that a journal has noticed. */
+    static void logWarnings(final NodeId node, final Journal journal) {
+        for (String warning = journal.pollWarning(); warning != null; warning = journal.pollWarning()) {
+            warn(node, warning);
+        }
+    }
+
+    private static void warn(final NodeId node, final String warning) {
+        try {
+            ShutdownLogger.named("io.gossip").log(Level.WARNING, warning + ", nodeId=" + node);
+        } catch (final Throwable e) {
+            // The application's logger must not fail a start, a write or a stop.
+        }
+    }
+
+    @Override
+    public Map<NodeAddress, Optional<NodeId>> storedPeers() {
         return journal.peers();
     }
 
@@ -258,12 +295,17 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     /** @return false when the disk did not take it */
     private boolean cycle() {
         try {
+            cycleStartNs = clock.nanoTime();
+            isInCycle = true;
             write();
             return true;
         } catch (final Throwable e) {
             // All values are copied in between: there may be memory for that next time.
             onFailure(e);
             return false;
+        } finally {
+            isInCycle = false;
+            isHangCounted.set(false);
         }
     }
 
@@ -276,11 +318,19 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         journal.reserve(wanted.get());
         // A life may begin though the values have to wait.
         reserved = journal.counter();
-        if (journal.write(memory.self(), clock.nanoTime(), memory.knownPeers())) {
+        if (journal.write(memory.self(), clock.nanoTime(), memory.knownMembers())) {
             memory.counters().increment(NodeCounter.JOURNAL_WRITES);
         }
+        if (isCheckpointWanted.getAndSet(false) || isSealed) {
+            journal.checkpoint(memory.self(), clock.nanoTime());
+        }
+        // Looking up the files allocates, so a stream of writes that no caller awaits does it only once in a while.
+        if (!taken.isEmpty() || isFailing || isSealed || System.nanoTime() - checkedNs >= CHECK_INTERVAL_NS) {
+            checkedNs = System.nanoTime();
+            journal.verify(memory.self(), clock.nanoTime());
+        }
+        logWarnings(node, journal);
         memory.counters().setRelease(NodeCounter.JOURNAL_REWRITES, journal.rewriteCount());
-        untilNextTimeNs = Math.max(MIN_TIME_NS, journal.untilNextTimeNs());
         taken.forEach(request -> request.complete(null));
         taken.clear();
         journal.keepSpare();
@@ -292,7 +342,15 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     /** @return what keeps this node's values from the disk, null while nothing does; any thread */
     @Override
     public Finding get() {
-        return problem;
+        // Read first, so that a pause of this thread cannot count against the disk.
+        final long nowNs = clock.nanoTime();
+        if (!isInCycle || nowNs - cycleStartNs < MAX_FLUSH_NS) {
+            return problem;
+        }
+        if (!isHangCounted.getAndSet(true)) {
+            memory.counters().increment(NodeCounter.JOURNAL_FAILURES);
+        }
+        return finding(hang());
     }
 
     @Override
@@ -301,7 +359,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         isDirty.set(true);
         isFailing = true;
         try {
-            problem = finding(cause);
+            problem = finding(cause instanceof JournalException ? cause.getMessage() : cause.toString());
             final Throwable typed = cause instanceof JournalException
                     ? cause
                     : new JournalException("journal failed, nodeId=" + node, cause);
@@ -312,12 +370,8 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         }
     }
 
-    private static Finding finding(final Throwable cause) {
-        return new Finding(
-                FindingCode.NOT_DURABLE,
-                "",
-                "this node's writes are not being saved to disk: "
-                        + (cause instanceof JournalException ? cause.getMessage() : cause));
+    private static Finding finding(final String cause) {
+        return new Finding(FindingCode.NOT_DURABLE, "", "this node's writes are not being saved to disk: " + cause);
     }
 
     /** Half the time at most, unless somebody waits: a busy writer does not keep a disk and a core busy. */
@@ -329,14 +383,14 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         }
     }
 
-    /** Or until a value has lived half of what the journal says it has left. */
+    /** Waits for a change, a request or the next check. */
     private void awaitWork() {
         final long startNs = System.nanoTime();
-        long leftNs = untilNextTimeNs;
+        long leftNs = CHECK_INTERVAL_NS;
         while (!isDirty.get() && !isAwaited() && leftNs > 0) {
             LockSupport.parkNanos(this, leftNs);
             Thread.interrupted();
-            leftNs = untilNextTimeNs - (System.nanoTime() - startNs);
+            leftNs = CHECK_INTERVAL_NS - (System.nanoTime() - startNs);
         }
     }
 
@@ -366,6 +420,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
                 isInterrupted = true;
             }
         }
+        warnIfStillWriting();
         if (isInterrupted) {
             Thread.currentThread().interrupt();
         }
