@@ -204,7 +204,7 @@ class NodeAgentTest {
         agent.cycle();
         final CompletableFuture<Boolean> farewell = run.leave(TimeUnit.SECONDS.toNanos(2));
         agent.cycle();
-        assertTrue(farewell.join());
+        assertFalse(farewell.join(), "the seed of the join was never reached");
         assertStopped(ping);
         assertStopped(join);
     }
