@@ -130,26 +130,34 @@ final class GridOptions {
             description = "The longest queueing delay on that link, beyond which packets are dropped. Default: 500ms.")
     private Optional<Duration> queue;
 
+    @Option(names = "--aged", description = "Give the swarm test's clusters a past of rollouts, kills and outages.")
+    private boolean isAged;
+
     /** Returns whether the swarm test is selected, which cannot be combined with other scenarios. */
     boolean isSwarm() {
         if (scenarios.size() > 1 && scenarios.contains(SwarmRunner.SCENARIO)) {
             throw new InvalidValueException(
                     "the swarm test runs alone, scenario=" + String.join(",", scenarios) + "; use a separate command");
         }
+        if (isAged && !scenarios.contains(SwarmRunner.SCENARIO)) {
+            throw new InvalidValueException(
+                    "--aged requires --scenario swarm, scenario=" + String.join(",", scenarios));
+        }
         return scenarios.contains(SwarmRunner.SCENARIO);
     }
 
     /** Returns the swarm test, with the size that {@code --nodes} gives or else the one that each seed draws. */
     Swarm swarm() {
+        final Swarm swarm = isAged ? Swarm.standard().aged() : Swarm.standard();
         if (!command.commandLine().getParseResult().hasMatchedOption("--nodes")) {
-            return Swarm.standard();
+            return swarm;
         }
         if (nodes.size() != 1) {
             throw new InvalidValueException("the swarm test takes one size, nodes=" + joined(nodes, String::valueOf)
                     + "; use a separate command for each");
         }
         Arguments.inRange(nodes.get(0), 2, MAX_NODES, "nodes");
-        return Swarm.standard().withNodes(nodes.get(0));
+        return swarm.withNodes(nodes.get(0));
     }
 
     private Layout layout() {

@@ -17,6 +17,7 @@ class LeaseSwarmSimulation {
     void shouldGrantFreeLocksAndNeverHaveTwoHolders(final long seed) {
         Swarm.withoutWrites()
                 .with(LeaseWorkload::new)
+                .withPacketBound()
                 .replayedBy("./mvnw -pl testing/gossip-sim-tests -am test -Dsurefire.failIfNoSpecifiedTests=false"
                         + " -Dtest=LeaseSwarmSimulation -Dlong -Dseeds=1 -Dseeds.first=")
                 .run(seed);

@@ -52,7 +52,7 @@ final class LeaseWorkload implements Workload {
     LeaseWorkload(final SwarmRun run) {
         this.run = run;
         this.random = run.random("leases");
-        final int size = run.cluster().nodes().size();
+        final int size = run.members().size();
         final int count = size < 3 ? 1 : size >= 5 && random.nextInt(3) == 0 ? 5 : 3;
         this.voters = IntStream.range(0, count).mapToObj(i -> "n" + i).toList();
         run.note("voters " + voters);
@@ -107,6 +107,7 @@ final class LeaseWorkload implements Workload {
                 member.election.resign();
             }
             if (run.phase().isActive() && random.nextInt(100) == 0) {
+                run.countOperations(1);
                 minimumHold.attempt(member.duties);
             }
         });
@@ -169,6 +170,9 @@ final class LeaseWorkload implements Workload {
         private Optional<FencedLock> held = Optional.empty();
         private boolean isRequesting;
 
+        /** A restarted process may not want the lock for which its predecessor is still queued. */
+        private int idleSteps = random.nextBoolean() ? 0 : random.nextInt(200);
+
         Contender(final DistributedLock lock, final Duration timeout) {
             this.lock = lock;
             this.timeout = timeout;
@@ -180,13 +184,16 @@ final class LeaseWorkload implements Workload {
         }
 
         void step() {
-            if (held.isPresent()) {
+            if (idleSteps > 0) {
+                idleSteps--;
+            } else if (held.isPresent()) {
                 if (random.nextInt(20) == 0) {
                     held.get().close();
                     held = Optional.empty();
                 }
             } else if (!isRequesting && run.phase().isActive() && random.nextInt(10) == 0) {
                 isRequesting = true;
+                run.countOperations(1);
                 final Object unused = lock.acquireAsync(timeout).thenAccept(this::onResult);
             }
         }

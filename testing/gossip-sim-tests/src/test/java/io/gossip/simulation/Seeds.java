@@ -1,5 +1,6 @@
 package io.gossip.simulation;
 
+import io.gossip.sim.swarm.KnownFailures;
 import java.util.stream.LongStream;
 
 /**
@@ -23,5 +24,12 @@ public final class Seeds {
     /** @return one, where all would take over ten seconds; with {@code -Dlong} this many */
     public static long[] dear(final int count) {
         return few(Boolean.getBoolean("long") ? count : 1);
+    }
+
+    /** Returns the seeds, and with {@code -Dlong} also those that are known to fail, unless the command line chooses the first seed. */
+    static LongStream withListed(final long[] seeds, final KnownFailures known) {
+        final boolean runsListed = Boolean.getBoolean("long") && Long.getLong("seeds.first") == null;
+        return LongStream.concat(LongStream.of(seeds), runsListed ? known.seeds() : LongStream.empty())
+                .distinct();
     }
 }

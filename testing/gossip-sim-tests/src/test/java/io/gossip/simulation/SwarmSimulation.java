@@ -9,6 +9,7 @@ import io.gossip.sim.swarm.KnownFailures;
 import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,10 +21,8 @@ class SwarmSimulation {
     private static final String FULL_UPLINK =
             "the reader's own large values fill its uplink, so its acks are late and its sources shrink their windows";
 
-    private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none()
-            .with(41, STALL, FULL_UPLINK)
-            .with(184, STALL, "the source's stream still retransmits a segment that was lost before the repair")
-            .with(368, STALL, FULL_UPLINK);
+    private static final KnownFailures OF_DRAWN_SIZE =
+            KnownFailures.none().with(41, STALL, FULL_UPLINK).with(368, STALL, FULL_UPLINK);
     private static final KnownFailures OF_28_MEMBERS = KnownFailures.none()
             .with(
                     21,
@@ -33,16 +32,16 @@ class SwarmSimulation {
             .with(94, "without reporting it", "for seconds, only old pings of the owner arrive, and they end the lag");
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
-    static long[] seeds() {
-        return Seeds.few(Boolean.getBoolean("long") ? 20 : 12);
+    static LongStream seeds() {
+        return Seeds.withListed(Seeds.few(Boolean.getBoolean("long") ? 20 : 12), OF_DRAWN_SIZE);
     }
 
-    static long[] seedsOf28Members() {
-        return Seeds.range(5, 5);
+    static LongStream seedsOf28Members() {
+        return Seeds.withListed(Seeds.range(5, 5), OF_28_MEMBERS);
     }
 
-    static long[] seedsOf36Members() {
-        return Seeds.few(2);
+    static LongStream seedsOf36Members() {
+        return Seeds.withListed(Seeds.few(2), OF_36_MEMBERS);
     }
 
     @ParameterizedTest

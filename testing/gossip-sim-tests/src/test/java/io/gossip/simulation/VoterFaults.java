@@ -115,7 +115,7 @@ final class VoterFaults {
                 onRestarted.accept(machine.node);
             }
         }
-        if (run.cluster().elapsed().compareTo(QUIET_TIME) > 0 && random.nextInt(STEPS_PER_FAULT) == 0) {
+        if (run.timeInPhase().compareTo(QUIET_TIME) > 0 && random.nextInt(STEPS_PER_FAULT) == 0) {
             disturb(machines.get(random.nextInt(machines.size())));
         }
     }

@@ -60,6 +60,7 @@ final class EventWorkload implements Workload {
     }
 
     private void publishBurst() {
+        run.countOperations(1);
         try {
             for (int i = 0; i < burstSize; i++) {
                 publisher.messenger().publish(TOPIC, published + 1);

@@ -7,7 +7,9 @@ import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The access link of each member. A path has the latencies of both its ends, and the higher of their loss rates. */
@@ -18,6 +20,7 @@ final class Links {
     record Link(int latencyMillis, int kilobits, double loss) {}
 
     private final VirtualCluster cluster;
+    private final Supplier<List<VirtualNode>> members;
     private final RandomGenerator random;
     private final boolean areUnequal;
     private final Map<NodeId, Link> healthy = new HashMap<>();
@@ -25,8 +28,9 @@ final class Links {
     private RegionLayout regions = RegionLayout.SINGLE;
     private LinkModel base = LinkModel.lan();
 
-    Links(final VirtualCluster cluster, final RandomGenerator random) {
+    Links(final VirtualCluster cluster, final Supplier<List<VirtualNode>> members, final RandomGenerator random) {
         this.cluster = cluster;
+        this.members = members;
         this.random = random;
         this.areUnequal = random.nextInt(4) > 0;
     }
@@ -38,6 +42,12 @@ final class Links {
     /** Adds the latency between regions to the paths, from the next {@link #apply} on. */
     void regions(final RegionLayout layout) {
         regions = layout;
+    }
+
+    /** Gives the members the regions and healthy links that they have in another run. */
+    void copy(final Links other) {
+        regions = other.regions;
+        healthy.putAll(other.healthy);
     }
 
     /** Returns the link that the member has in the absence of faults. */
@@ -84,10 +94,10 @@ final class Links {
 
     /** Configures the network. This is needed again when a member has a new address. */
     void apply() {
-        for (final VirtualNode from : cluster.nodes()) {
+        for (final VirtualNode from : members.get()) {
             cluster.bandwidth(
                     from.id().value(), Bandwidth.ofKilobits(current(from).kilobits()));
-            for (final VirtualNode to : cluster.nodes()) {
+            for (final VirtualNode to : members.get()) {
                 if (!from.equals(to)) {
                     cluster.link(
                             from.id().value(),

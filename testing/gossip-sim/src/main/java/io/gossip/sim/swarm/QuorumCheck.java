@@ -92,7 +92,7 @@ final class QuorumCheck implements Workload {
 
     private void checkMinorities() {
         final List<VirtualNode> rest = new ArrayList<>();
-        for (final VirtualNode node : run.cluster().nodes()) {
+        for (final VirtualNode node : run.members()) {
             // A second process with a member's id answers for that member on paths of its own.
             if (node.isLive() && !run.hasDuplicate) {
                 rest.add(node);
@@ -173,22 +173,21 @@ final class QuorumCheck implements Workload {
     /** Returns the smallest size from which a node may compute its quorum. */
     private int minSize() {
         if (run.settings.mode() == MembershipMode.MANAGED) {
-            return countActive(run.cluster().nodes());
+            return countActive(run.members());
         }
-        final int inactive =
-                run.cluster().nodes().size() - countActive(run.cluster().nodes());
+        final int inactive = run.members().size() - countActive(run.members());
         return Math.max(run.quorum.expectedMembers(), knownMembers) - inactive;
     }
 
     /** Returns the largest such size. A node may not know the domain of a member that is away or that it has removed. */
     private int maxSize() {
-        final int all = run.cluster().nodes().size();
+        final int all = run.members().size();
         if (run.settings.mode() == MembershipMode.OPEN) {
             return Math.max(run.quorum.expectedMembers(), all);
         }
         return run.quorum.declaresIdsOnly()
                 ? all - (run.repaired().size() - countActive(run.repaired()))
-                : countActive(run.cluster().nodes());
+                : countActive(run.members());
     }
 
     private static String explanation(final VirtualNode node) {

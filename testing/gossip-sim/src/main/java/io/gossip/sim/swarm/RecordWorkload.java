@@ -31,7 +31,7 @@ final class RecordWorkload implements Workload {
 
     @Override
     public void onNodeStarted(final VirtualNode node) {
-        if (node.life() == 1) {
+        if (writers.stream().noneMatch(writer -> writer.node.equals(node))) {
             final RecordWriter added = new RecordWriter(run, node, heavyWriters.contains(writers.size()));
             writers.forEach(other -> replicas.add(new ReplicaCheck(run, added, other.node)));
             writers.add(added);
@@ -48,7 +48,7 @@ final class RecordWorkload implements Workload {
     @Override
     public void onStep() {
         if (++steps % STEPS_PER_CHECK == 0) {
-            for (final VirtualNode reader : run.cluster().nodes()) {
+            for (final VirtualNode reader : run.members()) {
                 if (reader.isLive()) {
                     final ClusterView view = reader.store().view();
                     replicas.stream()

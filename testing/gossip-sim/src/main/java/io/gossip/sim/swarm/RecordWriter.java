@@ -36,6 +36,7 @@ final class RecordWriter {
 
     final RecordHistory history = new RecordHistory();
     final VirtualNode node;
+    private final SwarmRun run;
     private final RandomGenerator random;
     private final Pattern pattern;
     private final int valueLength;
@@ -45,6 +46,7 @@ final class RecordWriter {
 
     RecordWriter(final SwarmRun run, final VirtualNode node, final boolean isHeavy) {
         this.node = node;
+        this.run = run;
         random = run.random("writer/" + node.id());
         pattern = Draw.oneOf(random, List.of(Pattern.values()));
         // The sizes lie on both sides of the limits of a rumor, a datagram, a burst of fragments and a bulk message.
@@ -75,6 +77,7 @@ final class RecordWriter {
         if (random.nextInt(stepsPerWrite) > 0) {
             return;
         }
+        run.countOperations(1);
         switch (pattern) {
             case COUNTER -> {
                 node.store().updateSelf(RecordHistory.LABEL, history.label());

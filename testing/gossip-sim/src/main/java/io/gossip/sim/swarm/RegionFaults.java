@@ -44,7 +44,7 @@ final class RegionFaults implements Workload {
     }
 
     private Set<String> ids(final int region, final boolean isInside) {
-        return run.cluster().nodes().stream()
+        return run.members().stream()
                 .filter(node -> (layout.regionOf(node) == region) == isInside)
                 .map(node -> node.id().value())
                 .collect(Collectors.toSet());

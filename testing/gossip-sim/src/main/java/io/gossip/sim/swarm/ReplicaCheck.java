@@ -92,10 +92,9 @@ final class ReplicaCheck {
 
     /** The reader's source may have stalled if it can be a weak member, or if the transfer began while streams recovered from the faults. */
     private long progressTimeoutMillis(final long stalledMillis) {
-        final boolean maySourceStall =
-                run.repaired().size() < run.cluster().nodes().size()
-                        || (run.phase() == Phase.PROGRESS
-                                && stalledMillis > run.timeInPhase().toMillis());
+        final boolean maySourceStall = run.repaired().size() < run.members().size()
+                || (run.phase() == Phase.PROGRESS
+                        && stalledMillis > run.timeInPhase().toMillis());
         return run.progressTimeout(owner, reader).toMillis() + (maySourceStall ? STALLED_SOURCE_MILLIS : 0);
     }
 

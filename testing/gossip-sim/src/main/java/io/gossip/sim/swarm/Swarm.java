@@ -11,12 +11,20 @@ public final class Swarm {
     private static final String COMMAND = "./gossip sim --scenario swarm";
     private static final String DEFAULT_REPLAY = COMMAND + " --seed ";
 
+    /** Applies only while all workloads are known to count their operations. */
+    private static final Function<SwarmRun, Workload> STANDARD_BOUND = PacketCheck::new;
+
     private final List<Function<SwarmRun, Workload>> workloads;
     private final String replayCommand;
     private final OptionalInt nodes;
+    private final boolean isAged;
 
     private Swarm(
-            final List<Function<SwarmRun, Workload>> workloads, final String replayCommand, final OptionalInt nodes) {
+            final List<Function<SwarmRun, Workload>> workloads,
+            final String replayCommand,
+            final OptionalInt nodes,
+            final boolean isAged) {
+        this.isAged = isAged;
         this.workloads = List.copyOf(workloads);
         this.replayCommand = replayCommand;
         this.nodes = nodes;
@@ -32,26 +40,29 @@ public final class Swarm {
                         RecordWorkload::new,
                         EventWorkload::new,
                         ListenerWorkload::new,
-                        TransitionWorkload::following),
+                        TransitionWorkload::following,
+                        STANDARD_BOUND),
                 DEFAULT_REPLAY,
-                OptionalInt.empty());
+                OptionalInt.empty(),
+                false);
     }
 
     /** {@return a test with the same faults that checks only membership, as a basis for other workloads} */
     public static Swarm withoutWrites() {
-        return new Swarm(List.of(MembershipCheck::new), "seed ", OptionalInt.empty());
+        return new Swarm(List.of(MembershipCheck::new), "seed ", OptionalInt.empty(), false);
     }
 
     /** {@return this test with a further workload, which is created anew for each run} */
     public Swarm with(final Function<SwarmRun, Workload> workload) {
         final List<Function<SwarmRun, Workload>> all = new ArrayList<>(workloads);
+        all.remove(STANDARD_BOUND);
         all.add(Arguments.notNull(workload, "workload"));
-        return new Swarm(all, replayCommand, nodes);
+        return new Swarm(all, replayCommand, nodes, isAged);
     }
 
     /** {@return this test with the command that a failure prints, to which the seed is appended} */
     public Swarm replayedBy(final String command) {
-        return new Swarm(workloads, Arguments.notNull(command, "command"), nodes);
+        return new Swarm(workloads, Arguments.notNull(command, "command"), nodes, isAged);
     }
 
     /**
@@ -61,7 +72,23 @@ public final class Swarm {
      */
     public Swarm withNodes(final int count) {
         Arguments.inRange(count, 2, Integer.MAX_VALUE, "count");
-        return new Swarm(workloads, replayCommand, OptionalInt.of(count));
+        return new Swarm(workloads, replayCommand, OptionalInt.of(count), isAged);
+    }
+
+    /**
+     * {@return this test with clusters that have a past} Each seed first plays rollouts, kills and outages for several shortened retention
+     * times, and compares the cluster with a new one. The workloads are created afterwards, and should use {@link SwarmRun#members}.
+     */
+    public Swarm aged() {
+        return new Swarm(workloads, replayCommand, nodes, true);
+    }
+
+    /**
+     * {@return this test with a bound on the packets that each node sends in each second} All workloads must call {@link
+     * SwarmRun#countOperations}. The standard test has this bound until a workload is added to it.
+     */
+    public Swarm withPacketBound() {
+        return with(run -> new PacketCheck(run));
     }
 
     /**
@@ -71,8 +98,13 @@ public final class Swarm {
      * @throws AssertionError if a check fails; the message has the violation, the schedule and the command that replays it
      */
     public long run(final long seed) {
-        final SwarmRun run = new SwarmRun(seed, nodes);
+        final SwarmRun run = new SwarmRun(seed, nodes, isAged);
+        boolean isInPast = isAged;
         try {
+            if (isAged) {
+                new Past(run).play();
+                isInPast = false;
+            }
             new SwarmDriver(
                             run,
                             workloads.stream()
@@ -82,7 +114,8 @@ public final class Swarm {
             return run.cluster().traceHash();
         } catch (final AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "seed " + seed + " failed at " + run.cluster().elapsed().toMillis() + " ms in phase " + run.phase()
+                    "seed " + seed + " failed at " + run.cluster().elapsed().toMillis() + " ms in "
+                            + (isInPast ? "its past" : "phase " + run.phase())
                             + ": " + (e instanceof AssertionError ? e.getMessage() : e.toString())
                             + "\n  " + String.join("\n  ", run.schedule) + "\nReplay with: " + replayCommand() + seed,
                     e);
@@ -90,8 +123,9 @@ public final class Swarm {
     }
 
     private String replayCommand() {
-        return nodes.isPresent() && replayCommand.equals(DEFAULT_REPLAY)
-                ? COMMAND + " --nodes " + nodes.getAsInt() + " --seed "
+        return replayCommand.equals(DEFAULT_REPLAY)
+                ? COMMAND + (isAged ? " --aged" : "") + (nodes.isPresent() ? " --nodes " + nodes.getAsInt() : "")
+                        + " --seed "
                 : replayCommand;
     }
 }

@@ -29,6 +29,7 @@ public final class SwarmRun {
     private static final int STARTUP_ROUND_TRIPS = 8;
 
     final long seed;
+    final boolean isAged;
     final SwarmSettings settings;
     final QuorumSettings quorum;
     final Links links;
@@ -38,6 +39,12 @@ public final class SwarmRun {
     final Set<NodeId> unordered = new HashSet<>();
     /** Whether a second process with the id of a member is running. */
     boolean hasDuplicate;
+    /** The nodes that belong only to the past of an aged cluster. */
+    final Set<NodeId> retired = new HashSet<>();
+    /** The store limits of the processes that start from now on. */
+    StoreLimits nextLimits;
+    /** See {@link #countOperations}. */
+    long operations;
 
     private final Map<NodeId, Map<NodeId, Integer>> confirmedFailures = new HashMap<>();
     private final RandomStreams streams;
@@ -47,13 +54,16 @@ public final class SwarmRun {
     private List<VirtualNode> repaired = List.of();
     private long dataLength;
 
-    SwarmRun(final long seed, final OptionalInt nodes) {
+    SwarmRun(final long seed, final OptionalInt nodes, final boolean isAged) {
+        this.isAged = isAged;
         this.seed = seed;
         streams = new RandomStreams(seed);
-        settings = SwarmSettings.draw(streams.stream("swarm/settings"), nodes);
+        final SwarmSettings drawn = SwarmSettings.draw(streams.stream("swarm/settings"), nodes);
+        settings = isAged ? drawn.aged() : drawn;
+        nextLimits = settings.limits();
         quorum = QuorumSettings.draw(streams.stream("swarm/quorum"), settings);
-        cluster = settings.start(seed, quorum, this::onEvent);
-        links = new Links(cluster, streams.stream("swarm/links"));
+        cluster = settings.start(seed, quorum, () -> nextLimits, this::onEvent);
+        links = new Links(cluster, this::members, streams.stream("swarm/links"));
         schedule.add(settings.toString());
         schedule.add(quorum.toString());
     }
@@ -61,6 +71,19 @@ public final class SwarmRun {
     /** {@return the cluster} Workloads must not advance its time. */
     public VirtualCluster cluster() {
         return cluster;
+    }
+
+    /** {@return the members, running or not} An aged cluster has further nodes, which have departed for good. */
+    public List<VirtualNode> members() {
+        return cluster.nodes().stream()
+                .filter(node -> !retired.contains(node.id()))
+                .toList();
+    }
+
+    /** Counts writes, events or requests, each of which raises the {@linkplain Swarm#withPacketBound packet bound} for some seconds. */
+    public void countOperations(final int count) {
+        Arguments.inRange(count, 0, Integer.MAX_VALUE, "count");
+        operations += count;
     }
 
     /** {@return the store limits of all members} The standard workloads leave 64 keys of each record free. */
@@ -102,7 +125,7 @@ public final class SwarmRun {
         // All records share the reader's link, and all readers share the owner's.
         final long bytesPerSecond = Math.min(
                 125L * to.kilobits(),
-                Math.min(budget, 125L * from.kilobits()) / (cluster.nodes().size() - 1));
+                Math.min(budget, 125L * from.kilobits()) / (members().size() - 1));
         final long roundTrips =
                 STARTUP_ROUND_TRIPS + dataLength / settings.network().maxReliableLength();
         final int latencyMillis =
@@ -137,6 +160,18 @@ public final class SwarmRun {
     /** Adds to the size of all records together, from which transfer times are derived. */
     void addDataLength(final long length) {
         dataLength += length;
+    }
+
+    /** Starts a new cluster with the same settings, members and links. */
+    SwarmRun startTwin() {
+        final SwarmRun twin = new SwarmRun(seed, OptionalInt.of(settings.nodes()), isAged);
+        twin.links.copy(links);
+        twin.links.apply();
+        while (twin.members().size() < members().size()) {
+            twin.cluster.add("n" + twin.members().size());
+            twin.links.apply();
+        }
+        return twin;
     }
 
     Duration longestProgressTimeout() {

@@ -14,6 +14,7 @@ import io.gossip.sim.time.SeededRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** The cluster that a seed has drawn. A {@code byteBudget} of 0 stands for the default. */
@@ -32,6 +33,12 @@ record SwarmSettings(
             Retention.defaults(),
             new Retention(Duration.ofSeconds(20), Duration.ofMinutes(1), Duration.ofSeconds(5)),
             new Retention(Duration.ofSeconds(40), Duration.ofMinutes(3), Duration.ofSeconds(20)));
+
+    /** As in a Kubernetes Deployment, failed members stop counting long before they are removed. */
+    private static final Retention DEPLOYMENT =
+            new Retention(Duration.ofMinutes(3), Duration.ofMinutes(3), Duration.ofSeconds(20));
+
+    private static final Duration FORGET_FAILED_AFTER = Duration.ofMinutes(1);
 
     static SwarmSettings draw(final RandomGenerator random, final OptionalInt nodes) {
         return new SwarmSettings(
@@ -55,7 +62,36 @@ record SwarmSettings(
                 random.nextInt(4) > 0);
     }
 
-    VirtualCluster start(final long seed, final QuorumSettings quorum, final ClusterListener listener) {
+    /** Returns these settings with a retention that is short enough for a past to outlast it several times. */
+    SwarmSettings aged() {
+        return new SwarmSettings(
+                nodes,
+                mode,
+                retention.equals(Retention.defaults()) ? DEPLOYMENT : retention,
+                limits,
+                network,
+                tickMillis,
+                byteBudget,
+                immediateSends,
+                isEncrypted,
+                reportsConnections);
+    }
+
+    /** Returns the time after which nothing is left of a departed member. */
+    Duration retentionTime() {
+        return retention.reapAfter().plus(retention.forgetAfter());
+    }
+
+    /** Returns how long a failed member counts for the quorum in OPEN membership. */
+    Duration failureCountsFor() {
+        return retention.equals(DEPLOYMENT) ? FORGET_FAILED_AFTER : retentionTime();
+    }
+
+    VirtualCluster start(
+            final long seed,
+            final QuorumSettings quorum,
+            final Supplier<StoreLimits> nextLimits,
+            final ClusterListener listener) {
         final VirtualClusterBuilder builder = VirtualCluster.builder()
                 .nodes(nodes)
                 .seed(seed)
@@ -64,12 +100,11 @@ record SwarmSettings(
                 .seedNodes(quorum.seedNodes())
                 .expectedMembers(quorum.expectedMembers())
                 .beforeStart(quorum::declare)
-                .storeLimits(limits)
                 .networkLimits(network)
                 .intervals(GossipIntervals.lan().withTick(Duration.ofMillis(tickMillis)))
                 .givesSigns(reportsConnections)
                 .configure(config -> {
-                    config.retention(retention).immediateSends(immediateSends);
+                    config.limits(nextLimits.get()).retention(retention).immediateSends(immediateSends);
                     if (quorum.domains() > 0) {
                         config.quorumProvider(QuorumProvider.failureDomains());
                     }
@@ -77,6 +112,9 @@ record SwarmSettings(
                         config.byteBudget(byteBudget);
                     }
                 });
+        if (retention.equals(DEPLOYMENT) && mode == MembershipMode.OPEN) {
+            builder.forgetFailedAfter(FORGET_FAILED_AFTER);
+        }
         if (isEncrypted) {
             final byte[] key = new byte[SealKey.SECRET_LENGTH];
             new SeededRandom(seed).nextBytes(key);

@@ -12,18 +12,23 @@
  * datagram, a burst of fragments and a bulk message.
  *
  * <p>In every phase, replicas must show only states that their owner has published, in order, and listeners must be called only after a
- * change. {@code QuorumCheck} and {@code TransitionWorkload} describe their own checks, which also apply throughout. The phases add these:
+ * change. {@code QuorumCheck} and {@code TransitionWorkload} describe their own checks, which also apply throughout, as does the
+ * bound of {@code PacketCheck}. The phases add these:
  *
  * <ul>
  *   <li>Rejoin: the repaired members find each other.
- *   <li>Progress: no repaired member is DOWN, and each replica advances within 5 s plus three transfer times. A node that stays behind
- *       reports it, once it has heard from the owner.
+ *   <li>Progress: no repaired member is DOWN, and each replica advances within 5 s plus three transfer times, and 5 s more if its
+ *       source may have stalled. A node that stays behind reports it, once it has heard from the owner.
  *   <li>Drain: the repaired members have all writes and events, and their listeners agree with their stores.
  *   <li>Healed: all replicas are equal, and traffic returns to idle. Idle traffic is the median of ten windows of 4 s. A window is measured
  *       again if an owner deletes its events or purges tombstones in it.
  *   <li>Healed, with cuts: in turn, a group can only receive or only send; there is a partition, or random one-way cuts; and a failure domain
  *       is cut off and deactivated. A node with paths to a majority is UP, and after each cut the members find each other again.
  * </ul>
+ *
+ * <p>An {@linkplain io.gossip.sim.swarm.Swarm#aged aged} cluster first lives through rollouts with stable and new ids, kills, repeated
+ * outages, scaling, {@code forget} and changed limits, while its members write and publish. Once that past has expired, it must match a new
+ * cluster in its members, records, quorum, problems, memory and idle traffic, and in the time until a joiner is ready.
  */
 @NullMarked
 package io.gossip.sim.swarm;
