@@ -122,6 +122,7 @@ class UsageTest {
         sim --scenario swarm --loss 0.1       | option=--loss
         sim --scenario swarm --nodes 5,7      | nodes=5,7
         sim --scenario swarm --nodes 1        | nodes=1
+        sim --scenario crash --aged           | --aged requires --scenario swarm
         sim --scenario swarm --seeds 0        | seeds=0
         sim --nodes 1                         | nodes=1
         sim --nodes 100,many                  | 'many'

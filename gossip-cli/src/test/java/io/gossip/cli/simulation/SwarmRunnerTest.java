@@ -75,4 +75,14 @@ class SwarmRunnerTest {
         assertEquals(6, root.get("failures").get(1).get("seed").intValue());
         assertTrue(root.get("failures").get(1).get("message").textValue().contains("a check has failed"));
     }
+
+    @Test
+    void shouldAgeTheClusterWhenAgedIsSet() {
+        RootCommand.commandLine(Map.of())
+                .setOut(new PrintWriter(out))
+                .execute("sim", "--scenario", "swarm", "--aged", "--nodes", "2", "--seed", "22");
+
+        final long trace = Swarm.standard().aged().withNodes(2).run(22);
+        assertTrue(out.toString().contains(String.format("trace %016x", trace)), out::toString);
+    }
 }

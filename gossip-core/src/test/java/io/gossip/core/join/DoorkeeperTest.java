@@ -41,7 +41,10 @@ class DoorkeeperTest {
                 new JoinRequest(ATTEMPT, Cluster.id(n), Cluster.address(n), inc, version, "orders", "v1");
         final MemberClaim claim = new MemberClaim(
                 MemberState.ALIVE, join.id(), Cluster.hash(n), join.address(), join.incarnation(), 0, false);
-        return door.decide(join, claim, true, 0).orElseThrow();
+        // Like JoinHandler, it decides on arrival, and again if the address had to be validated.
+        return door.decide(join, claim, false, 0)
+                .or(() -> door.decide(join, claim, true, 0))
+                .orElseThrow();
     }
 
     private static JoinReply accepted(final Incarnation inc, final long version) {
