@@ -1,5 +1,6 @@
 package io.gossip.bench.command;
 
+import io.gossip.bench.links.LinksCommand;
 import io.gossip.bench.locks.LocksCommand;
 import io.gossip.bench.peers.PeersCommand;
 import io.gossip.bench.ping.PingPongCommand;
@@ -35,7 +36,13 @@ import picocli.CommandLine.Spec;
                     + " benchmarks."
         },
         sortOptions = false,
-        subcommands = {PingPongCommand.class, PeersCommand.class, SustainedCommand.class, LocksCommand.class},
+        subcommands = {
+            PingPongCommand.class,
+            PeersCommand.class,
+            SustainedCommand.class,
+            LocksCommand.class,
+            LinksCommand.class
+        },
         footer = {
             "",
             "Exit codes: 0 done, 1 a benchmark failed or a garbage-free one allocated, 2 wrong usage.",
