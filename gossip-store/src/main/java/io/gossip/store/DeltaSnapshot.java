@@ -8,29 +8,33 @@ import io.gossip.store.memory.Segment;
  * like those of a relay that lags. The block holds the position of each entry, followed by the entries. Merging thread only.
  */
 final class DeltaSnapshot {
-    final int length;
+    int length;
     /** The number of transfers that use this snapshot. */
     int users;
 
-    private final OwnerRecord owner;
-    private final long counter;
-    private final long nonce;
-    private final long fromVersionExclusive;
-    private final long version;
-    private final long purgeFloor;
+    private OwnerRecord owner;
+    private long counter;
+    private long nonce;
+    private long fromVersionExclusive;
+    private long version;
+    private long purgeFloor;
     private final Memory memory;
     private long address = Memory.NONE;
     private int count;
 
-    /** Describes a snapshot of the view, which has no content until {@link #tryCopy} succeeds. */
-    DeltaSnapshot(final OwnerRecord owner, final View view, final long fromVersionExclusive, final Memory memory) {
+    DeltaSnapshot(final Memory memory) {
+        this.memory = memory;
+    }
+
+    /** Makes an unused instance describe a snapshot of the view, which has no content until {@link #tryCopy} succeeds. */
+    void describe(final OwnerRecord owner, final View view, final long fromVersionExclusive) {
         this.owner = owner;
         this.counter = view.counter();
         this.nonce = view.nonce();
         this.fromVersionExclusive = fromVersionExclusive;
         this.version = view.version();
         this.purgeFloor = view.purgeFloor();
-        this.memory = memory;
+        this.count = 0;
         this.length = lengthOf(view, fromVersionExclusive, version);
     }
 
@@ -117,6 +121,7 @@ final class DeltaSnapshot {
 
     void free() {
         memory.free(address);
+        owner = null;
         address = Memory.NONE;
     }
 }

@@ -19,6 +19,8 @@ final class DeltaTransfers {
     private final Memory memory;
     private final long maxLength;
     private final List<DeltaSnapshot> snapshots = new ArrayList<>();
+    // Freed snapshots without content, at most as many as were ever in use at once.
+    private final List<DeltaSnapshot> spares = new ArrayList<>();
     private final View view = new View();
     private long length;
 
@@ -92,7 +94,7 @@ final class DeltaTransfers {
                                 || DeltaSnapshot.lengthOf(sent, targetVersion, sent.version())
                                         > chunkLength / MIN_GAIN)) {
                     // The snapshot includes this chunk, which may have to be sent again.
-                    takeSnapshot(new DeltaSnapshot(owner, sent, cutter.fromVersionExclusive(), memory), sent);
+                    takeSnapshot(owner, sent);
                 }
                 isUnderWay = true;
                 targetVersion = sent.version();
@@ -102,7 +104,9 @@ final class DeltaTransfers {
             return outcome;
         }
 
-        private void takeSnapshot(final DeltaSnapshot next, final View source) {
+        private void takeSnapshot(final OwnerRecord owner, final View source) {
+            final DeltaSnapshot next = spares.isEmpty() ? new DeltaSnapshot(memory) : spares.remove(spares.size() - 1);
+            next.describe(owner, source, cutter.fromVersionExclusive());
             if (length + next.length <= maxLength && next.tryCopy(source)) {
                 snapshots.add(next);
                 length += next.length;
@@ -114,11 +118,13 @@ final class DeltaTransfers {
             if (next != null) {
                 next.users++;
             }
-            if (snapshot != null && --snapshot.users == 0 && snapshots.remove(snapshot)) {
-                length -= snapshot.length;
-                snapshot.free();
-            }
+            final DeltaSnapshot previous = snapshot;
             snapshot = next;
+            if (previous != null && --previous.users == 0 && snapshots.remove(previous)) {
+                length -= previous.length;
+                previous.free();
+                spares.add(previous);
+            }
         }
 
         @Override

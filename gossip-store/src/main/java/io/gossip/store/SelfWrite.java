@@ -310,6 +310,10 @@ final class SelfWrite {
     /** Gives this its version and adds it to the writes of a publish. */
     void addTo(final Writes writes, final long version) {
         encodeHead(version);
-        writes.addEncoded(version, kind, entry, 0, keyLength);
+        if (key != null) {
+            writes.addOwn(version, kind, key, entry, valueLength);
+        } else {
+            writes.addEncoded(version, kind, entry, 0, keyLength);
+        }
     }
 }

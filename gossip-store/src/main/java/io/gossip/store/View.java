@@ -358,8 +358,12 @@ final class View {
 
     /** Keys of up to 16 bytes are compared by their first and last word, which is faster than entering a loop. */
     private boolean areEqual(final int index, final NioBuffer key, final int offset, final int keyLength) {
-        if (keyLength < Long.BYTES) {
+        if (keyLength < Integer.BYTES) {
             return areEqualByBytes(index, key, offset, keyLength);
+        }
+        if (keyLength < Long.BYTES) {
+            final int last = keyLength - Integer.BYTES;
+            return bytes.getInt(index) == key.getInt(offset) && bytes.getInt(index + last) == key.getInt(offset + last);
         }
         final int last = keyLength - Long.BYTES;
         return bytes.getLong(index + last) == key.getLong(offset + last)

@@ -79,7 +79,11 @@ final class ViewAppender {
         int entryOffset = lowestEntry;
         for (int i = writes.first(); i < writes.end(); i++) {
             if (change.isAdded(i)) {
-                writes.copy(i, view.buffer(), base + entryOffset);
+                if (writes.startsArray(i)) {
+                    copy(writes.buffer(i).byteArray(), writes.length(i), out, base + entryOffset);
+                } else {
+                    writes.copy(i, view.buffer(), base + entryOffset);
+                }
                 addRow(row++, ViewDescriptor.hash(writes.slot(i)), entryOffset, writes.replacedRow(i));
                 entryOffset += writes.length(i);
             }

@@ -1,5 +1,6 @@
 package io.gossip.store;
 
+import io.gossip.StoreKey;
 import io.gossip.spi.NioBuffer;
 import io.gossip.store.memory.Memory;
 import java.util.Arrays;
@@ -38,6 +39,8 @@ final class Writes {
     private int valuesEnd;
     // The writes before this one are encoded entries that lie next to each other in one buffer.
     private int runEnd;
+    // The writes before this one are encoded entries at the start of an array each.
+    private int arraysEnd;
     // Null while the chunk is within all limits.
     private ExceededLimit exceeded;
 
@@ -57,6 +60,7 @@ final class Writes {
         risingEnd = 0;
         valuesEnd = 0;
         runEnd = 0;
+        arraysEnd = 0;
     }
 
     /** Clears this and drops the references to the sources, which may be large. */
@@ -140,6 +144,30 @@ final class Writes {
         extendRun(buffer, entry);
     }
 
+    /** Adds a value or tombstone of this node, which is encoded at the start of a buffer that wraps a whole array. */
+    void addOwn(
+            final long version, final int kind, final StoreKey<?> key, final NioBuffer entry, final int valueLength) {
+        final long slot = ViewDescriptor.slot(slotHash.of(key), kind, key.length());
+        final int row = base.find(slot, entry, EntryDescriptor.KEY_OFFSET, nextRow);
+        store(
+                version,
+                slot,
+                entry,
+                EntryDescriptor.KEY_OFFSET,
+                EntryDescriptor.valueIndex(0, key.length()),
+                valueLength,
+                row);
+        extendRun(entry, 0);
+        if (arraysEnd == count - 1) {
+            arraysEnd = count;
+        }
+    }
+
+    /** Returns whether a write is known to be an encoded entry at the start of its buffer's array. */
+    boolean startsArray(final int i) {
+        return i < arraysEnd;
+    }
+
     /** Adds a row of a view under its own version or another one. */
     void add(final View view, final int row, final long version) {
         final int entry = view.entry(row);
@@ -209,6 +237,7 @@ final class Writes {
         count--;
         buffers[count] = null;
         runEnd = Math.min(runEnd, count);
+        arraysEnd = Math.min(arraysEnd, count);
         risingEnd = Math.min(risingEnd, count);
         valuesEnd = Math.min(valuesEnd, count);
     }

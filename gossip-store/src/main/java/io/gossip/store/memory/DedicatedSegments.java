@@ -93,7 +93,7 @@ final class DedicatedSegments {
             spares[sizeClass] = null;
             reserved -= spare.capacity();
             try {
-                released.add(new WeakReference<>(spare));
+                released.add(spare.weakReference());
             } catch (final OutOfMemoryError e) {
                 // Freeing a block must not fail. The segment is simply not used again.
             }

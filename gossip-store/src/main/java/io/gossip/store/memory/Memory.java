@@ -36,6 +36,7 @@ public final class Memory {
     private static final int MIN_SHARED_LENGTH = 4 << 10;
     private static final int BLOCKS_PER_SEGMENT = 8;
     private static final int GROWTH_DIVISOR = 4;
+    private static final WeakReference<Segment> NO_SEGMENT = new WeakReference<>(null);
 
     private final long maxReserved;
     private final SystemMemory system;
@@ -48,7 +49,7 @@ public final class Memory {
     private long peakReserved;
     private boolean isAtLimit;
     private boolean mayGrow = true;
-    private WeakReference<Segment> releasedHeapSegment = new WeakReference<>(null);
+    private WeakReference<Segment> releasedHeapSegment = NO_SEGMENT;
 
     /**
      * @param maxReserved most bytes to take from the system; the JVM's limit on direct memory holds besides
@@ -112,7 +113,7 @@ public final class Memory {
             if (segment == null || !segments.tryPreparePage()) {
                 return NONE;
             }
-            releasedHeapSegment.clear();
+            releasedHeapSegment = NO_SEGMENT;
             return Segments.address(segments.map(segment));
         } catch (final OutOfMemoryError e) {
             return NONE;
@@ -287,11 +288,7 @@ public final class Memory {
         final Segment segment = segments.find(address);
         if (segment.isOnHeap()) {
             segments.unmap(block);
-            try {
-                releasedHeapSegment = new WeakReference<>(segment);
-            } catch (final OutOfMemoryError e) {
-                // Freeing a block must not fail. The segment is simply not used again.
-            }
+            releasedHeapSegment = segment.weakReference();
             return;
         }
         if (segment.isDedicated()) {

@@ -1,6 +1,7 @@
 package io.gossip.store.memory;
 
 import io.gossip.spi.NioBuffer;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
@@ -15,6 +16,7 @@ public final class Segment {
     private final ByteBuffer bytes;
     private final NioBuffer buffer;
     private final boolean isDedicated;
+    private final WeakReference<Segment> weakReference = new WeakReference<>(this);
 
     private Segment(final ByteBuffer memory, final boolean isDedicated) {
         this.isDedicated = isDedicated;
@@ -76,5 +78,10 @@ public final class Segment {
     /** @return its bytes */
     public int capacity() {
         return bytes.capacity();
+    }
+
+    /** Returns a weak reference to this without allocating. */
+    WeakReference<Segment> weakReference() {
+        return weakReference;
     }
 }

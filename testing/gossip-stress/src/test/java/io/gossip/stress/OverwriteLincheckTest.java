@@ -47,6 +47,10 @@ public class OverwriteLincheckTest {
                                 "io.gossip.store.OverwriteList", "io.gossip.store.SelfWrite")
                         .methods((String name) -> !name.equals("copyValue") && !name.equals("tryWriteTo"))
                         .ignore())
+                // Its list of accounts outlives a scenario and depends on the garbage collector.
+                .addGuarantee(ManagedStrategyGuaranteeKt.forClasses("io.gossip.store.SharedPageBudget")
+                        .allMethods()
+                        .ignore())
                 // Lincheck does not support views of byte arrays.
                 .addGuarantee(ManagedStrategyGuaranteeKt.forClasses("io.gossip.StoreKey", "io.gossip.store.CellPages")
                         .methods("longAt", "wordAt")
