@@ -10,6 +10,7 @@ import io.gossip.spi.address.BindAddress;
 import io.gossip.spi.address.HostName;
 import io.gossip.spi.address.IpNetwork;
 import io.gossip.spi.address.LocalAddresses;
+import io.gossip.spi.annotation.Internal;
 import io.gossip.spi.file.SettingLog;
 import io.gossip.spi.file.SettingSources;
 import io.gossip.spi.file.SettingWarnings;
@@ -297,6 +298,17 @@ public final class GossiperBuilder {
         Arguments.inRange(value, Duration.ZERO, MAX_LEAVE, "leaveAtShutdown");
         operations = operations.withLeaveAtShutdown(value);
         return this;
+    }
+
+    /**
+     * {@return the timeout of {@link #leaveAtShutdown}, for a framework that stops the node itself}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    public Optional<Duration> leaveTimeout() {
+        return operations.leaveAtShutdown();
     }
 
     /**

@@ -7,6 +7,7 @@ import io.gossip.spi.file.SettingLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -28,6 +29,9 @@ import org.springframework.util.StringUtils;
 @ConditionalOnProperty(prefix = "gossip", name = "enabled", matchIfMissing = true)
 @EnableConfigurationProperties(GossipProperties.class)
 public class GossipAutoConfiguration {
+    /** Set when the node is created, which precedes the creation of its lifecycle. */
+    private Optional<Duration> fileLeaveTimeout = Optional.empty();
+
     @Bean
     BoundSettings gossipSettings(final ConfigurableEnvironment environment) {
         return new BoundSettings(environment);
@@ -47,6 +51,7 @@ public class GossipAutoConfiguration {
         final GossiperBuilder builder = Gossiper.builder()
                 .configured(found.without(environment.getSystemEnvironment()), found.propertiesForNode(environment));
         // GossipLifecycle leaves the cluster. A shutdown hook would do so while requests are still being served.
+        fileLeaveTimeout = builder.leaveTimeout();
         builder.leaveAtShutdown(Duration.ZERO);
         properties.applyTo(builder);
         TransportOptionBinder.bind(environment).forEach(builder::transportOption);
@@ -59,7 +64,10 @@ public class GossipAutoConfiguration {
             final Map<String, Gossiper> nodes,
             final ApplicationEventPublisher events,
             final GossipProperties properties) {
-        return new GossipLifecycle(nodes.values(), events, properties.timeToLeave());
+        final Duration leaveTimeout = fileLeaveTimeout
+                .filter(timeout -> !StringUtils.hasText(properties.leaveTimeout()))
+                .orElseGet(properties::timeToLeave);
+        return new GossipLifecycle(nodes.values(), events, leaveTimeout);
     }
 
     @Bean

@@ -29,10 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.actuate.endpoint.Access;
@@ -594,5 +597,21 @@ class GossipAutoConfigurationTest {
 
     private static Stream<Throwable> causes(final Throwable error) {
         return Stream.iterate(error, cause -> cause != null, Throwable::getCause);
+    }
+
+    /** With a timeout of zero, the node stops without preparing a leave. */
+    @ParameterizedTest
+    @CsvSource({"0s, '', false", "30s, '', true", "0s, 30s, true", "30s, 0s, false"})
+    void shouldTakeTheLeaveTimeoutFromTheSettingsFileUnlessSpringHasOne(
+            final String inFile, final String inSpring, final boolean isGraceful, @TempDir final Path folder)
+            throws IOException {
+        final Path file = Files.writeString(
+                folder.resolve("gossip.properties"), "gossip.node-id=a\ngossip.leave-timeout=" + inFile);
+        final AtomicBoolean hasPrepared = new AtomicBoolean();
+        try (ConfigurableApplicationContext context = run(
+                Plain.class, Map.of("GOSSIP_CONFIG", file.toString()), Map.of(), "gossip.leaveTimeout=" + inSpring)) {
+            context.getBean(Gossiper.class).moduleSupport().beforeLeaving(() -> hasPrepared.set(true));
+        }
+        assertEquals(isGraceful, hasPrepared.get());
     }
 }
