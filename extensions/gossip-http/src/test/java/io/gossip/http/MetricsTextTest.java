@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
+import io.gossip.NodeHealth;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -58,5 +61,22 @@ class MetricsTextTest {
     @CsvSource({"0, 0", "3, 3", "1234567890123, 1234567890123", "0.25, 0.25", "NaN, NaN", "1e300, 1.0E300"})
     void shouldWriteNumbersAsGoReadsThem(final double value, final String text) {
         assertEquals(text, MetricsText.number(value));
+    }
+
+    @Test
+    void shouldExportTheProblemsOfModulesInABoundedFamily() {
+        try (Gossiper node = Gossiper.builder().nodeId("a").build()) {
+            final AtomicLong clock = new AtomicLong();
+            final MetricsText metrics = new MetricsText(node, () -> clock.addAndGet(1_000_000_000));
+            final long lines = metrics.text().lines().count();
+            for (int i = 0; i < 100; i++) {
+                node.moduleSupport().reportProblems("test", List.of(new NodeHealth.Problem("p" + i, "fact", "remedy")));
+                assertTrue(metrics.text().contains("code=\"" + (i < 64 ? "p" + i : "other") + "\"} 1\n"));
+            }
+            assertEquals(lines + 65, metrics.text().lines().count());
+            final String family =
+                    metrics.text().split("# TYPE gossip_problem ", -1)[1].split("#", -1)[0];
+            assertTrue(family.contains("code=\"p0\"} 0\n"), family);
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.MembershipMode;
+import io.gossip.NodeHealth;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.core.monitoring.export.Metric;
@@ -221,5 +222,19 @@ class GossipMetricsTest {
     @Test
     void shouldRefuseNone() {
         assertThrows(InvalidValueException.class, () -> new GossipMetrics(null));
+    }
+
+    @Test
+    void shouldExportTheProblemOfAModule() {
+        try (Gossiper node = node("a")) {
+            node.moduleSupport()
+                    .reportProblems("test", List.of(new NodeHealth.Problem("voters-not-reached", "fact", "remedy")));
+            new GossipMetrics(node).bindTo(prometheus);
+            Scrape.of(prometheus); // registers the new series
+            assertEquals(
+                    1,
+                    Scrape.of(prometheus)
+                            .value("gossip_problem{cluster=\"shop\",code=\"voters-not-reached\",node=\"a\"}"));
+        }
     }
 }

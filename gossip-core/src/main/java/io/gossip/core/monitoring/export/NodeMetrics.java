@@ -37,13 +37,13 @@ public final class NodeMetrics {
             gauge("gossip.quorum.held", "1 while the quorum holds", count(NodeCounter.QUORUM_HELD)),
             gauge("gossip.quorum.needed", "Members that must be up for the quorum", count(NodeCounter.QUORUM_NEEDED)),
             gauge("gossip.quorum.members", "Members that count for the quorum", count(NodeCounter.QUORUM_MEMBERS)),
-            gauge("gossip.ready", "1 while this node is up and in quorum", sample -> sample.isReady() ? 1 : 0),
+            gauge("gossip.ready", "1 while health().ready() is true", sample -> sample.isReady() ? 1 : 0),
             new Metric(
-                    "gossip.problem",
+                    OtherProblems.NAME,
                     Kind.GAUGE,
                     NO_UNIT,
-                    "1 while health() reports the problem with this code",
-                    "code",
+                    OtherProblems.DESCRIPTION,
+                    OtherProblems.TAG,
                     Stream.of(FindingCode.values())
                             .map(FindingCode::text)
                             .map(code -> new Series(code, sample -> sample.hasProblem(code) ? 1 : 0))
