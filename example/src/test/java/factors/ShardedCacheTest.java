@@ -22,6 +22,7 @@ class ShardedCacheTest {
     private static final int KEYS = 100;
 
     private final VirtualCluster cluster = VirtualCluster.builder()
+            .failOnListenerError()
             .nodes("a", "b", "c")
             .seed(1)
             .link(LinkModel.lan().withLoss(0.1))

@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The services that a node provides to extension modules: health reporting, settings and a hook before a graceful leave. Thread-safe. */
 public interface ModuleSupport {
@@ -59,6 +61,18 @@ public interface ModuleSupport {
      */
     default void beforeLeaving(final Runnable task) {
         Arguments.notNull(task, "task");
+    }
+
+    /**
+     * As {@link #beforeLeaving}, for a task that returns a future instead of blocking. In virtual time it needs no thread.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    default void beforeLeavingAsync(final Supplier<CompletableFuture<?>> task) {
+        Arguments.notNull(task, "task");
+        beforeLeaving(() -> task.get().join());
     }
 
     /**

@@ -35,6 +35,7 @@ class RecipesTest {
     private static final String VOTERS = "shop-[0-2]";
 
     private final VirtualCluster cluster = VirtualCluster.builder()
+            .failOnListenerError()
             .nodes("shop-0", "shop-1", "shop-2")
             .seed(1)
             .link(LinkModel.lan().withLoss(0.05))

@@ -19,8 +19,11 @@ class RegistryTest {
 
     @Test
     void shouldForgetWhereAKilledProcessWas() {
-        final VirtualCluster cluster =
-                VirtualCluster.builder().nodes("orders", "billing").seed(1).start();
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .failOnListenerError()
+                .nodes("orders", "billing")
+                .seed(1)
+                .start();
         Registry.register(cluster.node("orders").gossiper(), "http://10.0.0.5:8080", lists::add);
         Registry.register(cluster.node("billing").gossiper(), "http://10.0.0.6:8080", any -> {});
         cluster.run(Duration.ofSeconds(5));

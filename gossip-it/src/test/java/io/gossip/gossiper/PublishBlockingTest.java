@@ -30,8 +30,11 @@ class PublishBlockingTest {
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private static VirtualCluster cluster() {
-        final VirtualCluster cluster =
-                VirtualCluster.builder().nodes("a", "b", "c").seed(1).start();
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .failOnListenerError()
+                .nodes("a", "b", "c")
+                .seed(1)
+                .start();
         cluster.run(Duration.ofSeconds(10));
         return cluster;
     }

@@ -24,8 +24,11 @@ class TextConversionTest {
             gauge -> Long.toString(gauge.getAndDecrement()), text -> new AtomicLong(Long.parseLong(text)));
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final VirtualCluster cluster =
-            VirtualCluster.builder().nodes("a", "b", "c").seed(1).start();
+    private final VirtualCluster cluster = VirtualCluster.builder()
+            .failOnListenerError()
+            .nodes("a", "b", "c")
+            .seed(1)
+            .start();
     private final Gossiper node = cluster.node("a").gossiper();
 
     private void assertConvertsOnce(final Consumer<AtomicLong> call) {

@@ -70,6 +70,7 @@ final class DutyAgent {
     private Optional<Generation> leftGeneration = Optional.empty();
 
     private boolean isClosed;
+    private boolean isNodeClosed;
 
     /** The voters must be in the same order on all members. */
     DutyAgent(final ModuleNode node, final List<NodeId> voters, final Duration leaseTime) {
@@ -162,6 +163,7 @@ final class DutyAgent {
     /** Ends the elections, shards and lock requests, since a closed node cannot be restarted. Thread-safe. */
     void onNodeClosed() {
         loop.tryExecute(() -> {
+            isNodeClosed = true;
             if (!isClosed) {
                 leftGeneration = Optional.empty();
                 shards.closeElections();
@@ -302,6 +304,10 @@ final class DutyAgent {
     }
 
     private long dueNs(final long nowNs) {
+        if (isNodeClosed && holder.isIdle()) {
+            // Without a timer the thread can end.
+            return Math.min(shards.dueNs(), handOvers.dueNs(nowNs));
+        }
         long dueNs = Math.min(holder.dueNs(nowNs), shards.dueNs());
         if (shards.hasOffers()) {
             dueNs = Math.min(dueNs, nextReviewNs());

@@ -5,16 +5,15 @@ import io.gossip.GossipStore;
 import io.gossip.Gossiper;
 import io.gossip.LifecycleException;
 import io.gossip.Messenger;
-import io.gossip.NodeHealth;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
+import io.gossip.spi.ForwardingModuleSupport;
 import io.gossip.spi.ModuleListener;
 import io.gossip.spi.ModuleNode;
+import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.ModuleThreads;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /** Adapts a real node for the duties: one thread runs the lease protocol, and a pool runs the application's callbacks. */
-final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
+final class ThreadedModuleNode extends ForwardingModuleSupport implements ModuleNode, AutoCloseable {
     private static final int IDLE_SECONDS = 5;
     private static final Duration RETRY = Duration.ofMillis(100);
 
@@ -58,6 +57,11 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
     }
 
     @Override
+    protected ModuleSupport support() {
+        return node.moduleSupport();
+    }
+
+    @Override
     public GossipStore store() {
         return node;
     }
@@ -70,21 +74,6 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
     @Override
     public long nanoTime() {
         return System.nanoTime();
-    }
-
-    @Override
-    public long suspendedTimeNs() {
-        return node.moduleSupport().suspendedTimeNs();
-    }
-
-    @Override
-    public boolean isOnlooker() {
-        return node.moduleSupport().isOnlooker();
-    }
-
-    @Override
-    public Optional<ModuleThreads> moduleThreads() {
-        return node.moduleSupport().moduleThreads();
     }
 
     @Override
@@ -131,14 +120,10 @@ final class ThreadedModuleNode implements ModuleNode, AutoCloseable {
         }
     }
 
-    @Override
-    public void delayReadiness(final String source, final String reason) {
-        node.moduleSupport().delayReadiness(source, reason);
-    }
-
-    @Override
-    public void reportProblems(final String source, final List<NodeHealth.Problem> problems) {
-        node.moduleSupport().reportProblems(source, problems);
+    /** Lets the thread of the lease protocol end whenever no task is scheduled. A later task, such as an unlock, starts a new one. */
+    void endThreadWhenIdle() {
+        protocol.setKeepAliveTime(1, TimeUnit.SECONDS);
+        protocol.allowCoreThreadTimeOut(true);
     }
 
     /** Drops the timers. Callbacks that are running may finish. */

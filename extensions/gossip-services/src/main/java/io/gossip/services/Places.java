@@ -44,7 +44,7 @@ public final class Places implements AutoCloseable {
         this.node = node;
         this.key = PlaceRecord.key(name);
         this.copies = copies;
-        ProcessId.removeIfStale(node.store(), key, PlaceRecord::process);
+        ProcessId.removeIfStale(node, key, PlaceRecord::process);
         table = new RendezvousTable(node.store().values(key), copies);
         subscription = node.onChange(key, (Runnable & ModuleListener) this::refresh);
     }
@@ -107,7 +107,7 @@ public final class Places implements AutoCloseable {
         if (rounded < 1 || rounded > PlaceRecord.MAX_WEIGHT) {
             throw new InvalidValueException("out of range [0.001, 1000], weight=" + weight);
         }
-        node.store().updateSelf(key, new PlaceRecord((int) rounded, zone, ProcessId.CURRENT));
+        node.store().updateSelf(key, new PlaceRecord((int) rounded, zone, ProcessId.of(node)));
         hasJoined = true;
         refresh();
     }

@@ -2,6 +2,7 @@ package io.gossip.services;
 
 import io.gossip.GossipStore;
 import io.gossip.StoreKey;
+import io.gossip.spi.ModuleNode;
 import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.function.Function;
@@ -9,16 +10,22 @@ import java.util.function.Function;
 /** Identifies the process that wrote a record. A durable record outlives its process and is stale after a restart. */
 final class ProcessId {
     /** A random id of this JVM. */
-    static final String CURRENT = Long.toString(new SecureRandom().nextLong() >>> 1, Character.MAX_RADIX);
+    private static final String CURRENT = Long.toString(new SecureRandom().nextLong() >>> 1, Character.MAX_RADIX);
 
     private ProcessId() {}
+
+    /** Returns the id of the node's process. No record outlives a simulated process, and its packets must be the same in every JVM. */
+    static String of(final ServiceNode node) {
+        return node.support() instanceof ModuleNode ? "simulated" : CURRENT;
+    }
 
     /**
      * Removes this member's record if an earlier process wrote it or it cannot be decoded.
      *
      * @param writer returns the process id in a record
      */
-    static <T> void removeIfStale(final GossipStore store, final StoreKey<T> key, final Function<T, String> writer) {
+    static <T> void removeIfStale(final ServiceNode node, final StoreKey<T> key, final Function<T, String> writer) {
+        final GossipStore store = node.store();
         final Optional<T> stored;
         try {
             stored = store.value(store.nodeId(), key);
@@ -26,7 +33,7 @@ final class ProcessId {
             store.removeSelf(key);
             return;
         }
-        if (stored.isPresent() && !writer.apply(stored.get()).equals(CURRENT)) {
+        if (stored.isPresent() && !writer.apply(stored.get()).equals(of(node))) {
             store.removeSelf(key);
         }
     }

@@ -8,6 +8,7 @@ import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.name.ZoneRecord;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Runs service discovery on a simulated node. Such a node has no listeners, so changes are polled in virtual time. */
@@ -55,9 +56,9 @@ record VirtualServiceNode(ModuleNode node) implements ServiceNode {
         return subscription;
     }
 
-    /** A simulated node cannot block while it leaves. */
+    /** Only the services of a {@link io.gossip.Gossiper} drain by themselves. */
     @Override
-    public void beforeLeaving(final Runnable task) {}
+    public void beforeLeaving(final Supplier<CompletableFuture<?>> task) {}
 
     /** A restarted simulated node gets a new {@link Services} object. */
     @Override

@@ -1,2 +1,2 @@
-/** The one bounded list of problems, which {@code health()}, the log and the command read. */
+/** The bounded list of the node's own problems, which {@code health()}, the log and the command read. */
 package io.gossip.core.finding;

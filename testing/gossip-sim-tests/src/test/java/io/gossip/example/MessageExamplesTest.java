@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 class MessageExamplesTest {
     private static VirtualCluster cluster(final double loss) {
         final VirtualCluster cluster = VirtualCluster.builder()
+                .failOnListenerError()
                 .nodes(6)
                 .seed(7)
                 .link(LinkModel.lan().withLoss(loss))

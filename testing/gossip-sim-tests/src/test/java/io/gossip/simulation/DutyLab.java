@@ -70,6 +70,7 @@ final class DutyLab {
         this.isDurable = isDurable;
         this.random = new SeededRandom(seed);
         this.cluster = VirtualCluster.builder()
+                .failOnListenerError()
                 .nodes(nodes)
                 .seed(seed)
                 .membershipMode(MembershipMode.MANAGED)

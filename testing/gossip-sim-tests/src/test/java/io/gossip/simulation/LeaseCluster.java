@@ -25,6 +25,7 @@ final class LeaseCluster {
     /** Starts the members and waits until the voters vote. */
     LeaseCluster(final int size, final long seed) {
         cluster = VirtualCluster.builder()
+                .failOnListenerError()
                 .nodes(size)
                 .seed(seed)
                 .keepsEvents(false)

@@ -21,6 +21,7 @@ import java.util.function.Consumer;
  * @param startSpacing time between the starts of two nodes
  * @param checkInterval how often a condition that is waited for is looked at
  * @param keepsEvents whether reported events are kept to be read
+ * @param failsOnListenerError whether an exception of a listener ends the run
  * @param listener hears of every reported event
  * @param lifeguard which parts of Lifeguard all nodes have
  * @param operations the settings that all nodes pass to {@link io.gossip.core.node.NodeMemory#configure}
@@ -35,6 +36,7 @@ record ClusterSettings(
         Duration startSpacing,
         Duration checkInterval,
         boolean keepsEvents,
+        boolean failsOnListenerError,
         ClusterListener listener,
         Lifeguard lifeguard,
         NodeOperations operations,

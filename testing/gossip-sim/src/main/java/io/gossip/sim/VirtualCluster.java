@@ -63,6 +63,9 @@ public final class VirtualCluster {
     /** Duty cycles that are under way: one, or more where code of a listener's changes another node. */
     private int cycles;
 
+    /** Not thrown yet, or null. */
+    private SimulationException listenerFailure;
+
     VirtualCluster(
             final VirtualNetwork network,
             final RandomStreams streams,
@@ -382,6 +385,25 @@ public final class VirtualCluster {
 
     void endCycle() {
         cycles--;
+    }
+
+    boolean isInCycle() {
+        return cycles > 0;
+    }
+
+    /** The node catches whatever a listener throws, so the failure is kept until the end of a duty cycle. */
+    void onListenerFailure(final NodeId id, final Throwable cause) {
+        if (settings.failsOnListenerError() && listenerFailure == null) {
+            listenerFailure = failure("a listener threw an exception, nodeId=" + id, cause);
+        }
+    }
+
+    void throwListenerFailure() {
+        final SimulationException pending = listenerFailure;
+        if (pending != null) {
+            listenerFailure = null;
+            throw pending;
+        }
     }
 
     /** For code that waits. In a duty cycle it would wait for itself. */

@@ -46,6 +46,7 @@ public final class VirtualClusterBuilder {
     private Duration checkInterval = Duration.ofMillis(10);
     private int keptTraceEvents = DEFAULT_KEPT_EVENTS;
     private boolean keepsEvents = true;
+    private boolean failsOnListenerError;
     private ClusterListener listener = (node, event) -> {};
     private Lifeguard lifeguard = Lifeguard.FULL;
     private boolean givesSigns = true;
@@ -236,6 +237,15 @@ public final class VirtualClusterBuilder {
     }
 
     /**
+     * Fails the run if a listener or a request handler throws, for example a failed assertion. The call that advances time then throws a
+     * {@link SimulationException} with that cause. By default the exception is only logged and counted, as on a real node.
+     */
+    public VirtualClusterBuilder failOnListenerError() {
+        failsOnListenerError = true;
+        return this;
+    }
+
+    /**
      * Sets who hears of all events.
      *
      * @param value hears of every event that any node reports, kept or not, at the moment it does
@@ -353,6 +363,7 @@ public final class VirtualClusterBuilder {
                 startSpacing,
                 checkInterval,
                 keepsEvents,
+                failsOnListenerError,
                 listener,
                 lifeguard,
                 operations,

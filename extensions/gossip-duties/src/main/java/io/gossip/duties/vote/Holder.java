@@ -98,6 +98,11 @@ public final class Holder {
         leases.onLeave();
     }
 
+    /** Returns whether no lease is held, requested or being released. */
+    public boolean isIdle() {
+        return leases.isEmpty() && !isReleasing() && locks.dueNs() == NEVER;
+    }
+
     /** Takes part again after {@link #leave}. */
     public void rejoin() {
         shards.rejoin();

@@ -48,7 +48,7 @@ public final class ReportedHealth implements Supplier<NodeHealth> {
     }
 
     /** Returns the problems of all sources. The same object is returned until one of them reports again. */
-    List<Problem> reported() {
+    public List<Problem> reported() {
         return reported;
     }
 

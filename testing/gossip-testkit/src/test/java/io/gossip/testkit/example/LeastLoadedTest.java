@@ -11,8 +11,11 @@ import org.junit.jupiter.api.Test;
 class LeastLoadedTest {
     @Test
     void shouldPassOverNodesThatAreDown() {
-        final VirtualCluster cluster =
-                VirtualCluster.builder().nodes("a", "b", "c").seed(1).start();
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes("a", "b", "c")
+                .failOnListenerError()
+                .seed(1)
+                .start();
         cluster.await("all see all", cluster.views()::allSeeTheLive, Duration.ofSeconds(30));
         cluster.write("a", LeastLoaded.JOBS, 7L);
         cluster.write("b", LeastLoaded.JOBS, 2L);

@@ -46,6 +46,7 @@ class SharedValuesTest {
 
     private void start(final int nodes, final long seed, final double loss) {
         cluster = VirtualCluster.builder()
+                .failOnListenerError()
                 .nodes(nodes)
                 .seed(seed)
                 .link(LinkModel.lan().withLoss(loss))

@@ -1,0 +1,115 @@
+package io.gossip.gossiper;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.Gossiper;
+import io.gossip.NodeId;
+import io.gossip.StoreKey;
+import io.gossip.Topic;
+import io.gossip.services.Services;
+import io.gossip.sim.SimulationException;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualClusterBuilder;
+import io.gossip.spi.service.ServiceRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Checks what only the simulated host promises: virtual time, determinism, and that it reports failed listeners. */
+class SimulatedHostTest {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static VirtualCluster start(final VirtualClusterBuilder builder) {
+        final VirtualCluster cluster = builder.nodes("a", "b", "c").seed(1).start();
+        cluster.run(TIMEOUT);
+        return cluster;
+    }
+
+    private static List<Object> chooseDrainAndStop() {
+        final VirtualCluster cluster = start(VirtualCluster.builder());
+        cluster.nodes().forEach(node -> Services.of(node.gossiper()).offer("billing", 80));
+        cluster.run(TIMEOUT);
+        final Gossiper node = cluster.node("a").gossiper();
+        assertEquals(
+                "simulated",
+                node.value(node.nodeId(), ServiceRecord.key("billing"))
+                        .orElseThrow()
+                        .process(),
+                "the same in every JVM");
+        final Services services = Services.of(node).drainTime(Duration.ofMinutes(1));
+        final List<NodeId> chosen = Stream.generate(
+                        () -> services.choose("billing").orElseThrow().node())
+                .limit(50)
+                .toList();
+        assertEquals(
+                60,
+                cluster.await("drained", services.drain("billing")::isDone, Duration.ofMinutes(2))
+                        .toSeconds());
+
+        node.moduleSupport().beforeLeaving(() -> {
+            for (long i = 0; ; i++) {
+                node.updateSelf(StoreKey.int64("polls"), i);
+                node.await(store -> false, Duration.ofMillis(100));
+            }
+        });
+        final Duration before = cluster.elapsed();
+        assertTrue(node.stop(TIMEOUT));
+        assertEquals(5, cluster.elapsed().minus(before).toSeconds(), "tasks get half of the timeout");
+        return List.of(chosen, cluster.traceHash());
+    }
+
+    @Test
+    void shouldGiveOneRunForOneSeed() {
+        assertEquals(chooseDrainAndStop(), chooseDrainAndStop());
+    }
+
+    private static void throwInListener(final VirtualCluster cluster, final Error error) {
+        cluster.node("a").messenger().subscribe(Topic.utf8("t"), message -> {
+            throw error;
+        });
+        cluster.node("b").messenger().publish(Topic.utf8("t"), "");
+        cluster.run(TIMEOUT);
+    }
+
+    @Test
+    void shouldLogTheErrorOfAListener() {
+        final Error error = new AssertionError("expected");
+        final List<Throwable> logged = new CopyOnWriteArrayList<>();
+        final Logger logger = Logger.getLogger("io.gossip");
+        final java.util.logging.Level level = logger.getLevel();
+        logger.setLevel(java.util.logging.Level.WARNING);
+        logger.setFilter(line -> !logged.add(line.getThrown()));
+        try {
+            throwInListener(start(VirtualCluster.builder()), error);
+        } finally {
+            logger.setFilter(null);
+            logger.setLevel(level);
+        }
+        assertTrue(logged.contains(error));
+    }
+
+    @Test
+    void shouldFailTheRunWhenAskedTo() {
+        final Error error = new AssertionError("expected");
+        final VirtualCluster cluster = start(VirtualCluster.builder().failOnListenerError());
+        assertSame(
+                error,
+                assertThrows(SimulationException.class, () -> throwInListener(cluster, error))
+                        .getCause());
+
+        final VirtualCluster other = start(VirtualCluster.builder().failOnListenerError());
+        other.node("a").gossiper().watch(StoreKey.utf8("k"), values -> {
+            throw error;
+        });
+        assertSame(
+                error,
+                assertThrows(SimulationException.class, () -> other.run(TIMEOUT))
+                        .getCause());
+    }
+}
