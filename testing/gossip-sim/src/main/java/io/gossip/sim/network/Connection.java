@@ -1,7 +1,6 @@
 package io.gossip.sim.network;
 
 import io.gossip.sim.time.SeededRandom;
-import java.util.ArrayDeque;
 
 /** The reliable lane of one directed pair of hosts: keeps the order, and counts what is under way. */
 final class Connection {
@@ -14,20 +13,61 @@ final class Connection {
     private VirtualTransport sender;
     private VirtualTransport receiver;
     private boolean isOpen;
+    /** Whether a firewall drops all its segments without telling either end. */
+    private boolean isForgotten;
+    /** Null unless it is open and TCP is modelled. */
+    private TcpSender tcp;
+
     private long lastArrivalNs = Long.MIN_VALUE;
     private long bytesUnderWay;
-    /** Messages that wait for shared links, the first one in front of them. */
-    private final ArrayDeque<Flight> waiting = new ArrayDeque<>(0);
+    /** The last of the messages that are passing shared links, or null. */
+    private Flight last;
 
     /** A connection holds between two lives; another life at either end needs a new handshake. */
     void between(final VirtualTransport newSender, final VirtualTransport newReceiver) {
-        isOpen &= sender == newSender && receiver == newReceiver;
+        if (sender != newSender || receiver != newReceiver) {
+            breakUp();
+        }
         sender = newSender;
         receiver = newReceiver;
     }
 
     void breakUp() {
         isOpen = false;
+        isForgotten = false;
+        tcp = null;
+    }
+
+    void forget() {
+        isForgotten = isOpen;
+    }
+
+    boolean isForgotten() {
+        return isForgotten;
+    }
+
+    /** Returns whether it is open and retransmits during a cut. */
+    boolean outlastsCuts() {
+        return tcp != null;
+    }
+
+    boolean isServedBy(final TcpSender candidate) {
+        return tcp == candidate;
+    }
+
+    /** Passes a message to the model of TCP, after a handshake if the connection is not open. */
+    void sendOverTcp(final VirtualNetwork network, final Flight flight, final LinkModel link) {
+        if (tcp == null) {
+            tcp = new TcpSender(network, this, flight.fate, flight.sentNs + (isOpen ? 0 : 2 * link.maxLatencyNs()));
+            isOpen = true;
+        }
+        tcp.send(flight);
+    }
+
+    /** Returns the given arrival time, or that of the previous message if it is later. */
+    long inOrder(final long atNs) {
+        lastArrivalNs = Math.max(lastArrivalNs, atNs);
+        return lastArrivalNs;
     }
 
     /**
@@ -50,20 +90,26 @@ final class Connection {
             }
         }
         isOpen = true;
-        lastArrivalNs = Math.max(lastArrivalNs, atNs);
-        return lastArrivalNs;
+        return inOrder(atNs);
     }
 
-    /** @return whether no other message is in front of it */
-    boolean tryBegin(final Flight flight) {
-        waiting.addLast(flight);
-        return waiting.size() == 1;
+    /** Appends a message to those that are passing shared links. */
+    void begin(final Flight flight) {
+        flight.ahead = last;
+        if (last != null) {
+            last.behind = flight;
+        }
+        last = flight;
     }
 
-    /** @return the message behind the one that has passed all shared links, or null */
-    Flight endOrNull() {
-        waiting.removeFirst();
-        return waiting.peekFirst();
+    /** Removes the first of those messages, which has passed all links. */
+    void end(final Flight flight) {
+        if (flight.behind == null) {
+            last = null;
+        } else {
+            flight.behind.ahead = null;
+            flight.behind = null;
+        }
     }
 
     long bytesUnderWay() {

@@ -38,6 +38,8 @@ final class Flight implements Runnable {
     /** Who sent it. */
     VirtualTransport sender;
 
+    long sentNs;
+
     /** What befalls it on the way follows from that. */
     long fate;
 
@@ -47,6 +49,10 @@ final class Flight implements Runnable {
     int left;
     /** Whether it waits in front of one. */
     boolean isWaiting;
+
+    // Its neighbours on its connection while it passes shared links, or null.
+    Flight ahead;
+    Flight behind;
 
     Flight(final VirtualNetwork network) {
         this.network = network;

@@ -31,6 +31,7 @@ public final class VirtualNetwork {
     private final SeededRandom fate = new SeededRandom(0);
     private final ArrayDeque<Flight> pool = new ArrayDeque<>();
     private final Long2ObjectHashMap<Connection> connections = new Long2ObjectHashMap<>();
+    private boolean isTcpModelled;
     private PacketHandler tap = (lane, source, buffer, offset, length) -> {};
 
     /**
@@ -62,6 +63,42 @@ public final class VirtualNetwork {
     /** From now on transports give no signs, see {@link io.gossip.spi.SignHandler}, like those that know of no connections. */
     public void withholdSigns() {
         kernels.silence();
+    }
+
+    /**
+     * Makes the reliable lane behave like TCP from now on. It starts slowly, and its rate falls with loss. An open connection outlasts a
+     * cut, and resumes only when its exponential backoff ends. By default, loss delays whole messages, and a cut ends a connection at once.
+     */
+    public void modelTcp() {
+        isTcpModelled = true;
+        trace.note(TraceKind.FAULT, "all", "model TCP");
+    }
+
+    /**
+     * Lets the open connections of a node's reliable lane die silently in both directions, as when a firewall loses its state. Each loses all
+     * further messages until its sender {@linkplain Transport#reconnect reconnects} or either end restarts.
+     *
+     * @param node a known address
+     * @throws InvalidValueException when the address is not known
+     */
+    public void forgetConnections(final NodeAddress node) {
+        final Host host = hosts.require(Arguments.notNull(node, "node"));
+        for (final Host peer : hosts.inOrder()) {
+            connection(host, peer).forget();
+            connection(peer, host).forget();
+        }
+        trace.note(TraceKind.FAULT, node, "forget connections");
+    }
+
+    /** Messages that are under way on the old connection may still arrive. */
+    void reconnect(final Host from, final NodeAddress destination) {
+        final Host to = hosts.findOrNull(destination);
+        final Connection old = to == null ? null : connections.get(from.pairWith(to));
+        // Other connections end by themselves when they fail.
+        if (old != null && (old.isForgotten() || old.outlastsCuts())) {
+            old.breakUp();
+            connections.remove(from.pairWith(to));
+        }
     }
 
     Kernels kernels() {
@@ -178,10 +215,11 @@ public final class VirtualNetwork {
         final Host to = flight.to;
         final Lane lane = flight.lane;
         flight.sender = sender;
+        flight.sentNs = time.nowNs();
         flight.fate = from.fates.nextLong();
         from.countSent(lane, flight.length);
         record(TraceKind.SENT, flight);
-        if (faults.isCut(from, to)) {
+        if (faults.isCut(from, to) && !outlastsCuts(flight)) {
             cutOff(flight);
         } else if (from.outgoing.isEmpty() && to.incoming.isEmpty()) {
             travel(flight);
@@ -194,9 +232,7 @@ public final class VirtualNetwork {
         flight.left = flight.length;
         if (flight.lane == Lane.RELIABLE) {
             connect(flight, connection(flight.from, flight.to));
-            if (!flight.connection.tryBegin(flight)) {
-                return;
-            }
+            flight.connection.begin(flight);
         }
         pass(flight);
     }
@@ -206,11 +242,24 @@ public final class VirtualNetwork {
         connection.add(flight.length);
     }
 
-    /** Goes on through the shared links on the way, one after the other, and then the way itself. */
+    /** Advances a packet, and then the messages that it has held up on its connection. */
     void pass(final Flight flight) {
         flight.isWaiting = false;
+        Flight next = flight;
+        while (next != null && !next.isWaiting) {
+            final Flight behind = next.behind;
+            advance(next);
+            next = behind;
+        }
+    }
+
+    /** Passes the shared links in turn, and then the path. A message enters a link's queue once the one ahead of it has entered whole. */
+    private void advance(final Flight flight) {
         final int outgoing = flight.from.outgoing.size();
         while (flight.linksPassed < outgoing + flight.to.incoming.size()) {
+            if (flight.ahead != null && flight.ahead.linksPassed <= flight.linksPassed) {
+                return;
+            }
             final SharedLink link = flight.linksPassed < outgoing
                     ? flight.from.outgoing.get(flight.linksPassed)
                     : flight.to.incoming.get(flight.linksPassed - outgoing);
@@ -229,10 +278,11 @@ public final class VirtualNetwork {
                 return;
             }
         }
-        final Flight next = flight.lane == Lane.RELIABLE ? flight.connection.endOrNull() : null;
-        travel(flight);
-        if (next != null) {
-            pass(next);
+        if (flight.ahead == null) {
+            if (flight.lane == Lane.RELIABLE) {
+                flight.connection.end(flight);
+            }
+            travel(flight);
         }
     }
 
@@ -288,8 +338,9 @@ public final class VirtualNetwork {
     }
 
     private void sendReliably(final Flight flight) {
-        final Connection connection = connection(flight.from, flight.to);
-        if (isCutBackwards(flight)) {
+        final Connection connection =
+                flight.connection != null ? flight.connection : connection(flight.from, flight.to);
+        if (isCutBackwards(flight) && !outlastsCuts(flight)) {
             cutOff(flight);
             return;
         }
@@ -304,16 +355,39 @@ public final class VirtualNetwork {
             drop(TraceKind.LOST, flight);
             return;
         }
-        final long atNs = connection.arrivalNs(time.nowNs(), faults.linkOf(flight.from, flight.to), fate);
-        if (atNs < 0) {
-            drop(TraceKind.LOST, flight);
+        if (connection.isForgotten()) {
+            lose(flight);
             return;
         }
         if (flight.connection == null) {
             connect(flight, connection);
         }
         flight.receiver = receiver;
-        time.schedule(atNs, flight);
+        final LinkModel link = faults.linkOf(flight.from, flight.to);
+        if (isTcpModelled) {
+            connection.sendOverTcp(this, flight, link);
+            return;
+        }
+        final long atNs = connection.arrivalNs(time.nowNs(), link, fate);
+        if (atNs < 0) {
+            lose(flight);
+        } else {
+            time.schedule(atNs, flight);
+        }
+    }
+
+    private boolean outlastsCuts(final Flight flight) {
+        return isTcpModelled
+                && flight.lane == Lane.RELIABLE
+                && connection(flight.from, flight.to).outlastsCuts();
+    }
+
+    boolean isCut(final Flight flight) {
+        return faults.isCut(flight.from, flight.to) || isCutBackwards(flight);
+    }
+
+    void lose(final Flight flight) {
+        drop(TraceKind.LOST, flight);
     }
 
     private Connection connection(final Host from, final Host to) {
@@ -332,7 +406,7 @@ public final class VirtualNetwork {
     }
 
     void arrive(final Flight flight) {
-        if (faults.isCut(flight.from, flight.to) || isCutBackwards(flight)) {
+        if (isCut(flight) && !outlastsCuts(flight)) {
             cutOff(flight);
             return;
         }

@@ -109,6 +109,13 @@ public final class VirtualTransport implements Transport {
     }
 
     @Override
+    public void reconnect(final NodeAddress destination) {
+        if (!isShut()) {
+            network.reconnect(host, Arguments.notNull(destination, "destination"));
+        }
+    }
+
+    @Override
     public int maxPacketLength() {
         return network.limits().maxPacketLength();
     }
