@@ -112,6 +112,16 @@ public final class LagTracker {
         }
     }
 
+    /** Notes a version from the reliable lane. A stalled stream can deliver old pings for any length of time, so they never end a lag. */
+    public void onDelayedVersion(
+            final long ownerHash, final long counter, final long nonce, final long version, final long nowNs) {
+        reported.set(ownerHash, counter, nonce, version, 0, false, false);
+        final Lag lag = byOwner.get(ownerHash);
+        if (lag == null ? !isVisible(reported) : !isBefore(reported, lag.newest)) {
+            onOwnVersion(ownerHash, counter, nonce, version, nowNs);
+        }
+    }
+
     private boolean isVisible(final OwnerDigest version) {
         return !parts.replica().visible(version.ownerHash(), visible) || !isBefore(visible, version);
     }

@@ -232,7 +232,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
             final int status) {
         final Member member = sender(from);
         if (member != null) {
-            replication.onOwnerVersion(member, generation.counter(), generation.nonce(), version);
+            replication.onOwnerVersion(member, from.lane(), generation.counter(), generation.nonce(), version);
             swim.onSenderState(from, member, generation, refutation, status);
         }
     }

@@ -46,6 +46,16 @@ class LagTrackerTest {
     }
 
     @Test
+    void shouldKeepReportingALagWhenAStalledStreamDeliversOnlyOldPings() {
+        lags.onDelayedVersion(OWNER, Cluster.FIRST_COUNTER, NONCE, VISIBLE + 5, 0);
+        for (int second = 1; second <= 20; second++) {
+            lags.onDelayedVersion(OWNER, Cluster.FIRST_COUNTER, NONCE, VISIBLE, TimeUnit.SECONDS.toNanos(second));
+        }
+
+        assertTrue(isBehindAt(20));
+    }
+
+    @Test
     void shouldKeepReportingALagWhenDelayedPingsCarryAnEarlierVersion() {
         report(VISIBLE + 5, 0);
         assertTrue(isBehindAt(10));
