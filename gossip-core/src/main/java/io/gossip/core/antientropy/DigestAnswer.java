@@ -31,6 +31,7 @@ final class DigestAnswer implements Replica.DigestVisitor {
     /** Last prefix that is compared now. */
     private long turnTo;
 
+    private Member peer;
     private long nowNs;
 
     DigestAnswer(final Replica replica, final DeltaSender sender, final Pulls pulls) {
@@ -42,6 +43,7 @@ final class DigestAnswer implements Replica.DigestVisitor {
 
     /** Answers rows and exact entries of a digest. */
     void answer(final Member peer, final DigestDecoder digest, final long now) {
+        this.peer = peer;
         nowNs = now;
         sender.begin(peer, now);
         unlisted.clear();
@@ -137,11 +139,13 @@ final class DigestAnswer implements Replica.DigestVisitor {
         final long nonce = entry.generation().nonce();
         final boolean isComplete = (entry.flags() & 1) != 0;
         final int order = Generation.compare(counter, nonce, visible.counter(), visible.nonce());
+        asker.set(owner, counter, nonce, entry.frontier(), entry.floor(), isComplete, false);
+        pulls.onPosition(peer, asker, nowNs);
         if (order > 0 || (order == 0 && entry.frontier() > visible.frontier())) {
             pulls.onNews(owner, nowNs);
             pulls.want(owner, nowNs);
         } else {
-            sender.add(asker.set(owner, counter, nonce, entry.frontier(), entry.floor(), isComplete, false));
+            sender.add(asker);
         }
     }
 }

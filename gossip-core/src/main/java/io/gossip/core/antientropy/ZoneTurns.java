@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Orders the members of this zone for fetching a large delta from another zone, so that it crosses the link once. The first is the
  * member to which the owner broadcasts its writes. The others ask their neighbours, and each fetches the delta itself only when its turn
- * has come. Members need not agree on the order: a disagreement costs a copy or a turn. Protocol thread only.
+ * has come (see {@link ZoneWait}). Members need not agree on the order: a disagreement costs a copy or a turn. Protocol thread only.
  */
 final class ZoneTurns {
     /** Enough for a record of a few megabytes to cross a link between continents. */
@@ -33,16 +33,16 @@ final class ZoneTurns {
         return table.isInRemoteZone(member);
     }
 
-    /** Returns how long this node leaves the owner's delta to its neighbours. */
-    long waitNs(final long ownerHash) {
+    /** Returns the number of neighbours whose turn comes before this node's. It falls when one of them fails. */
+    int position(final long ownerHash) {
         if (ownerInZoneOrNull(ownerHash) != null) {
-            return TURN_NS;
+            return 1;
         }
-        long waitNs = 0;
+        int position = 0;
         for (int i = firstIndex(ownerHash); i != ownIndex; i = nextIndex(i)) {
-            waitNs += isUseful(at(i)) ? TURN_NS : 0;
+            position += isUseful(at(i)) ? 1 : 0;
         }
-        return waitNs;
+        return position;
     }
 
     /** Returns the neighbour that has the owner's delta first, or null if this node fetches it. */
@@ -64,12 +64,14 @@ final class ZoneTurns {
         return owner != null && isInZone(owner) && isUseful(owner) ? owner : null;
     }
 
-    private boolean isInZone(final Member member) {
+    boolean isInZone(final Member member) {
         return Zones.isSame(table.placeOf(member), table.ownPlace());
     }
 
-    private static boolean isUseful(final Member neighbour) {
-        return !neighbour.isDoubted() && !neighbour.link().isFar();
+    static boolean isUseful(final Member neighbour) {
+        return neighbour.isPresent()
+                && !neighbour.isDoubted()
+                && !neighbour.link().isFar();
     }
 
     private Member at(final int index) {
