@@ -2,6 +2,7 @@ package io.gossip.it.soak;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.it.TransportUnderTest;
@@ -38,7 +39,9 @@ class SoakIT {
     private static final long SEED = Long.getLong("soak.seed", 1);
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("soak.seconds", 45));
     /** Allows for a busy machine. The simulator checks the exact times. */
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    /** Three times the documented limit, yet less than the minute after which a dead connection has filled its buffer and stalls. */
+    private static final Duration RECONNECT_PATIENCE = Duration.ofSeconds(45);
 
     private static final List<Integer> ALL =
             IntStream.range(0, SoakProcess.MEMBERS).boxed().toList();
@@ -92,7 +95,10 @@ class SoakIT {
         do {
             for (final Fault fault : shuffled(List.of(Fault.values()))) {
                 inject(fault, network);
-                awaitRecovery(fault.name());
+                final Duration time = awaitRecovery(fault.name());
+                assertTrue(
+                        fault != Fault.LOST_FIREWALL_STATE || time.compareTo(RECONNECT_PATIENCE) < 0,
+                        "dead connections were not replaced");
             }
         } while (System.nanoTime() - endNs < 0);
     }
@@ -149,14 +155,16 @@ class SoakIT {
         }
     }
 
-    private void awaitRecovery(final String cause) throws IOException {
+    private Duration awaitRecovery(final String cause) throws IOException {
         final long sinceNs = System.nanoTime();
         awaitQuorumOf(ALL);
         ALL.forEach(member -> awaitReply(member, Long.toString(sinceNs), "[]"));
         for (final SoakMember member : members) {
             member.assertNoViolation();
         }
-        log("recovered from " + cause + " in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNs) + " ms");
+        final Duration time = Duration.ofNanos(System.nanoTime() - sinceNs);
+        log("recovered from " + cause + " in " + time.toMillis() + " ms");
+        return time;
     }
 
     private void awaitReply(final int member, final String query, final String expected) {
