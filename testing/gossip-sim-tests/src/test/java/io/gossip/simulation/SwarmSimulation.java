@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.InvalidValueException;
+import io.gossip.NodeId;
+import io.gossip.Topic;
+import io.gossip.sim.VirtualNode;
 import io.gossip.sim.swarm.KnownFailures;
+import io.gossip.sim.swarm.Phase;
 import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -116,5 +121,32 @@ class SwarmSimulation {
         assertTrue(message.contains("in phase DRAIN: the job waits after"), message);
         assertTrue(message.contains("0 ms: start n0"), message);
         assertTrue(message.endsWith("Replay with: replay 7"), message);
+    }
+
+    @Test
+    void shouldFailWhenANodeSendsABriefStorm() {
+        final Swarm stormy = Swarm.withoutWrites()
+                .withNodes(3)
+                .withPacketBound()
+                .with(run -> new Workload() {
+                    @Override
+                    public void onPhase(final Phase phase) {
+                        if (phase == Phase.PROGRESS) {
+                            sendStorm(
+                                    run.repaired().get(0), run.repaired().get(1).id());
+                        }
+                    }
+                });
+
+        final String message =
+                assertThrows(AssertionError.class, () -> stormy.run(1)).getMessage();
+
+        assertTrue(message.contains("n0 has sent"), message);
+    }
+
+    private static void sendStorm(final VirtualNode from, final NodeId to) {
+        for (int i = 0; i < 1_000; i++) {
+            from.runAfter(Duration.ofNanos(300_000L * i), () -> from.messenger().tell(to, Topic.int64("storm"), 0L));
+        }
     }
 }

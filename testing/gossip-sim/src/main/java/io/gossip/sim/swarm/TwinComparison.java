@@ -18,7 +18,10 @@ final class TwinComparison {
     private static final Duration JOIN_TOLERANCE = Duration.ofSeconds(2);
 
     /** Equal records occupy more or less memory, depending on when their logs were last compacted. */
-    private static final int MEMORY_TOLERANCE = 3;
+    private static final int MEMORY_TOLERANCE = 2;
+
+    /** An event slot stays in its record once it has been used. This covers its entry, its index and their share of the log's free space. */
+    private static final long BYTES_PER_EVENT_SLOT = 128;
 
     private TwinComparison() {}
 
@@ -42,7 +45,9 @@ final class TwinComparison {
         }
         final long bytes = aged.node().replica().usedMemory();
         final long freshBytes = fresh.node().replica().usedMemory();
-        if (bytes > MEMORY_TOLERANCE * freshBytes) {
+        final long slotBytes =
+                BYTES_PER_EVENT_SLOT * MessageLimits.defaults().eventSlots() * (run.settings.nodes() - 1);
+        if (bytes > MEMORY_TOLERANCE * freshBytes + slotBytes) {
             run.fail("the replicas on " + aged.id() + " take " + bytes + " bytes, but in a new cluster " + freshBytes);
         }
     }
