@@ -5,11 +5,13 @@ import io.gossip.bench.locks.LocksCommand;
 import io.gossip.bench.peers.PeersCommand;
 import io.gossip.bench.ping.PingPongCommand;
 import io.gossip.bench.sustained.SustainedCommand;
+import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.openjdk.jmh.runner.ProfilersFailedException;
 import org.openjdk.jmh.runner.RunnerException;
@@ -155,7 +157,18 @@ public final class BenchCommand implements Callable<Integer> {
             new PlainJmhRun(profile, jmh.options()).runWithReport().write(out);
             return ExitCode.OK;
         }
-        return new ComparisonRun(profile, jmh.includes()).run(out) ? ExitCode.OK : ExitCode.SOFTWARE;
+        return new ComparisonRun(profile, jmh.includes()).run(out, isTerminal()) ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+
+    private static boolean isTerminal() {
+        final Optional<Console> console = Optional.ofNullable(System.console());
+        try {
+            return console.isPresent()
+                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console.get());
+        } catch (final ReflectiveOperationException e) {
+            // Before JDK 22 the method is missing, and only a terminal has a console.
+            return true;
+        }
     }
 
     private int refuse(final String message) {

@@ -28,8 +28,8 @@ final class Chart {
         final List<Bar> bars = new ArrayList<>();
         bars.add(new Bar(row.operation(), 1, Markdown.number(row.score()) + " " + row.unit()));
         for (final Row.Ratio ratio : row.ratios()) {
-            final double times = 1 / ratio.times();
-            bars.add(new Bar(ratio.baseline().replace("`", ""), times, Markdown.number(times) + " times as long"));
+            final String figure = row.operation() + " takes " + Markdown.number(ratio.times()) + " times as long";
+            bars.add(new Bar(ratio.baseline().replace("`", ""), 1 / ratio.times(), figure));
         }
         return bars;
     }

@@ -57,7 +57,11 @@ final class Markdown {
 
     private static String bytes(final Row row) {
         final String bytes = row.bytesPerOperation() == null ? "" : number(row.bytesPerOperation());
-        return row.gate() == Row.Gate.BROKEN ? bytes + " **too much**" : bytes;
+        return switch (row.gate()) {
+            case BROKEN -> bytes + " **too much**";
+            case UNKNOWN -> "not measured";
+            case NONE, HELD -> bytes;
+        };
     }
 
     static String joined(final Map<String, String> parameters) {

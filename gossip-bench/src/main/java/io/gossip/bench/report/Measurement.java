@@ -2,12 +2,13 @@ package io.gossip.bench.report;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.infra.BenchmarkParams;
-import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.Result;
 import org.openjdk.jmh.results.RunResult;
@@ -24,6 +25,7 @@ import org.openjdk.jmh.results.RunResult;
  * @param unit as JMH prints it
  * @param bytesPerOperation allocated on the heap in the iteration with the least, of a group that of all its threads together;
  *     null when not measured. What the code allocates comes back in every iteration, what the compilers cause does not
+ * @param operations the number of operations in that iteration
  * @param counters what the benchmark itself counted, by name; event counters are the mean per iteration
  */
 record Measurement(
@@ -35,6 +37,7 @@ record Measurement(
         Double error,
         String unit,
         Double bytesPerOperation,
+        long operations,
         Map<String, Double> counters) {
     private static final String ALLOCATED = "gc.alloc.rate.norm";
     private static final String OF_PROFILER = "gc.";
@@ -70,6 +73,7 @@ record Measurement(
         result.getParams()
                 .getParamsKeys()
                 .forEach(key -> parameters.put(key, result.getParams().getParam(key)));
+        final Optional<IterationResult> least = leastAllocating(result);
         return new Measurement(
                 type,
                 operation,
@@ -78,21 +82,21 @@ record Measurement(
                 score.getScore(),
                 finite(score.getScoreError()),
                 score.getScoreUnit(),
-                leastAllocated(result),
+                least.map(Measurement::allocated).orElse(null),
+                least.map(iteration -> iteration.getMetadata().getAllOps()).orElse(0L),
                 counters(result));
     }
 
-    private static Double leastAllocated(final RunResult result) {
-        Double least = null;
-        for (final BenchmarkResult fork : result.getBenchmarkResults()) {
-            for (final IterationResult iteration : fork.getIterationResults()) {
-                final Result<?> allocated = iteration.getSecondaryResults().get(ALLOCATED);
-                if (allocated != null && (least == null || allocated.getScore() < least)) {
-                    least = finite(allocated.getScore());
-                }
-            }
-        }
-        return least;
+    private static Optional<IterationResult> leastAllocating(final RunResult result) {
+        return result.getBenchmarkResults().stream()
+                .flatMap(fork -> fork.getIterationResults().stream())
+                .filter(iteration -> Double.isFinite(allocated(iteration)))
+                .min(Comparator.comparingDouble(Measurement::allocated));
+    }
+
+    private static double allocated(final IterationResult iteration) {
+        final Result<?> allocated = iteration.getSecondaryResults().get(ALLOCATED);
+        return allocated == null ? Double.NaN : allocated.getScore();
     }
 
     private static Map<String, Double> counters(final RunResult result) {

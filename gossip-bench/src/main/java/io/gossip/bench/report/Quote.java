@@ -30,8 +30,8 @@ final class Quote {
         final String garbage = row.gate() == Row.Gate.HELD ? " and makes no garbage" : "";
         final String compared = row.ratios().stream()
                 .min(Comparator.comparing(ratio -> !ratio.baseline().equals(USUAL_BASELINE)))
-                .map(ratio ->
-                        "; \"" + ratio.baseline() + "\" takes " + Markdown.number(1 / ratio.times()) + " times as long")
+                .map(ratio -> "; it takes " + Markdown.number(ratio.times()) + " times as long as \"" + ratio.baseline()
+                        + "\"")
                 .orElse("");
         final String verb = row.unit().endsWith("/op") ? " takes " : " runs at ";
         return row.name() + verb + Markdown.number(row.score()) + " "

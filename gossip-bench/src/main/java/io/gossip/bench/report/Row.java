@@ -38,6 +38,9 @@ public record Row(
     /** Bytes per operation from which on a benchmark counts as allocating; below is what the JVM does by itself. */
     public static final double MAX_BYTES = 0.1;
 
+    /** The most that JMH itself allocates in an iteration, however few operations that has. It is usually 3 kB or less. */
+    private static final double HARNESS_BYTES = 8_192;
+
     /** Whether a benchmark that must not allocate does not. */
     public enum Gate {
         /** It may allocate. */
@@ -46,17 +49,20 @@ public record Row(
         HELD,
         /** It must not, and does. */
         BROKEN,
-        /** It must not, and was not measured. */
+        /** It must not, and was not measured, or in too few operations to tell. */
         UNKNOWN;
 
-        static Gate of(final boolean mustNotAllocate, final Double bytesPerOperation) {
+        static Gate of(final boolean mustNotAllocate, final Double bytesPerOperation, final long operations) {
             if (!mustNotAllocate) {
                 return NONE;
             }
             if (bytesPerOperation == null) {
                 return UNKNOWN;
             }
-            return bytesPerOperation < MAX_BYTES ? HELD : BROKEN;
+            if (bytesPerOperation < MAX_BYTES) {
+                return HELD;
+            }
+            return bytesPerOperation - HARNESS_BYTES / operations < MAX_BYTES ? UNKNOWN : BROKEN;
         }
     }
 

@@ -60,7 +60,7 @@ public final class Rows {
                 measured.error(),
                 measured.unit(),
                 measured.bytesPerOperation(),
-                Row.Gate.of(mustNotAllocate, measured.bytesPerOperation()),
+                Row.Gate.of(mustNotAllocate, measured.bytesPerOperation(), measured.operations()),
                 baseline == null ? null : baseline.value(),
                 baseline == null ? ratios(measured, all) : List.of(),
                 measured.counters());

@@ -1,9 +1,12 @@
 package io.gossip.bench.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -12,6 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jmh.runner.Runner;
+import org.openjdk.jmh.runner.RunnerException;
+import org.openjdk.jmh.runner.options.CommandLineOptionException;
 import org.openjdk.jmh.runner.options.Options;
 import picocli.CommandLine;
 
@@ -54,6 +60,29 @@ class BenchCommandTest {
     void shouldFindNothingWhenNoNameFits() {
         assertEquals("", Selection.withBaselines(List.of(Pattern.compile("Murge"))));
         assertTrue(Selection.subjects().contains("Merge"));
+    }
+
+    @Test
+    void shouldPrintALineForEachBenchmarkAndLogTheRest() throws CommandLineOptionException, RunnerException {
+        System.setProperty("jmh.ignoreLock", "true");
+        final ByteArrayOutputStream terminal = new ByteArrayOutputStream();
+        final ByteArrayOutputStream log = new ByteArrayOutputStream();
+        final ProgressFormat format =
+                new ProgressFormat(new PrintStream(terminal, true, UTF_8), new PrintStream(log, true, UTF_8));
+        for (final String name : List.of("Seal.seal$", "Seal.cipher$")) {
+            final List<String> arguments =
+                    List.of(name, "-f", "0", "-wi", "0", "-i", "1", "-r", "1ms", "-p", "length=85");
+            new Runner(JmhArguments.parse(arguments).options(), format).run();
+        }
+        assertEquals(
+                List.of("Measuring Seal.seal length=85", "Measuring Seal.cipher length=85"),
+                terminal.toString(UTF_8).lines().toList());
+        assertEquals(
+                2,
+                log.toString(UTF_8)
+                        .lines()
+                        .filter(line -> line.startsWith("# Run complete"))
+                        .count());
     }
 
     @Test

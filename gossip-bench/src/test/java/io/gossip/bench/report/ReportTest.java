@@ -37,14 +37,15 @@ class ReportTest {
     @Test
     void shouldEndWithChartAndSentence() {
         final String text = report("").toMarkdown();
+        assertTrue(text.contains("| map of records 0.25 |"), text);
         assertTrue(text.endsWith("""
                         ```text
                         Merge.allNewer, owners=1024
                           allNewer       ########                       27.2 ns/op
-                          map of records ############################## 4.00 times as long
+                          map of records ############################## allNewer takes 0.25 times as long
                         ```
 
-                        Merge.allNewer takes 27.2 ns and makes no garbage; "map of records" takes 4.00 times as long (any, JVM 17, 2030-01-31).
+                        Merge.allNewer takes 27.2 ns and makes no garbage; it takes 0.25 times as long as "map of records" (any, JVM 17, 2030-01-31).
                         """), text);
     }
 

@@ -1,6 +1,7 @@
 package io.gossip.bench.report;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -19,11 +20,18 @@ class RowsTest {
                 "true, none, UNKNOWN",
                 "true, 0, HELD",
                 "true, 0.0999, HELD",
-                "true, 0.1, BROKEN",
+                "true, 0.1001, BROKEN",
                 "true, 24, BROKEN"
             })
     void shouldGateByTheLimit(final boolean mustNotAllocate, final Double bytes, final Row.Gate expected) {
-        assertEquals(expected, Row.Gate.of(mustNotAllocate, bytes));
+        assertEquals(expected, Row.Gate.of(mustNotAllocate, bytes, 1_000_000_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1, UNKNOWN", "0, 16384, UNKNOWN", "0, 100000, HELD", "16, 1000, BROKEN", "0.2, 100000, BROKEN"})
+    void shouldTellTheAllocationOfTheHarnessFromThatOfTheBenchmark(
+            final double bytes, final long operations, final Row.Gate expected) {
+        assertEquals(expected, Row.Gate.of(true, bytes + 3_000.0 / operations, operations));
     }
 
     @Test
@@ -42,13 +50,18 @@ class RowsTest {
                 new Machine("unknown", 1, 1, "any", "any", List.of(), 0),
                 "",
                 null,
-                List.of(row("held", Row.Gate.HELD), row("broken", Row.Gate.BROKEN), row("none", Row.Gate.NONE)));
+                List.of(
+                        row("held", Row.Gate.HELD),
+                        row("broken", Row.Gate.BROKEN),
+                        row("none", Row.Gate.NONE),
+                        row("few", Row.Gate.UNKNOWN)));
+        assertTrue(report.toMarkdown().contains("| not measured |"), report::toMarkdown);
         assertEquals(
                 List.of("broken"), report.broken().stream().map(Row::operation).toList());
     }
 
     private static Measurement measurement(final Mode mode, final double score) {
-        return new Measurement("a.XBenchmark", "x", Map.of(), mode, score, null, "ns/op", null, Map.of());
+        return new Measurement("a.XBenchmark", "x", Map.of(), mode, score, null, "ns/op", null, 0, Map.of());
     }
 
     private static Row row(final String operation, final Row.Gate gate) {
