@@ -42,6 +42,9 @@ public final class ShownNodeProcess {
         final Set<String> own = ownSockets();
         final Set<Integer> ports = new TreeSet<>();
         for (final String table : List.of("net/tcp", "net/tcp6")) {
+            if (Files.notExists(SELF.resolve(table))) {
+                continue; // a kernel without IPv6
+            }
             for (final String line : Files.readAllLines(SELF.resolve(table))) {
                 final String[] columns = line.strip().split("\\s+", SOCKET + 2);
                 if (columns[STATE].equals(LISTENING) && own.contains("socket:[" + columns[SOCKET] + "]")) {

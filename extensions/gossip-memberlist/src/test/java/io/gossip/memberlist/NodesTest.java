@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.GossipIntervals;
 import io.gossip.InvalidValueException;
@@ -13,6 +14,7 @@ import io.gossip.LimitExceededException;
 import io.gossip.NodeAddress;
 import io.gossip.spi.TransportException;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -141,7 +143,8 @@ class NodesTest {
     }
 
     @Test
-    void shouldMeetOverIpv6() {
+    void shouldMeetOverIpv6() throws Exception {
+        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null, "no IPv6 on this machine");
         final MemberlistConfig.Builder settings = named("a").bind("[::1]:0");
         try (MemberlistNode a = MemberlistNode.start(settings.build(), new byte[0], new RecentMessages());
                 MemberlistNode b =

@@ -29,13 +29,15 @@ import java.util.stream.Stream;
 public final class RunDirectory {
     private static final String COUNTERS_SUFFIX = ".counters";
 
+    /** Names are shortened to fit a path of this many bytes. Commands and agents of all releases must derive the same name. */
+    private static final int NAMING_LENGTH = 103;
+
     private final Path path;
     private final int maxNameLength;
 
     private RunDirectory(final Path path) {
         this.path = path;
-        this.maxNameLength =
-                Math.max(SocketName.MIN_LENGTH, UnixSockets.MAX_PATH_LENGTH - 1 - UnixSockets.lengthOf(path));
+        this.maxNameLength = Math.max(SocketName.MIN_LENGTH, NAMING_LENGTH - 1 - UnixSockets.lengthOf(path));
     }
 
     /**

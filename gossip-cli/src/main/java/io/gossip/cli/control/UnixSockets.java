@@ -16,25 +16,36 @@ import java.util.concurrent.locks.LockSupport;
  * Binds and connects Unix domain sockets at paths of any length.
  *
  * <p>A socket address holds about 100 bytes, and the temporary folder of macOS takes half of them. The limit applies only to
- * the path that is passed to the system call. A longer path is therefore reached through a symbolic link to its directory, which
+ * the path that is passed to the system call. A longer path is therefore reached through a symbolic link, which
  * exists in a private folder under {@code /tmp} for the duration of the call.
  */
 final class UnixSockets {
-    /** Bytes of a path that fit a socket address on Linux (108) and on BSD (104), without the terminator. */
-    static final int MAX_PATH_LENGTH = 103;
+    /** The longest path that the JDK binds on every system, in bytes: two less than the 104 of a socket address on macOS. */
+    static final int MAX_PATH_LENGTH = 102;
+
+    /** The limit on Linux and Windows, where {@code /tmp} may be read-only or missing. */
+    private static final int MAX_LINUX_PATH_LENGTH = 106;
 
     private static final Path SHORT_FOLDER = Path.of("/tmp");
     private static final long CONNECT_POLL_NS = 1_000_000;
 
     private UnixSockets() {}
 
-    @FunctionalInterface
-    private interface Call {
-        void run(UnixDomainSocketAddress address) throws IOException;
-    }
-
     static void bind(final ServerSocketChannel channel, final Path socket) throws IOException {
-        call(socket, channel::bind);
+        final Path link = linkOrNull(socket, socket.toAbsolutePath().getParent());
+        if (link == null) {
+            channel.bind(UnixDomainSocketAddress.of(socket));
+            return;
+        }
+        // The socket's own name may be too long even behind the link, so it is bound under a short, unique one.
+        final Path temporary = link.resolve(link.getParent().getFileName());
+        try {
+            channel.bind(UnixDomainSocketAddress.of(temporary));
+            Files.move(temporary, socket);
+        } finally {
+            Files.deleteIfExists(temporary);
+            remove(link);
+        }
     }
 
     /**
@@ -44,11 +55,14 @@ final class UnixSockets {
      * @throws SocketTimeoutException when a non-blocking channel is not connected in time
      */
     static void connect(final SocketChannel channel, final Path socket, final Duration timeout) throws IOException {
-        call(socket, address -> {
-            if (!channel.connect(address)) {
+        final Path link = linkOrNull(socket, socket.toAbsolutePath());
+        try {
+            if (!channel.connect(UnixDomainSocketAddress.of(link == null ? socket : link))) {
                 finishConnect(channel, timeout);
             }
-        });
+        } finally {
+            remove(link);
+        }
     }
 
     private static void finishConnect(final SocketChannel channel, final Duration timeout) throws IOException {
@@ -69,36 +83,37 @@ final class UnixSockets {
         return path.toString().getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static void call(final Path socket, final Call call) throws IOException {
+    /** Returns a new link to the target, or null if the socket's own path is to be used. */
+    private static Path linkOrNull(final Path socket, final Path target) {
         if (lengthOf(socket) <= MAX_PATH_LENGTH) {
-            call.run(UnixDomainSocketAddress.of(socket));
-            return;
+            return null;
         }
-        final Path link = linkTo(socket.toAbsolutePath().getParent());
-        try {
-            call.run(UnixDomainSocketAddress.of(link.resolve(socket.getFileName())));
-        } finally {
-            Files.deleteIfExists(link);
-            Files.deleteIfExists(link.getParent());
-        }
-    }
-
-    private static Path linkTo(final Path directory) {
         try {
             final Path folder = Files.createTempDirectory(SHORT_FOLDER, "gossip-link");
             try {
-                return Files.createSymbolicLink(folder.resolve("to"), directory);
+                return Files.createSymbolicLink(folder.resolve("to"), target);
             } catch (final IOException e) {
                 Files.delete(folder);
                 throw e;
             }
         } catch (final IOException e) {
+            if (lengthOf(socket) <= MAX_LINUX_PATH_LENGTH) {
+                return null;
+            }
             // Unchecked, because callers take an IOException for a sign of whether the agent is alive.
             throw new ControlException(
                     "the path is too long for a socket and cannot be linked from " + SHORT_FOLDER + ", directory='"
-                            + directory + "' cause=" + e + "; set XDG_RUNTIME_DIR to a shorter folder, or for the demo"
+                            + socket.getParent() + "' cause=" + e
+                            + "; set XDG_RUNTIME_DIR to a shorter folder, or for the demo"
                             + " set JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=FOLDER",
                     e);
+        }
+    }
+
+    private static void remove(final Path linkOrNull) throws IOException {
+        if (linkOrNull != null) {
+            Files.deleteIfExists(linkOrNull);
+            Files.deleteIfExists(linkOrNull.getParent());
         }
     }
 }

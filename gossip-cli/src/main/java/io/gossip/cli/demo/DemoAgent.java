@@ -2,6 +2,7 @@ package io.gossip.cli.demo;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
+import io.gossip.cli.agent.TransportSettings;
 import io.gossip.cli.control.ControlException;
 import io.gossip.cli.control.RunDirectory;
 import io.gossip.cli.query.AgentProxy;
@@ -11,7 +12,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -55,7 +58,7 @@ final class DemoAgent {
                 settings.transport().name(),
                 "--set",
                 DemoSettings.KEY + "=" + value));
-        settings.transport().options().forEach((key, setting) -> {
+        transportOptions(settings.transport()).forEach((key, setting) -> {
             arguments.add("--transport-option");
             arguments.add(key + "=" + setting);
         });
@@ -69,6 +72,15 @@ final class DemoAgent {
         builder.environment().put("XDG_RUNTIME_DIR", folder.toString());
         process = builder.start();
         isMeantToRun = true;
+    }
+
+    /** Aeron's drivers use the demo's folder by default, because a container's shared memory has room for only three of them. */
+    Map<String, String> transportOptions(final TransportSettings transport) {
+        final Map<String, String> options = new TreeMap<>(transport.options());
+        if (transport.name().equals("aeron") && !options.containsKey("aeronDirectory")) {
+            options.putIfAbsent("embeddedDirectory", folder.toString());
+        }
+        return options;
     }
 
     private Path log() {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NodeId;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,6 +141,21 @@ class RunDirectoryTest {
                     new AgentFinder(List.of(directory))
                             .find(Optional.of(longest))
                             .node());
+        }
+    }
+
+    @Test
+    void shouldKeepTheNameAndBindThroughALinkWhenThePathIsOneByteTooLongForMacOs() throws IOException {
+        final RunDirectory directory = open();
+        final NodeId node = NodeId.of("123e4567-e89b-12d3-a456-426614174000".repeat(3));
+        final Path socket = directory.socketOf(node);
+        assertEquals(
+                Math.max(103, UnixSockets.lengthOf(directory.path()) + 1 + SocketName.MIN_LENGTH),
+                UnixSockets.lengthOf(socket));
+        try (ServerSocketChannel channel = directory.bind(socket, node).channel()) {
+            final Path bound = ((UnixDomainSocketAddress) channel.getLocalAddress()).getPath();
+            assertTrue(UnixSockets.lengthOf(bound) <= 102, bound::toString);
+            assertThrows(ControlException.class, () -> directory.requireFree(node));
         }
     }
 

@@ -21,6 +21,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -165,6 +167,7 @@ class CommandIT {
 
     /** Each thread reserves much of what the process may have, so that there are soon no more. What is left is enough for the JVM itself. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs ulimit -v")
     void shouldAnswerAgainAfterItHadNoThreadLeftForAClient() throws IOException, InterruptedException {
         final List<SocketChannel> idle = new ArrayList<>();
         try (Cli cli = new Cli(folder)) {

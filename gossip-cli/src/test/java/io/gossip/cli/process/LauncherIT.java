@@ -2,6 +2,7 @@ package io.gossip.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,9 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script at the top level, against a copy of the tree in which there is nothing to build. */
@@ -95,6 +99,37 @@ class LauncherIT {
         }
     }
 
+    @Test
+    void shouldBuildOnceWithoutFlockWhenAnEarlierBuildWasKilled() throws IOException, InterruptedException {
+        final Path tree = tree();
+        final List<String> command = List.of(
+                "/usr/bin/env",
+                "JAVA_HOME=" + System.getProperty("java.home"),
+                "PATH=" + tools("sed", "find", "head", "mkdir", "rm", "ln", "touch", "cp", "mv", "cat", "sleep", "ps"),
+                tree.resolve("gossip").toString(),
+                "--help");
+        final String build = Files.readString(tree.resolve("mvnw"));
+        script(tree.resolve("mvnw"), "touch begun", "exec sleep 600");
+        try (Cli cli = new Cli(folder)) {
+            final Process killed = cli.launch(command).process();
+            Cli.await(() -> Files.exists(tree.resolve("begun")));
+            final List<ProcessHandle> children = killed.descendants().toList();
+            killed.destroyForcibly().waitFor();
+            children.forEach(ProcessHandle::destroyForcibly);
+            // This lock's process id now belongs to another process.
+            Files.createSymbolicLink(
+                    tree.resolve("gossip-cli/target/gossip-build.lock.2"),
+                    Path.of(ProcessHandle.current().pid() + "-earlier"));
+
+            script(tree.resolve("mvnw"), "sleep 2", build);
+            for (final Cli.Running running : List.of(cli.launch(command), cli.launch(command), cli.launch(command))) {
+                final Cli.Result result = running.result();
+                assertEquals(0, result.exitCode(), result::toString);
+            }
+        }
+        assertEquals(1, builds(tree));
+    }
+
     /** The executable of the command stands in for that of the benchmarks. */
     @Test
     void shouldBuildAndRunTheBenchmarksApart() throws IOException, InterruptedException {
@@ -118,6 +153,7 @@ class LauncherIT {
 
     /** As a service, or a login whose locale is not installed here. */
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "on macOS, the JVM reads arguments as UTF-8 in every locale")
     void shouldReadAllLettersWhereTheLocaleKnowsNone() throws IOException, InterruptedException {
         final Path tree = tree();
         final String letter = "$(printf '\\303\\244')";
@@ -214,14 +250,15 @@ class LauncherIT {
     }
 
     /** What the script needs before it looks for java, and no java. */
-    private Path tools() throws IOException {
+    private Path tools(final String... more) throws IOException {
         final Path tools = Files.createDirectory(folder.resolve("tools"));
-        for (final String tool : List.of("bash", "dirname", "basename", "readlink")) {
+        for (final String tool : Stream.concat(Stream.of("bash", "dirname", "basename", "readlink"), Stream.of(more))
+                .toList()) {
             final Path found = List.of("/bin", "/usr/bin").stream()
                     .map(directory -> Path.of(directory, tool))
                     .filter(Files::exists)
                     .findFirst()
-                    .orElseThrow();
+                    .orElseGet(() -> abort("not installed, tool=" + tool));
             Files.createSymbolicLink(tools.resolve(tool), found);
         }
         return tools;

@@ -9,13 +9,15 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Optional;
 import java.util.Set;
 
 /** Reads a node's key file and checks its permissions. Thread-safe; the methods block on I/O. */
 public record KeyFile(Path path) {
-    /** On Linux, the owner of this path is the user of this process. */
+    /** On Linux, the owner of this path is the user of this process, even if that user has no name, as in many containers. */
     private static final Path SELF = Path.of("/proc/self");
 
     /** Returns the configured key file, if any. */
@@ -70,7 +72,12 @@ public record KeyFile(Path path) {
 
     /** Returns instructions that protect the file and keep it readable for this process. */
     public String remedy() {
-        return isOwn()
+        return remedy(SELF);
+    }
+
+    /** Takes the path that stands for this process, which need not exist. */
+    String remedy(final Path self) {
+        return isOwn(self)
                 ? "chmod 600 " + shellWord()
                 : "assign it to a group of this process and chmod 440 it; a Kubernetes secret needs defaultMode: 0400 and fsGroup";
     }
@@ -82,9 +89,14 @@ public record KeyFile(Path path) {
     }
 
     /** Returns whether the user of this process owns the file, or false if that cannot be determined. */
-    private boolean isOwn() {
+    private boolean isOwn(final Path self) {
         try {
-            return Files.getOwner(path).equals(Files.getOwner(SELF));
+            final UserPrincipal user = Files.exists(self)
+                    ? Files.getOwner(self)
+                    : path.getFileSystem()
+                            .getUserPrincipalLookupService()
+                            .lookupPrincipalByName(System.getProperty("user.name"));
+            return Files.readAttributes(path, PosixFileAttributes.class).owner().equals(user);
         } catch (final IOException | UnsupportedOperationException e) {
             return false;
         }

@@ -91,6 +91,15 @@ class KeyFileTest {
     }
 
     @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldAdviseChmodForItsOwnFileWhenThereIsNoProcFileSystem() throws IOException {
+        assumeFalse(System.getProperty("user.name").equals("?"), "the user has no name");
+        final KeyFile own = file(utf8(NEW));
+        final String remedy = own.remedy(own.path().resolveSibling("missing"));
+        assertTrue(remedy.startsWith("chmod 600 "), remedy);
+    }
+
+    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a path cannot contain a line break")
     void shouldStayOnALineAndOneWordInCommandsWhateverItsPath() throws IOException {
         final KeyFile missing = new KeyFile(Path.of("gossip\new keys"));

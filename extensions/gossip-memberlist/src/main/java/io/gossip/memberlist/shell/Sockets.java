@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.UnsupportedAddressTypeException;
 
 /** The UDP and TCP sockets of a member, bound to the same port. */
 record Sockets(DatagramChannel datagrams, ServerSocketChannel server) {
@@ -24,6 +25,9 @@ record Sockets(DatagramChannel datagrams, ServerSocketChannel server) {
         for (int tries = bind.getPort() == 0 ? TRIES : 1; ; tries--) {
             try {
                 return tryOpen(bind);
+            } catch (final UnsupportedAddressTypeException e) {
+                throw new TransportException(
+                        "cannot listen, IPv6 is not available, bind=" + bind + "; bind an IPv4 address", e);
             } catch (final IOException e) {
                 if (tries == 1) {
                     throw new TransportException("cannot listen, bind=" + bind + " cause='" + e.getMessage() + "'", e);
@@ -40,7 +44,7 @@ record Sockets(DatagramChannel datagrams, ServerSocketChannel server) {
             server.bind(bind).configureBlocking(false);
             final int port = ((InetSocketAddress) server.getLocalAddress()).getPort();
             return new Sockets(openDatagrams(new InetSocketAddress(bind.getAddress(), port)), server);
-        } catch (final IOException e) {
+        } catch (final IOException | RuntimeException e) {
             server.close();
             throw e;
         }

@@ -17,6 +17,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -259,7 +260,7 @@ public final class SwimThread implements Network, UserCode.Steps {
     public void send(final SwimEndpoint to, final byte[] bytes) {
         try {
             sockets.datagrams().send(ByteBuffer.wrap(bytes), address(to));
-        } catch (final IOException e) {
+        } catch (final IOException | UnsupportedAddressTypeException e) {
             return; // treated as packet loss
         }
     }
