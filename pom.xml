@@ -116,6 +116,15 @@
 
     <!-- Of a property that does not say itself how often it is tried. More: -Dtries=20000 -->
     <tries>1000</tries>
+    <!-- Whether the module's properties run only a quarter of their tries without -Dlong; see SeedHook. -->
+    <tries.few>false</tries.few>
+
+    <!-- Whether the tests' output goes to files in target/*-reports. Many tests provoke errors, whose logs would look like failures. -->
+    <tests.quiet>true</tests.quiet>
+    <!-- Whether Maven omits its two lines for each test class. -->
+    <tests.totals.only>${tests.quiet}</tests.totals.only>
+    <!-- Puts FailureReporter on the class path of all tests. It is built before the API, and so before every module with tests. -->
+    <failure.reporter>${maven.multiModuleProjectDirectory}/testing/gossip-jqwik/target/classes</failure.reporter>
 
     <!-- Packages of the module itself: coverage of other modules' classes would be counted, which costs time, and then not reported. -->
     <coverage.packages>io.gossip.*</coverage.packages>
@@ -459,12 +468,19 @@
             <forkCount>${test.jvms}</forkCount>
             <reuseForks>true</reuseForks>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.totals.only}</disable>
+            </statelessTestsetInfoReporter>
+            <additionalClasspathElements>${failure.reporter}</additionalClasspathElements>
             <systemPropertyVariables>
               <!-- What the tools of the tests have to say besides: nothing below a warning. -->
               <java.util.logging.config.file>${maven.multiModuleProjectDirectory}/.mvn/test-logging.properties</java.util.logging.config.file>
               <slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity>
               <!-- Here and not in each module's test resources: no module may leave files beside its sources. Each JVM writes its own. -->
               <jqwik.database>target/jqwik-database-${surefire.forkNumber}</jqwik.database>
+              <tries.default>${tries}</tries.default>
+              <tries.few>${tries.few}</tries.few>
             </systemPropertyVariables>
             <includes>
               <include>**/*Test.java</include>
@@ -475,6 +491,8 @@
               <configurationParameters>
                 jqwik.reporting.onlyfailures = true
                 jqwik.tries.default = ${tries}
+                jqwik.reporting.usejunitplatform = true
+                test.reports = target/surefire-reports of ${project.artifactId}
                 junit.jupiter.execution.parallel.enabled = ${tests.parallel}
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
                 junit.jupiter.execution.parallel.config.dynamic.factor = ${tests.per.core}
@@ -493,9 +511,15 @@
             <argLine>@{argLine} ${test.flags} ${test.extra.flags}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
+            <redirectTestOutputToFile>${tests.quiet}</redirectTestOutputToFile>
+            <statelessTestsetInfoReporter>
+              <disable>${tests.totals.only}</disable>
+            </statelessTestsetInfoReporter>
+            <additionalClasspathElements>${failure.reporter}</additionalClasspathElements>
             <properties>
               <!-- Whoever takes longest has @Order(1), and begins first. -->
               <configurationParameters>
+                test.reports = target/failsafe-reports of ${project.artifactId}
                 junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.enabled = true
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -831,8 +855,32 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <tests.totals.only>false</tests.totals.only>
         <!-- The long tests run Maven builds and Spring applications. Eight at once starve each other's nodes on two cores. -->
         <its.side.by.side>4</its.side.by.side>
+      </properties>
+    </profile>
+    <!-- Tests that are selected by name print to the console. -->
+    <profile>
+      <id>selected-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.quiet>false</tests.quiet>
+      </properties>
+    </profile>
+    <profile>
+      <id>selected-its</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.quiet>false</tests.quiet>
       </properties>
     </profile>
     <!-- The jqwik properties of all modules and no other test. With new values, each for a minute: -Dseconds=60. -->
@@ -840,6 +888,7 @@
       <id>properties</id>
       <properties>
         <skipITs>true</skipITs>
+        <tests.quiet>false</tests.quiet>
       </properties>
       <build>
         <pluginManagement>
@@ -862,6 +911,7 @@
       <id>merge</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <tests.quiet>false</tests.quiet>
       </properties>
     </profile>
     <!-- What is published beside each jar: sources, Javadoc and a bill of materials. Takes minutes, so not by default. -->

@@ -17,6 +17,7 @@
 
   <properties>
     <coverage.packages>io.gossip.core.*</coverage.packages>
+    <tries.few>true</tries.few>
   </properties>
 
   <dependencies>

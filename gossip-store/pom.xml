@@ -17,6 +17,7 @@
 
   <properties>
     <coverage.packages>io.gossip.store.*</coverage.packages>
+    <tries.few>true</tries.few>
     <one.compiler>${hottest.code}</one.compiler>
   </properties>
 
@@ -63,6 +64,7 @@
       <properties>
         <maven.test.skip>false</maven.test.skip>
         <test>MergeProperties,DeltaExchangeProperties</test>
+        <tries.few>false</tries.few>
       </properties>
     </profile>
   </profiles>

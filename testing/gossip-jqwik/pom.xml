@@ -13,8 +13,8 @@
 
   <artifactId>gossip-jqwik</artifactId>
 
-  <name>gossip seeds of properties</name>
-  <description>Lets the jqwik properties of this build draw the same values each time, or others for as long as one likes</description>
+  <name>gossip test support</name>
+  <description>Sets the seeds and tries of this build's properties, and reports its failed tests</description>
 
   <properties>
     <!-- For the tests of this build: users' properties draw as they like. -->
@@ -34,7 +34,7 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>net.jqwik</groupId>

@@ -24,6 +24,7 @@
     <!-- These tests run long enough for the second compiler to pay off, most of all in ciphers. -->
     <one.compiler>${small.units}</one.compiler>
     <tries>200</tries>
+    <tries.few>true</tries.few>
   </properties>
 
   <dependencies>

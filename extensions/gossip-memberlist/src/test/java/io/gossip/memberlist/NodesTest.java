@@ -144,7 +144,9 @@ class NodesTest {
 
     @Test
     void shouldMeetOverIpv6() throws Exception {
-        assumeTrue(NetworkInterface.getByInetAddress(InetAddress.getByName("::1")) != null, "no IPv6 on this machine");
+        assumeTrue(
+                NetworkInterface.getByInetAddress(InetAddress.getAllByName("::1")[0]) != null,
+                "no IPv6 on this machine");
         final MemberlistConfig.Builder settings = named("a").bind("[::1]:0");
         try (MemberlistNode a = MemberlistNode.start(settings.build(), new byte[0], new RecentMessages());
                 MemberlistNode b =

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** Sealing, opening and refusing leave no garbage, as measured by the JVM itself. */
 class SealAllocationTest {
-    private static final int MEASURED = 100_000;
+    private static final int MEASURED = Boolean.getBoolean("long") ? 100_000 : 20_000;
     private static final int MAX_ROUNDS = 10;
 
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -449,7 +449,8 @@ class SealedTransportTest {
         meet();
         final KeyCipher key = new KeyCipher(KeyListTest.key(1));
         final Random random = new Random(6);
-        for (int i = 0; i < 1_000_000; i++) {
+        final int packets = Boolean.getBoolean("long") ? 1_000_000 : 100_000;
+        for (int i = 0; i < packets; i++) {
             if (i % 1_000 == 0) {
                 a.send(b, "news " + i);
                 a.below.take().forEach(wire::carry);
@@ -462,7 +463,10 @@ class SealedTransportTest {
             }
         }
         assertEquals(
-                IntStream.range(0, 1_000).mapToObj(i -> "news " + 1_000 * i).toList(), b.take());
+                IntStream.range(0, packets / 1_000)
+                        .mapToObj(i -> "news " + 1_000 * i)
+                        .toList(),
+                b.take());
         assertTrue(b.transport.heldBytes() <= PendingPackets.MAX_SESSIONS * PendingPackets.MAX_PACKETS * 40);
     }
 

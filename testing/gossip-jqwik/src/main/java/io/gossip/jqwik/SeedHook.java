@@ -2,6 +2,7 @@ package io.gossip.jqwik;
 
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;
 import net.jqwik.api.lifecycle.PropertyAttributes;
@@ -15,6 +16,9 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  *
  * <p>The system property {@code seed} selects another seed. With {@code seconds}, each property is repeated with new seeds for that
  * long, or until it fails.
+ *
+ * <p>A module whose properties are expensive sets {@code tries.few}. They then run a quarter of their tries, unless one of {@code long},
+ * {@code tries}, {@code seed} and {@code seconds} is given.
  */
 public final class SeedHook implements AroundPropertyHook {
     private static long given(final String name, final long otherwise) {
@@ -40,6 +44,10 @@ public final class SeedHook implements AroundPropertyHook {
         final PropertyAttributes attributes = context.attributes();
         if (attributes.seed().isPresent() || context.targetMethod().getParameterCount() == 0) {
             return property.execute();
+        }
+        if (Boolean.getBoolean("tries.few")
+                && Stream.of("long", "tries", "seed", "seconds").allMatch(name -> System.getProperty(name) == null)) {
+            attributes.setTries((attributes.tries().orElse(Integer.getInteger("tries.default", 1_000)) + 3) / 4);
         }
         final long longestNs = TimeUnit.SECONDS.toNanos(given("seconds", 0));
         final long firstSeed =

@@ -1,2 +1,2 @@
-/** Where the values of this build's properties come from. */
+/** Sets the seeds and tries of this build's properties, and reports its failed tests. */
 package io.gossip.jqwik;

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Properties;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -70,6 +73,21 @@ class SeedHookTest {
         final List<Long> others = drawn("draw");
         assertNotEquals(usual, others);
         assertEquals(others, drawn("draw"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, 25", "long, 100", "tries, 100", "seed, 100"})
+    void shouldRunFewTriesOnlyInTheDefaultBuild(final String given, final int tries) {
+        final Properties before = (Properties) System.getProperties().clone();
+        try {
+            List.of("long", "tries", "seed", "seconds").forEach(System::clearProperty);
+            System.setProperty("tries.few", "true");
+            System.setProperty(given, "1");
+            assertEquals(0, run("draw"));
+            assertEquals(tries, DRAWN.size());
+        } finally {
+            System.setProperties(before);
+        }
     }
 
     @Test

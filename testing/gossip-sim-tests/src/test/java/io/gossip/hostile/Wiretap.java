@@ -125,15 +125,29 @@ final class Wiretap {
 
     /** Lets the victim alone live on for a while, with nobody answering. */
     void letVictimWork(final int steps) {
+        final MemoryTransport transport = transports.get(address("a"));
         for (int i = 0; i < steps; i++) {
             nowNs += STEP_NS;
-            victim().doWork(nowNs);
+            workIfDue(victim(), transport);
         }
     }
 
     /** Lets all three live on for a while. */
     void letAllWork(final int steps) {
-        run(steps);
+        final List<GossipNode> all = List.copyOf(nodes.values());
+        final List<MemoryTransport> theirs = List.copyOf(transports.values());
+        for (int i = 0; i < steps; i++) {
+            nowNs += STEP_NS;
+            for (int n = 0; n < all.size(); n++) {
+                workIfDue(all.get(n), theirs.get(n));
+            }
+        }
+    }
+
+    private void workIfDue(final GossipNode node, final MemoryTransport transport) {
+        if (transport.hasArrivals() || node.nextDeadlineNs() <= nowNs) {
+            node.doWork(nowNs);
+        }
     }
 
     /** @return the life that a node lives, some life of one that there is not */
