@@ -7,7 +7,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.gossip.core.wire.sbe"
                    id="4721"
-                   version="3"
+                   version="4"
                    semanticVersion="0.3"
                    description="gossip packet contents"
                    byteOrder="littleEndian">
@@ -73,6 +73,7 @@
         <field name="refutation" id="4" type="uint32" description="refutation number of the member"/>
         <field name="generation" id="5" type="generation" description="generation of the member"/>
         <field name="accuser" id="6" type="uint64" description="keyed hash of the first node that could not reach the member, or of the node that announces its leave with forget; 0 if it is alive or has left by itself"/>
+        <field name="ageMs" id="9" type="uint32" sinceVersion="4" description="milliseconds for which the member has been dead or left, at least; 0 if that is unknown. It stops at 2^32 - 2"/>
         <data name="nodeId" id="7" type="shortData" description="id of the member, 1 to 255 bytes without control characters"/>
         <data name="host" id="8" type="shortData" description="name or IP address, 1 to 253 bytes without blanks, brackets, slashes or control characters. The receiver drops an IPv6 zone after %"/>
     </sbe:message>

@@ -140,7 +140,8 @@ public sealed interface GossipEvent extends PlainData {
     }
 
     /**
-     * A node that left or failed long ago was forgotten together with its data.
+     * A node that left or failed long ago was forgotten together with its data. One that left gracefully is removed sooner if this node
+     * needs the room.
      *
      * @param node the node
      * @param generation the one that cannot come back

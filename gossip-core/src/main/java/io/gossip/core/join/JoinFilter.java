@@ -9,6 +9,7 @@ import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Admission;
+import io.gossip.core.membership.Member;
 import java.util.function.LongSupplier;
 
 /**
@@ -62,5 +63,15 @@ public final class JoinFilter implements Admission {
     @Override
     public boolean hasPlaceForStrangers() {
         return bounds.hasPlaceForStrangers();
+    }
+
+    @Override
+    public Member displacedByOrNull(final NodeId id) {
+        return bounds.displacedByOrNull(id);
+    }
+
+    @Override
+    public boolean hasPlaceFor(final NodeId id) {
+        return bounds.hasPlaceFor(id);
     }
 }

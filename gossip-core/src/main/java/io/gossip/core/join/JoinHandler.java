@@ -245,7 +245,7 @@ public final class JoinHandler implements AddressValidator.Listener {
 
     /** Names a few members, from which a joiner can get the member table when this node has no budget left to send it. */
     private void addReferrals(final JoinRequest join) {
-        final List<Member> members = parts.table().all();
+        final List<Member> members = parts.table().peers();
         final int first = members.isEmpty() ? 0 : parts.random().nextInt(members.size());
         for (int i = 0; i < Math.min(REFERRALS, members.size()); i++) {
             final Member member = members.get((first + i) % members.size());

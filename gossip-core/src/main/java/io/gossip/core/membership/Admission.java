@@ -23,4 +23,14 @@ public interface Admission {
 
     /** @return whether there is a place for somebody of whom nothing is known */
     boolean hasPlaceForStrangers();
+
+    /** Returns the next member that has left and must be evicted to make room for an admitted node, or null if there is room. */
+    default Member displacedByOrNull(final NodeId id) {
+        return null;
+    }
+
+    /** Returns whether the limits leave a place for a node. Unlike {@link #admits}, it reports no refusal. */
+    default boolean hasPlaceFor(final NodeId id) {
+        return hasPlaceForStrangers();
+    }
 }

@@ -31,9 +31,9 @@ public final class FailedMemberExpiry implements TimedTask {
         if (afterNs != NEVER && deadlineAtChange != table.changeCount()) {
             deadlineAtChange = table.changeCount();
             deadlineNs = NEVER;
-            for (final Member member : table.all()) {
+            for (final Member member : table.failed()) {
                 if (isMissing(member)) {
-                    deadlineNs = Math.min(deadlineNs, member.goneSinceNs() + afterNs);
+                    deadlineNs = Math.min(deadlineNs, TimedTask.after(member.goneSinceNs(), afterNs));
                 }
             }
         }
@@ -43,7 +43,7 @@ public final class FailedMemberExpiry implements TimedTask {
     @Override
     public void run(final long nowNs) {
         for (final Member member : table.all()) {
-            if (isMissing(member) && member.goneSinceNs() + afterNs <= nowNs) {
+            if (isMissing(member) && TimedTask.after(member.goneSinceNs(), afterNs) <= nowNs) {
                 table.change(member, member::writeOff);
             }
         }

@@ -88,7 +88,7 @@ public final class MemberSnapshot {
                         isArrival ? NodeStatus.INVALID : reportedStatus,
                         isArrival ? UNKNOWN_SCHEMA : schemaVersion,
                         where.equals(address) ? link : PeerLink.UNKNOWN,
-                        isWrittenOff && !next.isPresence(),
+                        false,
                         isFailureUnconfirmed && next == MemberState.DEAD)
                 .at(heardMs, isPresenceSame ? sinceMs : NOT_YET);
     }
@@ -103,7 +103,7 @@ public final class MemberSnapshot {
         return with(reportedStatus, schemaVersion, other, isWrittenOff, isFailureUnconfirmed);
     }
 
-    /** Returns a copy that does not {@linkplain #counts count} until the member returns. */
+    /** Returns a copy that does not {@linkplain #counts count} until its state or incarnation changes. */
     MemberSnapshot writtenOff() {
         return with(reportedStatus, schemaVersion, link, true, isFailureUnconfirmed);
     }

@@ -9,7 +9,10 @@ import io.gossip.store.KeyedHash;
 import io.gossip.store.SlotHash;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * All known members but this node, by hash of their id, with the present ones also in an array that is sampled at
@@ -29,6 +32,10 @@ public final class MemberTable {
     private final List<Member> readOnlyPeers = Collections.unmodifiableList(peers);
     private final List<Member> suspects = new ArrayList<>();
     private final List<Member> readOnlySuspects = Collections.unmodifiableList(suspects);
+    private final SortedSet<Member> failed = new TreeSet<>(new ByDeparture());
+    private final SortedSet<Member> readOnlyFailed = Collections.unmodifiableSortedSet(failed);
+    private final SortedSet<Member> left = new TreeSet<>(new ByDeparture());
+    private final SortedSet<Member> readOnlyLeft = Collections.unmodifiableSortedSet(left);
     private final MemberList emptyList;
     /** The list that the next snapshot patches. It is empty after a removal, which shifts the positions. */
     private MemberList baseList;
@@ -123,6 +130,21 @@ public final class MemberTable {
     /** @return the members under suspicion, in order of accusation; live and read-only */
     public List<Member> suspects() {
         return readOnlySuspects;
+    }
+
+    /** Returns a live, read-only view of the members that have failed, including forgotten ones, the earliest departure first. */
+    public SortedSet<Member> failed() {
+        return readOnlyFailed;
+    }
+
+    /** Returns a live, read-only view of the members that have left gracefully, the earliest departure first. */
+    public SortedSet<Member> left() {
+        return readOnlyLeft;
+    }
+
+    /** Returns the number of members that {@linkplain MemberSnapshot#counts count}, including this node. */
+    public int countedSize() {
+        return all.size() - absentCount + 1;
     }
 
     /** @return present members, this node included */
@@ -330,6 +352,8 @@ public final class MemberTable {
         absentCount += member.snapshot().counts() ? 0 : 1;
         if (member.isPresent()) {
             peersHash ^= hashOf(member.hash(), member.incarnation());
+        } else {
+            (member.hasLeftGracefully() ? left : failed).add(member);
         }
         if (member.suspicion() != null) {
             suspects.add(member);
@@ -341,6 +365,8 @@ public final class MemberTable {
         absentCount -= member.snapshot().counts() ? 0 : 1;
         if (member.isPresent()) {
             peersHash ^= hashOf(member.hash(), member.incarnation());
+        } else {
+            (member.hasLeftGracefully() ? left : failed).remove(member);
         }
         if (member.suspicion() != null) {
             suspects.remove(member);
@@ -363,5 +389,13 @@ public final class MemberTable {
 
     private long hashOf(final long hash, final Incarnation inc) {
         return keyedHash.mix(hash, inc.generation().counter(), inc.generation().nonce(), inc.refutation());
+    }
+
+    private static final class ByDeparture implements Comparator<Member> {
+        @Override
+        public int compare(final Member one, final Member other) {
+            final int order = Long.compare(one.goneSinceNs(), other.goneSinceNs());
+            return order != 0 ? order : Long.compare(one.hash(), other.hash());
+        }
     }
 }

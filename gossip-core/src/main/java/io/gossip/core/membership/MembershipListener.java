@@ -1,6 +1,7 @@
 package io.gossip.core.membership;
 
 import io.gossip.Generation;
+import io.gossip.NodeAddress;
 import io.gossip.core.wire.MemberClaim;
 
 /** Hears of accepted transitions of the member table, after each, on the protocol thread. */
@@ -34,6 +35,9 @@ public interface MembershipListener {
 
     /** A member that had failed or left has failed in a newer generation, without having been present in between. */
     default void onFailedAgain(final Member member) {}
+
+    /** A member that was removed as failed has turned out to have left, or has been forgotten. */
+    default void onLeftAfterRemoval(final long hash, final NodeAddress address) {}
 
     /** A member that was gone for long is forgotten with all its data. */
     void onRemoved(Member member, Generation lastLife);

@@ -426,6 +426,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
         switch (letter.kind()) {
             case LEAVING -> leaveResponder.onNotice(letter, source, neighbor);
             case LEAVE_STATE -> leave.tryReply(letter, nowNs);
+            case FAILED -> swim.leaveRepair().onRequest(letter, source, nowNs);
             case JOINED -> messaging.onBoundaryRequest(letter, source, neighbor, nowNs);
             default -> messaging.onBoundaryReply(letter, nowNs);
         }

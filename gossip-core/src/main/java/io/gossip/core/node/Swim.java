@@ -4,6 +4,7 @@ import io.gossip.Generation;
 import io.gossip.GossipEvent;
 import io.gossip.GossipIntervals;
 import io.gossip.Incarnation;
+import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
 import io.gossip.NodeConfig;
 import io.gossip.NodeCounter;
@@ -16,6 +17,7 @@ import io.gossip.core.join.JoinFilter;
 import io.gossip.core.join.JoinHandler;
 import io.gossip.core.join.JoinProgress;
 import io.gossip.core.join.Joiner;
+import io.gossip.core.join.LeaveRepair;
 import io.gossip.core.join.LoopbackWatch;
 import io.gossip.core.join.MassJoinDetector;
 import io.gossip.core.join.MemberSync;
@@ -50,6 +52,7 @@ import io.gossip.core.spread.News;
 import io.gossip.core.spread.UrgentNews;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.view.Census;
+import io.gossip.core.view.ClusterSize;
 import io.gossip.core.view.QuorumTracker;
 import io.gossip.core.view.UndeclaredBound;
 import io.gossip.core.wire.JoinReply;
@@ -67,6 +70,7 @@ import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The membership subsystem: joins, probes, suspicions and the gossip about them. It creates its components, handles their messages, and
@@ -132,6 +136,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
     private final JoinProgress joinProgress;
     private final LoopbackWatch loopback;
     private final Handshakes handshakes;
+    private final LeaveRepair leaveRepair;
     private final Corrections corrections;
 
     private long nowNs;
@@ -167,11 +172,12 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
         dutyCycle = new DutyCycleWatch(health, counters, intervals.probeTimeoutFloorNs());
         pauseCheck = new PauseCheck(self, table, counters, memory.findings, intervals.probeIntervalNs());
         undeclared = new UndeclaredBound(config, table, maxMembers, memory.snapshots, counters);
-        final Gone gone = new Gone(config.retention().forgetAfter().toNanos(), maxOwners);
+        final Gone gone = new Gone(config.retention().forgetAfter().toNanos(), memory.forgetFailedAfterNs(), maxOwners);
         final SuspicionTimeouts timeouts =
                 new SuspicionTimeouts(intervals, lifeguard.suspicionTimeouts(), memory.toleratedPauseNs());
-        membership = new Membership(table, gone, timeouts, health, maxMembers, admission(), self, this);
-        reaper = new Reaper(table, gone, config.retention().reapAfter().toNanos(), this, nowNs);
+        reaper = new Reaper(table, gone, config.retention().reapAfter().toNanos(), this);
+        final ClusterSize size = new ClusterSize(config, table, memory.snapshots);
+        membership = new Membership(table, reaper, size, timeouts, health, maxMembers, admission(), self, this);
         failedMemberExpiry = new FailedMemberExpiry(table, memory.forgetFailedAfterNs());
         defence = new SelfDefence(self, context.random(), intervals.probeIntervalNs(), this, memory.durability, nowNs);
         news = new News(RETRANSMIT_MULTIPLIER, table::presentCount, self.hash());
@@ -203,6 +209,8 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
         loopback = new LoopbackWatch(transport, joiner, memory.findings, nowNs);
         responder = new Responder(probeParts, validator::addressOrNull, validator::isWaiting, quorum::appendDomain);
         handshakes = new Handshakes(context, ownWord, intervals.probeTimeoutNs());
+        leaveRepair = new LeaveRepair(
+                context, gone, handshakes, intervals.probeIntervalNs(), config.membershipMode() == MembershipMode.OPEN);
         corrections = new Corrections(context, gone, defence, memory.findings);
         trustsUntilNs = nowNs + TRUST_TICKS * intervals.tickNs();
         gossipSelf();
@@ -226,6 +234,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
                 membership,
                 urgentNews,
                 joiner,
+                leaveRepair,
                 loopback,
                 defence);
     }
@@ -260,6 +269,15 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
         return handshakes;
     }
 
+    LeaveRepair leaveRepair() {
+        return leaveRepair;
+    }
+
+    /** Removes the member that left gracefully longest ago together with its record, and returns whether there was one. */
+    boolean tryEvict() {
+        return reaper.tryEvictOldest();
+    }
+
     boolean isMassJoin(final long now) {
         return massJoin.isActive(now);
     }
@@ -291,7 +309,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
         nowNs = now;
         final Member member = table.find(node);
         if (member == null) {
-            return membership.tryForgetBuried(node, memory.owners.hash().of(node));
+            return membership.tryForgetBuried(memory.owners.hash().of(node), now);
         }
         membership.forget(member, now);
         return true;
@@ -581,7 +599,9 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
     @Override
     public void onKnown(final Member member) {
         member.snapshot().hear(memory.clock.time());
-        member.snapshot().begin(memory.clock.time());
+        final long ageNs = member.isPresent() ? 0 : nowNs - member.goneSinceNs();
+        member.snapshot().begin(memory.clock.time() - TimeUnit.NANOSECONDS.toMillis(ageNs));
+        leaveRepair.onMembersChanged(nowNs);
         massJoin.onNewMember(nowNs);
         undeclared.onKnown(member.id());
         listener.onKnown(member);
@@ -636,7 +656,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
     public void onLeft(final Member member) {
         onPresenceChanged(member, NodeCounter.MEMBERS_LEFT);
         countEndedSuspicion(member, NodeCounter.SUSPICIONS_REFUTED);
-        joiner.onLeft(member);
+        joiner.onLeft(member.hash(), member.address());
         listener.onLeft(member);
         reports.add(member.id(), new GossipEvent.MemberLeft(member.id(), member.incarnation()));
     }
@@ -654,9 +674,16 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
 
     @Override
     public void onFailedAgain(final Member member) {
+        leaveRepair.onMembersChanged(nowNs);
         // Reads no longer show the record of the earlier generation.
         reports.touch(member.id());
         reports.onValues(member.id());
+    }
+
+    @Override
+    public void onLeftAfterRemoval(final long hash, final NodeAddress address) {
+        joiner.onLeft(hash, address);
+        leaveRepair.onMembersChanged(nowNs);
     }
 
     @Override
@@ -702,6 +729,7 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
 
     private void onPresenceChanged(final Member member, final NodeCounter counter) {
         counters.incrementRelease(counter);
+        leaveRepair.onMembersChanged(nowNs);
         reports.touch(member.id());
         member.snapshot().begin(memory.clock.time());
     }

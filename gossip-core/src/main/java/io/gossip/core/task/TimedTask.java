@@ -18,4 +18,9 @@ public interface TimedTask {
      * @param nowNs the present
      */
     void run(long nowNs);
+
+    /** Returns the deadline that lies a non-negative span after a time, or {@link #NEVER} if the span is that or the sum overflows. */
+    static long after(final long timeNs, final long spanNs) {
+        return spanNs == NEVER || timeNs + spanNs < timeNs ? NEVER : timeNs + spanNs;
+    }
 }

@@ -332,7 +332,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
                 status,
                 online.parts.self().incarnation(),
                 isTableSame && areReportsSame ? last.members() : table.snapshot(),
-                online.parts.membership().gone().failedCount(),
+                online.parts.membership().gone().countedIds(),
                 online.domains.suspected(),
                 online.silence.isOn() ? Optional.of(last.silentSince().orElse(snapshots.now())) : Optional.empty(),
                 denyingSince(last),
@@ -351,9 +351,9 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
                 TableSnapshot.alone(last.changeNumber() + 1, status, new Incarnation(generation, 0), dates(last)));
     }
 
-    @SuppressWarnings("ReferenceEquality") // the set is replaced only when it changes
+    @SuppressWarnings("ReferenceEquality") // the collections are replaced only when they change
     private boolean isSameApartFromTable(final TableSnapshot last) {
-        return last.buriedFailures() == online.parts.membership().gone().failedCount()
+        return last.buriedFailures() == online.parts.membership().gone().countedIds()
                 && last.selfStatus() == status
                 && last.suspected() == online.domains.suspected()
                 && last.silentSince().isPresent() == online.silence.isOn()

@@ -265,20 +265,24 @@ public final class Snapshots implements Supplier<ClusterView> {
         return present == MemberList.NONE ? lastMembers : present;
     }
 
-    /** Of several members with one address, the one that is present counts. */
+    /**
+     * Of several members with one address, the one that is present counts. If there are too many addresses, present members and failed
+     * ones, which may be beyond a partition, can each claim half of the places.
+     */
     private static Map<NodeAddress, Optional<NodeId>> byAddress(final MemberList members, final int max) {
-        final TreeMap<NodeAddress, Optional<NodeId>> sorted = new TreeMap<>();
+        final TreeMap<NodeAddress, Optional<NodeId>> present = new TreeMap<>();
+        final TreeMap<NodeAddress, Optional<NodeId>> failed = new TreeMap<>();
         for (final MemberSnapshot member : members.all()) {
-            if (!member.hasLeft()
-                    && member.address().port() != 0
-                    && (member.isPresent() || !sorted.containsKey(member.address()))) {
-                sorted.put(member.address(), Optional.of(member.id()));
-            }
-            if (sorted.size() > max) {
-                sorted.pollLastEntry();
+            if (!member.hasLeft()) {
+                (member.isPresent() ? present : failed).put(member.address(), Optional.of(member.id()));
             }
         }
-        return Collections.unmodifiableMap(sorted);
+        failed.keySet().removeAll(present.keySet());
+        while (present.size() + failed.size() > max) {
+            (present.size() > failed.size() ? present : failed).pollLastEntry();
+        }
+        present.putAll(failed);
+        return Collections.unmodifiableMap(present);
     }
 
     /** Returns this node's address in the view. */

@@ -6,6 +6,7 @@ import io.gossip.NodeStatus;
 import io.gossip.core.membership.MemberList;
 import io.gossip.core.membership.MemberSnapshot;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,7 +19,7 @@ import java.util.Set;
  * @param selfStatus this node's status
  * @param selfIncarnation what it says of itself
  * @param members all known members but this node
- * @param buriedFailures members that failed and are forgotten, but not long enough ago to count as never having been
+ * @param buriedFailures the failed members that have been removed, but still count in open membership
  * @param suspected members that failed, suspected to have done so together with their whole failure domain
  * @param silentSince since when nothing was heard of any quorum member for so long that none counts; empty while they do
  * @param denying present members that do not count, since they hold this node for DOWN, and since when
@@ -30,7 +31,7 @@ public record TableSnapshot(
         NodeStatus selfStatus,
         Incarnation selfIncarnation,
         MemberList members,
-        int buriedFailures,
+        List<NodeId> buriedFailures,
         Set<NodeId> suspected,
         Optional<Instant> silentSince,
         Map<NodeId, Instant> denying,
@@ -45,7 +46,7 @@ public record TableSnapshot(
                 selfStatus,
                 selfIncarnation,
                 MemberList.NONE,
-                0,
+                List.of(),
                 Set.of(),
                 Optional.empty(),
                 Map.of(),

@@ -13,7 +13,7 @@ import io.gossip.core.membership.MemberTable;
 /**
  * Bounds how many members are held that the application did not declare, where only the declared are shown: strangers take
  * no more than that, however many names they make up, and never the place of a declared node that is not there yet. Who is
- * there stays: what is held must not follow declarations, or replicas with different ones would never agree.
+ * there stays until it has left: what is held must not follow declarations, or replicas with different ones would never agree.
  *
  * <p>Asked and told on the protocol thread; the count of refusals is for any. Goes through the table once per
  * declaration, and counts along from then on.
@@ -52,7 +52,7 @@ public final class UndeclaredBound implements Admission {
     /** One without a place is counted. */
     @Override
     public boolean admits(final NodeId id, final NodeAddress address) {
-        final boolean isAdmitted = isOpen || snapshots.declaration().nodes().containsKey(id) || hasPlaceForStrangers();
+        final boolean isAdmitted = hasPlaceFor(id);
         if (!isAdmitted) {
             counters.incrementRelease(NodeCounter.UNDECLARED_REFUSED);
         }
@@ -60,12 +60,46 @@ public final class UndeclaredBound implements Admission {
     }
 
     @Override
+    public boolean hasPlaceFor(final NodeId id) {
+        return isOpen || isDeclared(id) || hasPlaceForStrangers();
+    }
+
+    @Override
     public boolean hasPlaceForStrangers() {
         if (isOpen) {
             return true;
         }
+        int lacking = lackingPlaces();
+        if (lacking > 0) {
+            for (final Member member : table.left()) {
+                if (!isDeclared(member.id()) && --lacking == 0) {
+                    break;
+                }
+            }
+        }
+        return lacking <= 0;
+    }
+
+    @Override
+    public Member displacedByOrNull(final NodeId id) {
+        if (!isOpen && lackingPlaces() > 0 && !isDeclared(id)) {
+            for (final Member member : table.left()) {
+                if (!isDeclared(member.id())) {
+                    return member;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Returns how many undeclared members must be removed before another one fits. */
+    private int lackingPlaces() {
         countAnew();
-        return count < max && count + declaredOthers < maxMembers;
+        return count + 1 - Math.min(max, maxMembers - declaredOthers);
+    }
+
+    private boolean isDeclared(final NodeId id) {
+        return snapshots.declaration().nodes().containsKey(id);
     }
 
     /** A member is held from now on. */

@@ -134,7 +134,12 @@ final class ViewComposer {
 
     /** Returns how many nodes count in open membership, this one included. */
     private int openCount(final TableSnapshot table, final int omitted) {
-        return Math.max(expectedMembers, table.members().voterCount() - omitted + 1 + table.buriedFailures());
+        return Math.max(
+                expectedMembers,
+                table.members().voterCount()
+                        - omitted
+                        + 1
+                        + table.buriedFailures().size());
     }
 
     /**

@@ -23,7 +23,9 @@ public enum LetterKind {
     /** Asks a publisher which of its events preceded the sender's join. */
     JOINED(10),
     /** The reply to {@link #JOINED}. */
-    EARLIER(11);
+    EARLIER(11),
+    /** Asks whether any of the members that the sender counts as failed have left. */
+    FAILED(12);
 
     private static final LetterKind[] BY_CODE = values();
 

@@ -42,7 +42,8 @@ final class MembershipMessages {
         final GenerationDecoder life = member.generation();
         final Incarnation incarnation = ids.incarnation(life.counter(), life.nonce(), member.refutation());
         final boolean hearsay = (member.flags() & MessageFlags.MEMBER_HEARSAY) != 0;
-        handler.onMember(origin, ids.claim(state, address, incarnation, member.accuser(), hearsay));
+        final long ageMs = member.ageMs() == MemberDecoder.ageMsNullValue() ? 0 : member.ageMs();
+        handler.onMember(origin, ids.claim(state, address, incarnation, member.accuser(), hearsay, ageMs));
         return MessageOutcome.DISPATCHED;
     }
 

@@ -36,7 +36,8 @@ final class MembershipWriter {
                 .flags((short) (claim.hearsay() ? MessageFlags.MEMBER_HEARSAY : 0))
                 .port(claim.address().port())
                 .refutation(claim.incarnation().refutation())
-                .accuser(claim.accuser());
+                .accuser(claim.accuser())
+                .ageMs(claim.ageMs());
         PacketFrames.put(member.generation(), claim.incarnation());
         member.putNodeId(frames.bytesOf(claim.id()), 0, claim.id().length()).putHost(host, 0, hostLength);
         frames.close(member.limit());

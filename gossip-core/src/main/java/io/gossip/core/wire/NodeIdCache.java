@@ -145,15 +145,18 @@ public final class NodeIdCache {
             final NodeAddress address,
             final Incarnation incarnation,
             final long accuser,
-            final boolean hearsay) {
+            final boolean hearsay,
+            final long ageMs) {
         final MemberClaim last = resolved.claim;
         if (last == null
                 || last.state() != state
                 || last.address() != address
                 || last.incarnation() != incarnation
                 || last.accuser() != accuser
-                || last.hearsay() != hearsay) {
-            resolved.claim = new MemberClaim(state, resolved.id, resolved.hash, address, incarnation, accuser, hearsay);
+                || last.hearsay() != hearsay
+                || last.ageMs() != ageMs) {
+            resolved.claim =
+                    new MemberClaim(state, resolved.id, resolved.hash, address, incarnation, accuser, hearsay, ageMs);
         }
         return resolved.claim;
     }

@@ -95,7 +95,7 @@ class AntiEntropyTest {
         final Exchange.Node node = exchange.nodes.get(0);
         final Member forgotten = node.parts.member(1);
         node.antiEntropy.onRootHash(forgotten, false);
-        new Reaper(node.parts.table, node.parts.gone, 1, node.parts.events, 0).forget(forgotten);
+        new Reaper(node.parts.table, node.parts.gone, 1, node.parts.events).forget(forgotten);
         node.antiEntropy.onTick(0);
         assertEquals(
                 List.of(Cluster.address(2)),

@@ -129,7 +129,7 @@ class VersionJumpVerifierTest {
     }
 
     private void forget(final int owner) {
-        new Reaper(parts.table, parts.gone, 1, parts.events, 0).forget(parts.member(owner));
+        new Reaper(parts.table, parts.gone, 1, parts.events).forget(parts.member(owner));
         parts.store.replica().release(Cluster.id(owner));
     }
 

@@ -105,7 +105,7 @@ class DoorkeeperTest {
     @Test
     void shouldAskTheForgottenForANewLife() {
         parts.kill(1, Cluster.inc(1_000, 2), 0);
-        new Reaper(parts.table, parts.gone, 10, parts.events, 0).run(10);
+        new Reaper(parts.table, parts.gone, 10, parts.events).run(10);
         assertNull(parts.member(1));
         assertEquals(outbid(Cluster.inc(1_000, Incarnation.MAX_REFUTATION), 0), decide(1, Cluster.inc(1_000, 7), 0));
         assertEquals(accepted(Cluster.inc(1_001, 0), 0), decide(1, Cluster.inc(1_001, 0), 0));

@@ -295,7 +295,7 @@ class JoinerTest {
         assertFalse(joiner.tryAck(Cluster.hash(2), 1, 3 * TICK_NS), "another node");
         assertTrue(joiner.tryAck(Cluster.hash(1), 1, 3 * TICK_NS));
         assertEquals(List.of(Cluster.address(1)), joinedAt(3 * TICK_NS));
-        joiner.onLeft(parts.member(1));
+        joiner.onLeft(parts.member(1).hash(), parts.member(1).address());
         joiner.run(joiner.deadlineNs());
         assertEquals(List.of(), parts.transport.take());
         assertEquals(TimedTask.NEVER, joiner.deadlineNs());
@@ -403,15 +403,23 @@ class JoinerTest {
         parts.membership.apply(Cluster.claim(MemberState.LEFT, 1, Cluster.inc(1_000, 0)), false, 0);
         joiner.onJoinComplete();
         assertEquals(ContactState.CONTACTED, joiner.state(Cluster.address(2)));
-        joiner.onLeft(parts.member(2));
+        joiner.onLeft(Cluster.hash(2), Cluster.address(2));
         assertEquals(TimedTask.NEVER, joiner.deadlineNs());
+    }
+
+    @Test
+    void shouldKeepSearchingWhenAFormerOwnerOfTheAddressIsForgotten() {
+        parts.withMembers(1);
+        joiner.onFailed(parts.member(1), 0);
+        joiner.onLeft(Cluster.hash(2), Cluster.address(1));
+        assertEquals(2 * TICK_NS, joiner.deadlineNs());
     }
 
     @Test
     void shouldKeepASeedWhoseMemberLeft() {
         parts.withMembers(1);
         joiner.addSeed(Cluster.address(1), 0);
-        joiner.onLeft(parts.member(1));
+        joiner.onLeft(parts.member(1).hash(), parts.member(1).address());
         parts.membership.apply(Cluster.claim(MemberState.LEFT, 1, Cluster.inc(1_000, 0)), false, 0);
         assertEquals(List.of(Cluster.address(1)), joinedAt(0));
     }
@@ -486,7 +494,7 @@ class JoinerTest {
         joiner.declare(addresses(1, 1), 0);
         joiner.onFailed(parts.member(1), 0);
         parts.membership.apply(Cluster.claim(MemberState.LEFT, 1, Cluster.inc(1_000, 0)), false, 0);
-        joiner.onLeft(parts.member(1));
+        joiner.onLeft(parts.member(1).hash(), parts.member(1).address());
         assertEquals(addresses(1, 1), joinedFrom(0));
         joiner.declare(Set.of(), 0);
         assertEquals(Set.of(), joinedFrom(0));

@@ -19,10 +19,14 @@ class GoneTest {
     private static final int CAPACITY = 3;
 
     private final Parts parts = new Parts();
-    private final Gone gone = new Gone(FORGET_NS, CAPACITY);
+    private final Gone gone = new Gone(FORGET_NS, Long.MAX_VALUE, CAPACITY);
 
     private void bury(final int n, final boolean hasLeft, final long nowNs) {
-        gone.bury(new Member(Cluster.alive(n), MemberState.DEAD, 1, 0), hasLeft, nowNs);
+        gone.bury(
+                Cluster.claim(hasLeft ? MemberState.LEFT : MemberState.DEAD, n, Cluster.inc(1_000, 0)),
+                !hasLeft,
+                nowNs,
+                nowNs);
     }
 
     @Test
@@ -58,19 +62,19 @@ class GoneTest {
         }
         assertFalse(gone.covers(Cluster.hash(1), Cluster.life(1_000)));
         assertTrue(gone.covers(Cluster.hash(2), Cluster.life(1_000)));
-        assertEquals(CAPACITY, gone.failedCount());
+        assertEquals(CAPACITY, gone.countedIds().size());
     }
 
     @Test
     void shouldCountOnlyThoseThatFailed() {
         bury(1, false, 0);
         bury(2, true, 0);
-        assertEquals(1, gone.failedCount());
+        assertEquals(1, gone.countedIds().size());
         bury(1, true, 1);
-        assertEquals(0, gone.failedCount());
+        assertEquals(0, gone.countedIds().size());
         bury(1, false, 2);
         gone.forget(Cluster.hash(1));
-        assertEquals(0, gone.failedCount());
+        assertEquals(0, gone.countedIds().size());
         gone.clear();
         assertEquals(TimedTask.NEVER, gone.deadlineNs());
     }
@@ -78,7 +82,7 @@ class GoneTest {
     @Test
     void shouldReapOnlyWhoIsGoneForLongEnough() {
         parts.withMembers(3);
-        final Reaper reaper = new Reaper(parts.table, parts.gone, REAP_NS, parts.events, 0);
+        final Reaper reaper = new Reaper(parts.table, parts.gone, REAP_NS, parts.events);
         parts.kill(1, Cluster.inc(1_000, 0), 100);
         parts.membership.apply(Cluster.claim(MemberState.LEFT, 2, Cluster.inc(1_000, 0)), false, 101);
         parts.events.take();
@@ -87,26 +91,26 @@ class GoneTest {
         reaper.run(900);
         assertEquals(List.of("removed node-1"), parts.events.take());
         assertNull(parts.member(1));
-        assertEquals(1, parts.gone.failedCount());
+        assertEquals(1, parts.gone.countedIds().size());
         reaper.run(1_000_000);
         assertEquals(List.of("removed node-2"), parts.events.take());
-        assertEquals(1, parts.gone.failedCount(), "who left does not count");
+        assertEquals(1, parts.gone.countedIds().size(), "who left does not count");
         assertTrue(parts.member(3).isPresent());
     }
 
     @Test
-    void shouldLookEightTimesPerReapTime() {
-        final Reaper reaper = new Reaper(parts.table, parts.gone, REAP_NS, parts.events, 0);
-        assertEquals(100, reaper.deadlineNs());
-        reaper.run(100_000);
-        assertEquals(100_100, reaper.deadlineNs());
+    void shouldKeepTombstonesThatCountWhenOthersOverflow() {
+        for (int i = 1; i <= 3 * CAPACITY; i++) {
+            bury(i, i % CAPACITY != 1, i);
+        }
+        assertEquals(List.of(Cluster.id(1), Cluster.id(4), Cluster.id(7)), gone.countedIds());
     }
 
     @Test
     void shouldKeepTheReapedLifeOutAndLetTheNextIn() {
         parts.withMembers(1);
         parts.kill(1, Cluster.inc(1_000, 3), 0);
-        new Reaper(parts.table, parts.gone, REAP_NS, parts.events, 0).run(REAP_NS);
+        new Reaper(parts.table, parts.gone, REAP_NS, parts.events).run(REAP_NS);
         for (final MemberState state : MemberState.values()) {
             assertEquals(
                     state == MemberState.GONE ? ClaimOutcome.IGNORED : ClaimOutcome.GONE,
@@ -116,7 +120,7 @@ class GoneTest {
         assertNull(parts.member(1));
         parts.membership.apply(Cluster.claim(MemberState.ALIVE, 1, Cluster.inc(1_001, 0)), false, 900);
         assertTrue(parts.member(1).isPresent());
-        assertEquals(0, parts.gone.failedCount());
+        assertEquals(0, parts.gone.countedIds().size());
         assertFalse(parts.gone.covers(Cluster.hash(1), Cluster.life(1_000)), "the table knows better now");
     }
 
@@ -124,7 +128,7 @@ class GoneTest {
     void shouldForgetEverythingWhenStartingOver() {
         parts.withMembers(3);
         bury(9, false, 0);
-        final Reaper reaper = new Reaper(parts.table, gone, REAP_NS, parts.events, 0);
+        final Reaper reaper = new Reaper(parts.table, gone, REAP_NS, parts.events);
         reaper.forgetAll();
         assertEquals(List.of("removed node-1", "removed node-2", "removed node-3"), parts.events.take());
         assertEquals(0, parts.table.all().size());

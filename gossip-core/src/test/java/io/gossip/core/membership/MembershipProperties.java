@@ -38,7 +38,7 @@ class MembershipProperties {
             @ForAll final long seed, @ForAll @IntRange(min = 1, max = 120) int steps) {
         final Random random = new Random(seed);
         final Parts parts = new Parts(0, seed, 5, StoreLimits.defaults());
-        final Reaper reaper = new Reaper(parts.table, parts.gone, REAP_NS, parts.events, 0);
+        final Reaper reaper = new Reaper(parts.table, parts.gone, REAP_NS, parts.events);
         highest.clear();
         departed.clear();
         long nowNs = 0;

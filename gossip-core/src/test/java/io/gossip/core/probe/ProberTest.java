@@ -333,7 +333,7 @@ class ProberTest {
     }
 
     private void forget(final Member member) {
-        new Reaper(parts.table, parts.gone, 1, parts.events, 0).forget(member);
+        new Reaper(parts.table, parts.gone, 1, parts.events).forget(member);
         parts.events.take();
     }
 

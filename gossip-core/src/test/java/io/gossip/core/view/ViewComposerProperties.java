@@ -16,6 +16,7 @@ import io.gossip.core.membership.FailedMemberExpiry;
 import io.gossip.core.membership.MemberList;
 import io.gossip.core.wire.MemberState;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -120,7 +121,7 @@ class ViewComposerProperties {
                 anyOf(NodeStatus.values(), random),
                 Cluster.inc(Cluster.FIRST_COUNTER, 0),
                 members,
-                random.nextInt(3),
+                Collections.nCopies(random.nextInt(3), Cluster.id(999)),
                 suspected,
                 random.nextInt(8) == 0 ? Optional.of(SINCE) : Optional.empty(),
                 reportingDown,

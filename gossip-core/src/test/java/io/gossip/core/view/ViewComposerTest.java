@@ -22,6 +22,7 @@ import io.gossip.store.SlotHash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +67,16 @@ class ViewComposerTest {
                 .quorumProvider(provider)
                 .build();
         final TableSnapshot table = new TableSnapshot(
-                3, 3, NodeStatus.UP, Cluster.inc(1_000, 2), members(), buried, Set.of(), silentSince, denying, dates);
+                3,
+                3,
+                NodeStatus.UP,
+                Cluster.inc(1_000, 2),
+                members(),
+                Collections.nCopies(buried, Cluster.id(999)),
+                Set.of(),
+                silentSince,
+                denying,
+                dates);
         final Declaration declaration = Declaration.first(config).withNodes(declared, Cluster.id(0), DECLARED);
         return new ViewComposer(config, Cluster.address(0)).compose(table, declaration);
     }
@@ -101,10 +111,32 @@ class ViewComposerTest {
         final NodeConfig config =
                 Cluster.config(0).membershipMode(MembershipMode.OPEN).build();
         final TableSnapshot table = new TableSnapshot(
-                3, 3, NodeStatus.UP, Cluster.inc(1_000, 2), members(), buried, Set.of(), silentSince, denying, dates);
+                3,
+                3,
+                NodeStatus.UP,
+                Cluster.inc(1_000, 2),
+                members(),
+                Collections.nCopies(buried, Cluster.id(999)),
+                Set.of(),
+                silentSince,
+                denying,
+                dates);
         return new ViewComposer(config, Cluster.address(0)).inQuorum(table, Declaration.first(config), () -> {
             throw new AssertionError("the shortcut needs no view");
         });
+    }
+
+    @Test
+    void shouldStoreAddressesOfPresentMembersAmongManyFailedOnes() {
+        for (int n = 1; n <= 6; n++) {
+            known(n, n <= 4 ? MemberState.DEAD : MemberState.ALIVE);
+        }
+        final Snapshots snapshots =
+                new Snapshots(NodeConfig.builder(Cluster.id(0)).build(), Cluster.address(0), Incarnation.NONE, () -> 0);
+        snapshots.publish(new TableSnapshot(
+                3, 3, NodeStatus.UP, Incarnation.NONE, members(), List.of(), Set.of(), silentSince, denying, dates));
+
+        assertEquals(List.of(Cluster.address(101), Cluster.address(105)), snapshots.knownPeers(2));
     }
 
     @Test

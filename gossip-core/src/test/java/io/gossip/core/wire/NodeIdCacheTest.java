@@ -60,7 +60,7 @@ class NodeIdCacheTest {
     }
 
     private long hashOfLast() {
-        return cache.claim(MemberState.ALIVE, new NodeAddress("10.0.0.1", 1), Incarnation.NONE, 0, false)
+        return cache.claim(MemberState.ALIVE, new NodeAddress("10.0.0.1", 1), Incarnation.NONE, 0, false, 0)
                 .idHash();
     }
 

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /** Counts the objects of the library that are reachable from one, by class: memory, without a tool of the JVM. */
 public final class HeldObjects {
@@ -19,11 +20,20 @@ public final class HeldObjects {
     private final Deque<Object> open = new ArrayDeque<>();
     private final Map<String, Integer> counts = new TreeMap<>();
 
-    private HeldObjects() {}
+    private final Predicate<Class<?>> isFollowed;
+
+    private HeldObjects(final Predicate<Class<?>> isFollowed) {
+        this.isFollowed = isFollowed;
+    }
 
     /** @return how many there are of each class of the library, by its name without the package */
     public static Map<String, Integer> of(final Object root) {
-        final HeldObjects held = new HeldObjects();
+        return of(root, type -> true);
+    }
+
+    /** Counts only the objects that are reachable through classes that pass a filter. */
+    public static Map<String, Integer> of(final Object root, final Predicate<Class<?>> isFollowed) {
+        final HeldObjects held = new HeldObjects(isFollowed);
         held.add(root);
         while (!held.open.isEmpty()) {
             held.visit(held.open.remove());
@@ -32,7 +42,7 @@ public final class HeldObjects {
     }
 
     private void add(final Object object) {
-        if (object != null && seen.add(object)) {
+        if (object != null && isFollowed.test(object.getClass()) && seen.add(object)) {
             open.add(object);
         }
     }

@@ -12,8 +12,10 @@ import io.gossip.core.finding.FindingCode;
 import io.gossip.spi.PlainText;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +25,7 @@ import java.util.stream.Collectors;
  * @param view the membership and the quorum
  * @param mode the membership mode
  * @param expectedMembers the minimum cluster size for the quorum in open membership
+ * @param removedFailures the failed members that count in open membership although the view no longer lists them
  * @param inactiveDomain this node's failure domain, if it is inactive
  * @param findings the active findings, most severe first
  */
@@ -30,6 +33,7 @@ public record HealthEvaluator(
         ClusterView view,
         MembershipMode mode,
         int expectedMembers,
+        List<NodeId> removedFailures,
         Optional<String> inactiveDomain,
         List<Finding> findings) {
     /** The prefix of the summary of a node that is not ready. */
@@ -96,30 +100,31 @@ public record HealthEvaluator(
                     "no member is declared",
                     "declare all members by members(…), GOSSIP_MEMBERS or updateCluster, or set membershipMode to OPEN, in which all nodes that join are members");
         }
-        return noQuorum(numbers(quorum), remedy(quorum));
+        final Set<NodeId> missing = new LinkedHashSet<>(quorum.missing().keySet());
+        if (mode == MembershipMode.OPEN) {
+            missing.addAll(removedFailures);
+        }
+        return noQuorum(numbers(quorum, missing), remedy(quorum, missing.size()));
     }
 
     private static Finding noQuorum(final String fact, final String remedy) {
         return new Finding(FindingCode.NO_QUORUM, "", fact, remedy);
     }
 
-    private static String numbers(final QuorumStatus quorum) {
+    private static String numbers(final QuorumStatus quorum, final Set<NodeId> missing) {
         return quorum.up() + " of " + quorum.members() + " members up, " + quorum.needed() + " needed"
-                + (quorum.missing().isEmpty()
-                        ? ""
-                        : ", missing "
-                                + names(quorum.missing().keySet().stream().toList()));
+                + (missing.isEmpty() ? "" : ", missing " + names(missing));
     }
 
     /** Formats the first few ids, followed by the number omitted. */
-    private static String names(final List<NodeId> missing) {
+    private static String names(final Set<NodeId> missing) {
         final String shown =
                 missing.stream().limit(MAX_NAMES).map(NodeId::value).collect(Collectors.joining(", "));
         return missing.size() <= MAX_NAMES ? shown : shown + " and " + (missing.size() - MAX_NAMES) + " more";
     }
 
-    private String remedy(final QuorumStatus quorum) {
-        final boolean areAllKnown = quorum.missing().size() >= quorum.members() - quorum.up();
+    private String remedy(final QuorumStatus quorum, final int namedCount) {
+        final boolean areAllKnown = namedCount >= quorum.members() - quorum.up();
         if (mode == MembershipMode.MANAGED) {
             return "start the missing nodes, or change the declared members with updateCluster";
         }

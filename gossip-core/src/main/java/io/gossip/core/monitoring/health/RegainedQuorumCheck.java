@@ -76,10 +76,7 @@ final class RegainedQuorumCheck {
         }
     }
 
-    /** A member that was forgotten has left too, but another node has announced that. */
     private static boolean hasLeftGracefully(final Member member) {
-        return member != null
-                && member.snapshot().hasLeft()
-                && member.toClaim(false).accuser() == 0;
+        return member != null && member.hasLeftGracefully();
     }
 }

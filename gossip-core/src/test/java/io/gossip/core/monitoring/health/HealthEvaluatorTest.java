@@ -54,7 +54,8 @@ class HealthEvaluatorTest {
 
     private static NodeHealth health(
             final NodeStatus status, final QuorumStatus quorum, final MembershipMode mode, final Finding... findings) {
-        return new HealthEvaluator(view(status, quorum), mode, 0, Optional.empty(), List.of(findings)).toHealth();
+        return new HealthEvaluator(view(status, quorum), mode, 0, List.of(), Optional.empty(), List.of(findings))
+                .toHealth();
     }
 
     private static List<String> codes(final NodeHealth health) {
@@ -109,6 +110,7 @@ class HealthEvaluatorTest {
                         view(NodeStatus.NOT_IN_QUORUM, quorum),
                         MembershipMode.OPEN,
                         expectedMembers,
+                        List.of(),
                         Optional.empty(),
                         List.of())
                 .toHealth()
@@ -160,6 +162,7 @@ class HealthEvaluatorTest {
                                 view(NodeStatus.NOT_IN_QUORUM, lost(3, 2)),
                                 MembershipMode.MANAGED,
                                 0,
+                                List.of(),
                                 Optional.of("east"),
                                 List.of())
                         .toHealth()
