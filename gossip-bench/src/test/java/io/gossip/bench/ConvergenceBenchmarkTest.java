@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bench.report.Row;
 import io.gossip.bench.report.Rows;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -20,6 +21,7 @@ class ConvergenceBenchmarkTest {
 
     /** The simulation is seeded, so every fork repeats the convergences of this JVM. */
     @Test
+    @Tag("long")
     void shouldReportTheMeanOfOneConvergenceWhenThereAreSeveralForksAndIterations() throws RunnerException {
         cluster.nodes = NODES;
         cluster.setUp();

@@ -24,6 +24,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -133,6 +134,7 @@ class SmokeTest {
 
     /** On a busy machine, a short iteration may end after the first call. */
     @Test
+    @Tag("long")
     void shouldPassTheChecksOfEveryBenchmarkWhenItIsCalledOnlyOnce() {
         assertEquals(
                 results.size(),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -23,10 +24,10 @@ import org.junit.jupiter.api.Test;
 class UnusedMethodsTest {
     private static final int LEAST_METHODS = 5_000;
 
-    @Test
-    void shouldHaveACallerForEachMethod() throws IOException {
+    /** {@link ArchitectureTest} calls this, so that only one JVM imports the product. */
+    static void assertAllCalled(final JavaClasses product) throws IOException {
         final Set<String> sources = SourceFiles.in("src/main/java").keySet();
-        final List<JavaMethod> written = ArchitectureTest.PRODUCT.stream()
+        final List<JavaMethod> written = product.stream()
                 .filter(type -> sources.contains(type.getName().replaceFirst("\\$.*", "")))
                 .flatMap(UnusedMethodsTest::writtenMethods)
                 .toList();
@@ -58,9 +59,11 @@ class UnusedMethodsTest {
         final Pattern call = Pattern.compile("(\\.|::)" + method.getName() + "\\b");
         for (final Map.Entry<String, Path> test : tests.entrySet()) {
             final boolean isNear = test.getKey().startsWith(packageName + ".");
-            if ((isNear || method.getModifiers().contains(JavaModifier.PUBLIC))
-                    && call.matcher(Files.readString(test.getValue())).find()) {
-                return true;
+            if (isNear || method.getModifiers().contains(JavaModifier.PUBLIC)) {
+                final String source = Files.readString(test.getValue());
+                if (source.contains(method.getName()) && call.matcher(source).find()) {
+                    return true;
+                }
             }
         }
         return false;

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -71,6 +72,7 @@ class AeronFlagIT {
 
     @ParameterizedTest
     @MethodSource("jdks")
+    @Tag("long")
     void shouldNeedTheFlagThatTheErrorNamesOnTheModulePath(final JavaInstallation java) {
         assertNamesWhatIsNeeded(
                 java, List.of("-p", pathOf(true), "--add-modules", "io.gossip.transport.aeron", "-cp", pathOf(false)));

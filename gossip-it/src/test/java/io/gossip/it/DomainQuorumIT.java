@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three processes with {@code members} and a failure domain each lose and regain their quorum. */
+@Tag("long")
 class DomainQuorumIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 

@@ -9,6 +9,7 @@ import io.gossip.it.node.RemoteCluster;
 import io.gossip.it.node.RemoteNode;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -24,6 +25,7 @@ class HostileTrafficIT {
     private final long seed = Long.getLong("seed", 1);
 
     @Test
+    @Tag("long")
     void shouldWorkWhileGarbageComesToBothPorts() throws Exception {
         try (RemoteCluster cluster = new RemoteCluster(TransportUnderTest.UDP)) {
             final RemoteNode a = cluster.launch("a");

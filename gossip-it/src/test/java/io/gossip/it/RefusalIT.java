@@ -10,6 +10,7 @@ import io.gossip.it.node.RemoteNode;
 import io.gossip.spi.TransportException;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Nodes that must not get together are told why, and the cluster goes on without them. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class RefusalIT {
     @ParameterizedTest
     @MethodSource(TransportUnderTest.OF_THIS_RUN)

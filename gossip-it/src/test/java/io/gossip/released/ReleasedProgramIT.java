@@ -2,6 +2,7 @@ package io.gossip.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.it.LongTests;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs that were compiled against a release run on this build as they are, with what their nodes have stored. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -30,8 +31,14 @@ class ReleasedProgramIT {
     @TempDir
     private Path folder;
 
+    /** The default build runs the programs of the oldest and the newest release. */
+    static List<Release> releases() {
+        final List<Release> all = List.of(Release.values());
+        return LongTests.areOn() ? all : List.of(all.get(0), all.get(all.size() - 1));
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("releases")
     void shouldRunAsItWasCompiledAgainstTheRelease(final Release release) throws IOException {
         final Path program = release.copy("program.jar", folder);
         final List<String> command = new ArrayList<>(JavaInstallation.SHORT_LIVED);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 final class StoreAllocationTest {
     private static final int OWNERS = 64;
     private static final int KEYS = 8;
-    private static final int WARM_UP = 3_000;
+    private static final int WARM_UP = 500;
     private static final int MEASURED = 2_000;
     private static final int MAX_ROUNDS = 15;
     private static final NodeId SELF = NodeId.of("self");

@@ -14,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the output and the result of {@code gossip sim --scenario swarm}. */
@@ -46,6 +47,7 @@ class SwarmRunnerTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunTheGivenSizeWhenNodesIsSet() {
         RootCommand.commandLine(Map.of())
                 .setOut(new PrintWriter(out))

@@ -55,7 +55,7 @@ class CapacityCheckTest {
             }
         });
         net.run(Duration.ofSeconds(10));
-        for (int minute = 0; minute < 20; minute++) {
+        for (int minute = 0; minute < (Boolean.getBoolean("long") ? 20 : 5); minute++) {
             final List<Finding> findings = own.memory.findings();
             assertEquals(1, findings.size(), "minute " + minute);
             assertEquals(FindingCode.VALUES_REFUSED, findings.get(0).code());

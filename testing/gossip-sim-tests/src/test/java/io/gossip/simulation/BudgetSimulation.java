@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class BudgetSimulation {
     private static final Duration HEALED_WITHIN = Duration.ofSeconds(30);
 
     @Test
+    @Tag("long")
     void shouldHealALongPartitionInTimeAndWithinTheBudget() {
         final int nodes = 50;
         final VirtualCluster cluster = settled(VirtualCluster.builder()
@@ -60,6 +62,7 @@ class BudgetSimulation {
 
     /** All look at all who are gone, and answer who looks at them. */
     @Test
+    @Tag("long")
     void shouldLookForHalfOfAClusterWithinTheBudget() {
         final int nodes = 100;
         // As tight for so many as the default is for 200.
@@ -75,6 +78,7 @@ class BudgetSimulation {
 
     /** Looks at a few do not wait behind writes, of which there are more than the budget pays for. */
     @Test
+    @Tag("long")
     void shouldNoticeAFrozenMemberWhileAllWrite() {
         final int nodes = 64;
         final VirtualCluster cluster =

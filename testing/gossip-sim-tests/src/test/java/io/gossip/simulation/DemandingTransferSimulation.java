@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Transfers continue when direct memory is short, and when the owner's versions outrun {@code maxVersionJump}. */
 class DemandingTransferSimulation {
@@ -41,9 +41,13 @@ class DemandingTransferSimulation {
         assertEquals(1, refusals.get(), "each refusal blocks the protocol thread");
     }
 
+    static int[] sizes() {
+        return Seeds.isLong() ? new int[] {2, 4} : new int[] {2};
+    }
+
     /** The record needs several messages, and the owner exceeds the limit between any two. Without a limit the lag is 315 ms. */
     @ParameterizedTest
-    @ValueSource(ints = {2, 4})
+    @MethodSource("sizes")
     void shouldKeepADistantPeerCurrentWhenTheOwnerOutrunsTheVersionLimit(final int nodes) {
         final long lagMillis = longestLagMillis(nodes);
 

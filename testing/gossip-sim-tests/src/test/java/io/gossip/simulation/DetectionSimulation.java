@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,6 +67,7 @@ class DetectionSimulation {
 
     /** To a node whose own link is bad most others seem to be silent, as in a disaster. It must not accuse them all, again and again. */
     @Test
+    @Tag("long")
     void shouldStayQuietWhileOneNodeLosesMostPackets() {
         final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(NODES), 1);
         cluster.link("n3", LinkModel.lan().withLoss(0.8));
@@ -97,6 +99,7 @@ class DetectionSimulation {
 
     /** The others have said all that they had to say of it. What is left are their tables. */
     @Test
+    @Tag("long")
     void shouldShowAKilledProcessDownSoonAfterTheDeafAreBack() {
         for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(NODES), seed);

@@ -13,6 +13,7 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,14 +36,15 @@ class DisasterSimulation {
 
     @Test
     void shouldGiveUpTheQuorumWhenMostAreKilled() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : Seeds.dear(SEEDS)) {
             assertKnown(Disaster.kill(100, 90, seed), seed);
         }
     }
 
     @Test
+    @Tag("long")
     void shouldGiveUpTheQuorumWhenMostAreCutOff() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : Seeds.dear(SEEDS)) {
             assertKnown(Disaster.cutOff(100, 60, MembershipMode.OPEN, seed), seed);
         }
     }
@@ -64,7 +66,7 @@ class DisasterSimulation {
     /** Nobody is there to be heard, but nobody is gone. */
     @Test
     void shouldChangeNoStatusWhenTheNetworkIsGoneForASecondAndAHalf() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (final long seed : Seeds.dear(SEEDS)) {
             final VirtualCluster cluster =
                     settled(VirtualCluster.builder().nodes(16).seed(seed));
             for (int i = 0; i < 5; i++) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -425,6 +426,7 @@ class DutySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldSendAsLittleForFiveHundredPartsAsForOne() {
         final long idle = bytesWith(0);
         final long one = bytesWith(1) - idle;
@@ -434,6 +436,7 @@ class DutySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldDivideManyPartsAndMoveNothingWithoutNeed() {
         final int members = 12;
         final int parts = 400;

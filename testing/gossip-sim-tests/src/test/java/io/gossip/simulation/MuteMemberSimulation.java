@@ -67,7 +67,7 @@ class MuteMemberSimulation {
     @ParameterizedTest
     @CsvSource({"2, 0.3", "3, 0.45", "16, 0.45"})
     void shouldKeepTheQuorumWhenPacketsAreLost(final int size, final double loss) {
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             final VirtualCluster cluster =
                     VirtualCluster.builder().nodes(size).seed(seed).start();
             awaitAllUp(cluster);
@@ -81,7 +81,7 @@ class MuteMemberSimulation {
     @Test
     void shouldKeepTheQuorumWhenWritesOverloadAMembersLink() {
         final StoreKey<byte[]> key = StoreKey.bytes("load");
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             final VirtualCluster cluster =
                     VirtualCluster.builder().nodes(8).seed(seed).start();
             awaitAllUp(cluster);

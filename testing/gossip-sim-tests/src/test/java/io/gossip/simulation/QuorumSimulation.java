@@ -30,7 +30,7 @@ class QuorumSimulation {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "HALF")
     void shouldNeverBeInTwoPlacesAndAlwaysComeBack(final QuorumProviderKind kind) {
-        for (final long seed : Seeds.few(3)) {
+        for (final long seed : Seeds.dear(3)) {
             final QuorumSchedule schedule = new QuorumSchedule(seed, kind);
             try {
                 run(schedule, new SplittableRandom(seed));

@@ -21,14 +21,24 @@ public final class Seeds {
         return LongStream.range(from, from + Integer.getInteger("seeds", count)).toArray();
     }
 
-    /** @return one, where all would take over ten seconds; with {@code -Dlong} this many */
+    /** @return one, where all would take several seconds; with {@code -Dlong} this many */
     public static long[] dear(final int count) {
-        return few(Boolean.getBoolean("long") ? count : 1);
+        return dear(1, count);
+    }
+
+    /** Returns the first count of seeds in the default build, and the second with {@code -Dlong}. */
+    public static long[] dear(final int defaultCount, final int longCount) {
+        return few(isLong() ? longCount : defaultCount);
+    }
+
+    /** Returns whether this build runs the long simulations. */
+    static boolean isLong() {
+        return Boolean.getBoolean("long") && !Boolean.getBoolean("skipLongSimulations");
     }
 
     /** Returns the seeds, and with {@code -Dlong} also those that are known to fail, unless the command line chooses the first seed. */
     static LongStream withListed(final long[] seeds, final KnownFailures known) {
-        final boolean runsListed = Boolean.getBoolean("long") && Long.getLong("seeds.first") == null;
+        final boolean runsListed = isLong() && Long.getLong("seeds.first") == null;
         return LongStream.concat(LongStream.of(seeds), runsListed ? known.seeds() : LongStream.empty())
                 .distinct();
     }

@@ -38,7 +38,7 @@ class SwarmSimulation {
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {
-        return Seeds.withListed(Seeds.few(Boolean.getBoolean("long") ? 20 : 12), OF_DRAWN_SIZE);
+        return Seeds.withListed(Seeds.dear(3, 20), OF_DRAWN_SIZE);
     }
 
     static LongStream seedsOf28Members() {
@@ -102,6 +102,7 @@ class SwarmSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldRepeatTheTraceWhenASeedIsReplayed() {
         assertEquals(Swarm.standard().run(3), Swarm.standard().run(3));
     }

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs the faults of the swarm test with further leaves, each right after the last writes, events and requests. */
 class TransitionSwarmSimulation {
     static LongStream seeds() {
-        return LongStream.of(Seeds.few(Boolean.getBoolean("long") ? 60 : 20));
+        return LongStream.of(Seeds.dear(4, 60));
     }
 
     @ParameterizedTest
