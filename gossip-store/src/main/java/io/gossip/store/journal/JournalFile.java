@@ -24,7 +24,7 @@ final class JournalFile implements AutoCloseable {
     // Created once, so that an append allocates nothing.
     private final Uninterrupted.Call<Void> writeCall = this::writePending;
     private final Uninterrupted.Call<Void> forceCall = this::forceChannel;
-    private final Uninterrupted.Call<Boolean> checkCall = this::checkChannel;
+    private final Uninterrupted.Call<Boolean> lengthCall = () -> channel().size() == length();
     private ByteBuffer pending;
 
     /** Null until the file has its name. */
@@ -153,22 +153,21 @@ final class JournalFile implements AutoCloseable {
         disk.forceDirectory(path.getParent());
     }
 
-    /** Returns false if another program has truncated the open file, or copied another one over it. Does not allocate. */
-    boolean isUnchanged() throws IOException {
-        return Uninterrupted.call(checkCall);
+    /** Returns false if another program has changed the length of the open file. Does not allocate. */
+    boolean hasOwnLength() throws IOException {
+        return Uninterrupted.call(lengthCall);
     }
 
-    private boolean checkChannel() throws IOException {
-        final FileChannel open = channel();
-        return open.size() == length
-                && open.read(saltOnDisk.clear(), JournalDescriptor.HEADER_SALT_OFFSET) == Long.BYTES
+    /** Copying another file over this one keeps its identity, and may keep its length. */
+    private boolean hasOwnSalt() throws IOException {
+        return channel().read(saltOnDisk.clear(), JournalDescriptor.HEADER_SALT_OFFSET) == Long.BYTES
                 && saltOnDisk.getLong(0) == salt;
     }
 
     /** Returns whether the next start would read what was written to this file. */
     boolean isInPlace() throws IOException {
         // Without file keys, the length reveals a replacement, at the latest after the next append.
-        return identity.lengthAt(path) == length && isUnchanged();
+        return identity.lengthAt(path) == length && Uninterrupted.call(this::hasOwnSalt);
     }
 
     /** {@return bytes in it} */

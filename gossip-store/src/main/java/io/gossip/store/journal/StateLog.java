@@ -150,7 +150,7 @@ final class StateLog {
 
     private boolean check(final boolean includesName) {
         try {
-            if (file != null && !(includesName ? file.isInPlace() : file.isUnchanged())) {
+            if (file != null && !(includesName ? file.isInPlace() : file.hasOwnLength())) {
                 close();
                 warnings.add("the journal of a running node was deleted or replaced, and is written again, path=" + path
                         + "; exclude the directory from cleanups");
