@@ -7,8 +7,8 @@ import java.util.zip.CRC32C;
 /**
  * CRC-32C (Castagnoli) of all that is behind the checksum in a packet; what is before it is compared with the only bytes that
  * may be there. One thread. Read in place; a duplicate
- * of the ByteBuffer, which keeps its position untouched, is kept for as long as packets come in the same one, so a
- * transport that reuses its buffer causes no allocation.
+ * of the ByteBuffer, which keeps its position untouched, is kept for as long as packets come in the same two, so a
+ * transport that reuses a buffer for each lane causes no allocation.
  */
 final class PacketChecksum {
     private static final int BEHIND = PacketDescriptor.CRC_OFFSET + Integer.BYTES;
@@ -16,6 +16,8 @@ final class PacketChecksum {
     private final CRC32C crc = new CRC32C();
     private ByteBuffer memory;
     private ByteBuffer window;
+    private ByteBuffer otherMemory;
+    private ByteBuffer otherWindow;
 
     /** @return checksum of the packet in {@code [offset, offset + length)}; length at least the header's */
     int of(final NioBuffer buffer, final int offset, final int length) {
@@ -38,12 +40,17 @@ final class PacketChecksum {
     void forget() {
         memory = null;
         window = null;
+        otherMemory = null;
+        otherWindow = null;
     }
 
     private ByteBuffer windowOf(final ByteBuffer source) {
         if (memory != source) {
+            final ByteBuffer next = otherMemory == source ? otherWindow : source.duplicate();
+            otherMemory = memory;
+            otherWindow = window;
             memory = source;
-            window = source.duplicate();
+            window = next;
         }
         return window.clear();
     }
