@@ -28,6 +28,7 @@ class EpsilonIT {
                 "-XX:+UnlockExperimentalVMOptions",
                 "-XX:+UseEpsilonGC",
                 "-Xmx64m",
+                "-Xlog:disable",
                 "-XX:TieredStopAtLevel=1",
                 JavaInstallation.errorsOnly(),
                 "-cp",

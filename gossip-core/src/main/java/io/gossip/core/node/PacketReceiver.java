@@ -119,6 +119,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
     int poll(final Transport transport, final long now) {
         nowNs = now;
         assembly.dropStale(now);
+        replication.trimIfIdle(now);
         return transport.poll(this, POLL_LIMIT);
     }
 

@@ -11,9 +11,11 @@ import java.util.List;
  * seconds without use. A buffer keeps its earlier content, and need not be returned. Not thread-safe.
  */
 public final class BufferPool {
+    /** The time without use after which a pool empties. */
+    public static final long IDLE_NS = 10_000_000_000L;
+
     private static final int MIN_CAPACITY = 512;
     private static final int MAX_POOLED_LENGTH = 4 << 20;
-    private static final long IDLE_NS = 10_000_000_000L;
 
     private final List<Deque<NioBuffer>> bySizeClass = new ArrayList<>();
     private int pooledLength;
