@@ -41,6 +41,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -137,9 +138,11 @@ class DurableDirectoryTest {
         node.doWork();
     }
 
-    private static void await(final BooleanSupplier condition) throws InterruptedException {
+    private static void await(final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + LONG.toNanos();
         while (!condition.getAsBoolean()) {
-            Thread.sleep(10);
+            assertTrue(System.nanoTime() - deadlineNs < 0, "the condition does not hold in time");
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

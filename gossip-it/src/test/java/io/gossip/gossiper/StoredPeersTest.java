@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 @ExtendWith(UdpByDefault.class)
 class StoredPeersTest {
+    private final SplittableRandom random = new SplittableRandom(1);
     private final AtomicLong clockNs = new AtomicLong();
     private final Map<String, Gossiper> running = new TreeMap<>();
     private final Map<String, String> addresses = new HashMap<>();
@@ -67,7 +68,7 @@ class StoredPeersTest {
                 configuration,
                 new GossiperResources(Optional.empty(), Optional.empty()),
                 NodeOperations.none().withToleratedPause(Duration.ofSeconds(10)),
-                new Surroundings(clockNs::get, System::currentTimeMillis, nowNs -> 0, SplittableRandom::new));
+                new Surroundings(clockNs::get, System::currentTimeMillis, nowNs -> 0, random::split));
         running.put(id, node);
         node.start(GossipStartConfiguration.seeds(
                 Stream.of(seeds).map(seed -> running.get(seed).address()).toArray(NodeAddress[]::new)));
