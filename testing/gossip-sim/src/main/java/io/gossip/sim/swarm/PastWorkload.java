@@ -49,6 +49,8 @@ final class PastWorkload {
                 new ObservedProcess(node, number, processes.values(), Set.of(), violations::add);
         processes.put(node.id(), process);
         node.messenger().subscribe(TOPIC, process);
+        // The process may outlive the past, and later checks expect a marker in every version of its record.
+        node.store().updateSelf(ResultCheck.MARKER, 1L);
         node.store().updateSelf(BALLAST, new byte[BALLAST_LENGTH]);
         write(node);
     }

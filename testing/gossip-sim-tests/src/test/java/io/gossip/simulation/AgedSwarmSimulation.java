@@ -1,0 +1,39 @@
+package io.gossip.simulation;
+
+import io.gossip.sim.swarm.KnownFailures;
+import io.gossip.sim.swarm.Swarm;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs consecutive seeds of the swarm test on clusters with a past. */
+class AgedSwarmSimulation {
+    private static final KnownFailures KNOWN = KnownFailures.none();
+
+    static LongStream seeds() {
+        return Seeds.withListed(Seeds.range(1, Boolean.getBoolean("long") ? 12 : 1), KNOWN);
+    }
+
+    static long[] seedsWithLocks() {
+        return Seeds.range(1, 4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldBehaveLikeANewCluster(final long seed) {
+        KNOWN.check(seed, Swarm.standard().aged()::run);
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @MethodSource("seedsWithLocks")
+    void shouldGrantLocksLikeANewCluster(final long seed) {
+        Swarm.withoutWrites()
+                .aged()
+                .with(LeaseWorkload::new)
+                .withPacketBound()
+                .replayedBy("AgedSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
+                .run(seed);
+    }
+}
