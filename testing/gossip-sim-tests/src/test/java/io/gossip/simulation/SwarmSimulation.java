@@ -22,19 +22,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
 class SwarmSimulation {
-    private static final String STALL = "has not advanced";
-    private static final String FULL_UPLINK =
-            "the reader's own large values fill its uplink, so its acks are late and its sources shrink their windows";
-
-    private static final KnownFailures OF_DRAWN_SIZE =
-            KnownFailures.none().with(41, STALL, FULL_UPLINK).with(368, STALL, FULL_UPLINK);
+    private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none();
     private static final KnownFailures OF_28_MEMBERS = KnownFailures.none()
             .with(
                     21,
                     "published before its start",
-                    "the first copy of the record lacks an event that is still on its way")
-            .with(84, STALL, FULL_UPLINK)
-            .with(94, "without reporting it", "for seconds, only old pings of the owner arrive, and they end the lag");
+                    "the first copy of the record lacks an event that is still on its way");
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {

@@ -59,7 +59,7 @@ final class RegionFaults implements Workload {
 
     @Override
     public void onStep() {
-        if (run.phase() == Phase.FAULTS && !regions.isEmpty() && random.nextInt(STEPS_PER_FAULT) == 0) {
+        if (run.areFaultsAllowed() && !regions.isEmpty() && random.nextInt(STEPS_PER_FAULT) == 0) {
             limit(Draw.oneOf(random, regions), random.nextBoolean());
         }
     }

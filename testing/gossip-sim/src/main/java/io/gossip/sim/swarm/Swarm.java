@@ -36,6 +36,7 @@ public final class Swarm {
                 List.of(
                         RegionFaults::new,
                         MemoryFaults::new,
+                        StreamFaults::new,
                         MembershipCheck::new,
                         RecordWorkload::new,
                         EventWorkload::new,

@@ -39,6 +39,10 @@ public final class SwarmRun {
     final Set<NodeId> unordered = new HashSet<>();
     /** Whether a second process with the id of a member is running. */
     boolean hasDuplicate;
+    /** Whether a frozen member must remain the only fault. */
+    boolean isMeasuringDetection;
+    /** How long a connection that died during the faults may still hold up a transfer. */
+    Duration streamRecoveryTime = Duration.ZERO;
     /** The nodes that belong only to the past of an aged cluster. */
     final Set<NodeId> retired = new HashSet<>();
     /** The store limits of the processes that start from now on. */
@@ -116,7 +120,7 @@ public final class SwarmRun {
         return Arguments.notNull(node, "node").isLive() && !leaving.contains(node.id());
     }
 
-    /** {@return the time within which a replica must advance among repaired members: 5 s plus three transfer times} */
+    /** {@return the time within which a replica must advance among repaired members: 5 s plus three transfer times} It is longer if connections have died silently. */
     public Duration progressTimeout(final VirtualNode owner, final VirtualNode reader) {
         final Links.Link from = links.healthy(Arguments.notNull(owner, "owner"));
         final Links.Link to = links.healthy(Arguments.notNull(reader, "reader"));
@@ -131,7 +135,7 @@ public final class SwarmRun {
         final int latencyMillis =
                 from.latencyMillis() + to.latencyMillis() + links.regions().latencyMillis(owner, reader);
         final long transferMillis = 1_000 * dataLength / bytesPerSecond + roundTrips * 2 * latencyMillis;
-        return Duration.ofSeconds(5).plusMillis(3 * transferMillis);
+        return Duration.ofSeconds(5).plus(streamRecoveryTime).plusMillis(3 * transferMillis);
     }
 
     /** Adds a line to the schedule that a failure prints. */
@@ -155,6 +159,10 @@ public final class SwarmRun {
     /** Returns how often a member has seen each peer fail while it was in contact with the cluster. */
     Map<NodeId, Integer> confirmedFailures(final NodeId observer) {
         return confirmedFailures.computeIfAbsent(observer, id -> new HashMap<>());
+    }
+
+    boolean areFaultsAllowed() {
+        return phase == Phase.FAULTS && !isMeasuringDetection;
     }
 
     /** Adds to the size of all records together, from which transfer times are derived. */

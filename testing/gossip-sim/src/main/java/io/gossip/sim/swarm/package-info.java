@@ -8,11 +8,12 @@
  *
  * <p>A seed draws the store limits, encryption, the membership mode, the number of seed nodes, {@code expectedMembers}, failure domains that
  * are declared or learned, and each member's latency and bandwidth. One seed in four has two or three regions, whose shared links become
- * congested. In every other seed, allocations of direct memory for packets fail at random. Record sizes lie on both sides of the limits of a
+ * congested. In every other seed, allocations of direct memory for packets fail at random. One in three models TCP, whose connections
+ * may die silently. Record sizes lie on both sides of the limits of a
  * datagram, a burst of fragments and a bulk message.
  *
  * <p>In every phase, replicas must show only states that their owner has published, in order, and listeners must be called only after a
- * change. {@code QuorumCheck} and {@code TransitionWorkload} describe their own checks, which also apply throughout, as does the
+ * change. {@code QuorumCheck}, {@code DetectionCheck} and {@code TransitionWorkload} describe their own checks, which also apply throughout, as does the
  * bound of {@code PacketCheck}. The phases add these:
  *
  * <ul>

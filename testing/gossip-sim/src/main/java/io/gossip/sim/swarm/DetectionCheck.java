@@ -1,0 +1,81 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.NodeCounter;
+import io.gossip.NodeId;
+import io.gossip.sim.VirtualNode;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Checks that no workload delays failure detection, and that a process that was never paused reports no stall. */
+final class DetectionCheck implements Workload {
+    private static final Duration WARM_UP = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    /** Twice the documented time on a local network, because paths may be long and a small cluster lacks confirmations. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+    private final SwarmRun run;
+    private final Set<NodeId> paused = new HashSet<>();
+
+    DetectionCheck(final SwarmRun run) {
+        this.run = run;
+    }
+
+    @Override
+    public void onNodeStarted(final VirtualNode node) {
+        paused.remove(node.id());
+    }
+
+    @Override
+    public void onStep() {
+        for (final VirtualNode node : run.members()) {
+            if (node.isPaused()) {
+                paused.add(node.id());
+            } else if (node.isRunning()
+                    && node.node().counters().value(NodeCounter.STALLS) > 0
+                    && !paused.contains(node.id())) {
+                run.fail(node.id() + " reports a stall, although it was never paused");
+            }
+        }
+    }
+
+    /**
+     * Freezes one member while the workloads run, before any other fault. Most seeds skip this, so that their faults strike a starting cluster.
+     *
+     * @param advance runs the cluster and the workloads for the given time
+     */
+    void checkDetectionTime(final Consumer<Duration> advance) {
+        final RandomGenerator random = run.random("detection");
+        if (random.nextInt(3) > 0) {
+            return;
+        }
+        run.isMeasuringDetection = true;
+        advance.accept(WARM_UP);
+        final VirtualNode frozen = Draw.oneOf(random, run.members());
+        run.note("pause " + frozen.id() + " until it is DOWN");
+        run.cluster().pause(frozen.id().value());
+        Duration waited = Duration.ZERO;
+        do {
+            if (waited.compareTo(TIMEOUT) >= 0) {
+                run.fail(frozen.id() + " is still UP for " + unaware(frozen) + " after a pause of " + waited.toMillis()
+                        + " ms");
+            }
+            advance.accept(POLL_INTERVAL);
+            waited = waited.plus(POLL_INTERVAL);
+        } while (!unaware(frozen).isEmpty());
+        run.note("resume " + frozen.id());
+        run.cluster().resume(frozen.id().value());
+        run.isMeasuringDetection = false;
+    }
+
+    private List<NodeId> unaware(final VirtualNode frozen) {
+        return run.members().stream()
+                .filter(node ->
+                        node.isLive() && MembershipCheck.isUp(node.store().view(), frozen))
+                .map(VirtualNode::id)
+                .toList();
+    }
+}
