@@ -36,7 +36,11 @@ final class Messaging {
         final GossipIntervals intervals = memory.config.intervals();
         dispatcher = memory.messenger.events();
         boundaryClient = new EventBoundaryClient(dispatcher, context, handshakes, intervals.tickNs(), nowNs);
-        boundaryServer = new EventBoundaryServer(memory.self().events(), handshakes, nowNs);
+        boundaryServer = new EventBoundaryServer(
+                memory.self().events(),
+                handshakes,
+                memory.config.retention().forgetAfter().toNanos(),
+                nowNs);
         unicast = memory.messenger.unicast().startProtocol(context, pinger::pingOnce, intervals.probeTimeoutNs());
         retention = new EventRetention(
                 memory.self(),
@@ -125,6 +129,7 @@ final class Messaging {
 
     void onRemoved(final Member member, final long nowNs) {
         unicast.onRemoved(member);
+        dispatcher.onRemoved(member.id());
         boundaryClient.onRemoved(member);
         boundaryServer.onRemoved(member, nowNs);
     }

@@ -45,6 +45,10 @@ final class ConfirmedLeaves {
                 && leave.generation().nonce() == nonce;
     }
 
+    void remove(final NodeId member) {
+        leaves.remove(member);
+    }
+
     void clear() {
         leaves.clear();
     }

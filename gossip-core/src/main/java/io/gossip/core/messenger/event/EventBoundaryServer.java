@@ -27,6 +27,7 @@ public final class EventBoundaryServer {
 
     private final EventLog events;
     private final Handshakes handshakes;
+    private final long forgetAfterNs;
 
     /** The last event when each member first came up in its current generation. A member that came up before the first event has no entry. */
     private final Long2LongHashMap lastWhenUp = new Long2LongHashMap(0);
@@ -50,7 +51,9 @@ public final class EventBoundaryServer {
 
     private record Removal(long lastWhenUp, long timeNs) {}
 
-    public EventBoundaryServer(final EventLog events, final Handshakes handshakes, final long nowNs) {
+    public EventBoundaryServer(
+            final EventLog events, final Handshakes handshakes, final long forgetAfterNs, final long nowNs) {
+        this.forgetAfterNs = forgetAfterNs;
         this.events = events;
         this.handshakes = handshakes;
         this.startNs = nowNs;
@@ -82,16 +85,20 @@ public final class EventBoundaryServer {
         }
     }
 
-    /** Notes that a member was removed from the table. */
+    /** Notes that a member was removed from the table, and drops the removals that are older than their tombstones. */
     public void onRemoved(final Member member, final long nowNs) {
         final long last = lastWhenUp.remove(member.hash());
         if (member.hasBeenUp()) {
             removed.putIfAbsent(
                     new MemberGeneration(member.hash(), member.incarnation().generation()), new Removal(last, nowNs));
         }
-        if (removed.size() > MAX_REMOVED) {
-            final Iterator<Removal> oldest = removed.values().iterator();
-            lastEvicted = oldest.next();
+        final Iterator<Removal> oldest = removed.values().iterator();
+        while (oldest.hasNext()) {
+            final Removal removal = oldest.next();
+            if (removed.size() <= MAX_REMOVED && nowNs - removal.timeNs() <= forgetAfterNs) {
+                break;
+            }
+            lastEvicted = removal;
             oldest.remove();
         }
     }

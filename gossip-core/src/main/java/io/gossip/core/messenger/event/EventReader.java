@@ -183,6 +183,13 @@ final class EventReader implements EntryVisitor, ViewVisitor {
                 && !leaves.contains(owner, position.counter, position.nonce);
     }
 
+    /** Drops the leave of a removed member that was never read. A position stays, so that a returning publisher repeats no event. */
+    void onRemoved(final NodeId owner) {
+        if (!positions.containsKey(owner)) {
+            leaves.remove(owner);
+        }
+    }
+
     private List<Event> take(final Position position, final boolean hasGap) {
         final List<Event> events = new ArrayList<>();
         final boolean isNewRun = !found.isEmpty() && run != position.run && position.run != 0;

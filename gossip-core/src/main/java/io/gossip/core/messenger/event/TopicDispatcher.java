@@ -185,6 +185,13 @@ public final class TopicDispatcher {
         }
     }
 
+    /** Notes that a member and its record have been removed. */
+    public void onRemoved(final NodeId member) {
+        synchronized (events) {
+            events.onRemoved(member);
+        }
+    }
+
     /** Notes that this node is cut off or stopped, so that members which have left can return and publish unnoticed. */
     public void onDisconnected() {
         synchronized (events) {
