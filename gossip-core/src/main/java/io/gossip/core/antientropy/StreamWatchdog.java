@@ -41,9 +41,12 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
 
         int sequence;
         long pingedNs;
-        long transferNs;
-        long roundTripNs;
+        int lengthAhead;
         boolean hasTimedOut;
+
+        // The latest acknowledged ping, and the bytes that were ahead of it.
+        long roundTripNs;
+        int measuredLength;
 
         // The messages since the latest ping.
         int sentLength;
@@ -62,6 +65,9 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
             if (pinged == null) {
                 return needsPing() ? lastSentNs : lastSentNs + IDLE_NS;
             }
+            // Twice the measured time covers twice the measured length. Further bytes may meet the slowest link.
+            final int unmeasuredLength = (int) Math.max(0, lengthAhead - 2L * measuredLength);
+            final long transferNs = Math.min(MAX_TRANSFER_NS, CongestionWindow.slowestTransferNs(unmeasuredLength));
             final long delayNs = Math.max(2 * roundTripNs, 4 * pinged.link().longestNs());
             return pingedNs + MIN_TIMEOUT_NS + transferNs + delayNs;
         }
@@ -108,6 +114,7 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
         if (stream != null && stream.pinged != null && stream.sequence == sequence) {
             stream.pinged = null;
             stream.hasTimedOut = false;
+            stream.measuredLength = stream.lengthAhead;
             stream.roundTripNs = nowNs - stream.pingedNs;
             schedule(stream, nowNs);
         }
@@ -164,7 +171,7 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
         }
         stream.pinged = peer;
         stream.pingedNs = nowNs;
-        stream.transferNs = Math.min(MAX_TRANSFER_NS, CongestionWindow.slowestTransferNs(stream.sentLength));
+        stream.lengthAhead = stream.sentLength;
         stream.sequence = PingKind.TRANSFER.number(nextSequence++);
         ownWord.tryPing(outbox.bulk(), stream.sequence, peer.hash());
         final int code = outbox.send(Lane.RELIABLE, stream.destination);
