@@ -5,6 +5,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.LifecycleException;
 import io.gossip.NodeAddress;
 import io.gossip.memberlist.shell.SwimThread;
+import io.gossip.memberlist.swim.JoinAnswer;
 import io.gossip.memberlist.swim.Layer;
 import io.gossip.memberlist.swim.SwimMember;
 import io.gossip.memberlist.swim.SwimNode;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
@@ -38,6 +40,9 @@ import java.util.function.ObjLongConsumer;
  */
 public abstract class ClusterNode implements AutoCloseable {
     private static final StreamLimits LIMITS = new StreamLimits(20 << 20, 1 << 16);
+    private static final String UNLISTED = "the seed responded, but does not list this member; see the seed's log."
+            + " Consul refuses a wrong dc or segment tag, and admits only servers to a WAN pool."
+            + " The name of a failed member may still be reserved for its old address";
 
     private final String name;
     private final SwimThread thread;
@@ -102,8 +107,9 @@ public abstract class ClusterNode implements AutoCloseable {
      * Contacts all seeds in parallel, and waits up to 10 s for their responses. Host names are resolved on the calling thread.
      *
      * @param seeds the addresses of any members
-     * @return the number of seeds that accepted this node. Refusals are logged with their reason: a different cluster or version, or
-     *     another member with this name
+     * @return the number of seeds whose response shows no reason for a refusal. These reasons are logged: a different cluster or
+     *     version, or another member with this name. A seed can still refuse the node after it has responded, as Consul does. That
+     *     is logged as a warning about 5 s later
      * @throws io.gossip.spi.TransportException if a host name cannot be resolved
      */
     public final int join(final Collection<NodeAddress> seeds) {
@@ -118,7 +124,7 @@ public abstract class ClusterNode implements AutoCloseable {
         }
         submit((swim, nowNs) -> {
             for (final SwimEndpoint seed : endpoints) {
-                swim.join(seed, nowNs, answer -> {
+                final Consumer<JoinAnswer> onEnd = answer -> {
                     answered.addAndGet(answer.isAccepted() ? 1 : 0);
                     if (!answer.refusal().isEmpty()) {
                         logRefusal(seed, answer.refusal());
@@ -127,7 +133,8 @@ public abstract class ClusterNode implements AutoCloseable {
                         publishMembers();
                         end.complete(null);
                     }
-                });
+                };
+                swim.join(seed, nowNs, onEnd, () -> logRefusal(seed, UNLISTED));
             }
         });
         await(end);

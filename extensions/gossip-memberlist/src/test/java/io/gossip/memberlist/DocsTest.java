@@ -7,11 +7,15 @@ import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -72,5 +76,34 @@ class DocsTest {
                 .membershipMode(MembershipMode.OPEN)
                 .expectedMembers(2)
                 .build();
+    }
+
+    /** The sender does not gossip the message, so it reaches the receiver only through the relay. */
+    @Test
+    void shouldRelayAMessageToOtherMembers() throws InterruptedException {
+        final BlockingQueue<byte[]> received = new LinkedBlockingQueue<>();
+        final MessageListener listener = new MessageListener() {
+            @Override
+            public void onMessage(final byte[] message) {
+                received.add(message);
+            }
+        };
+        try (MemberlistNode relay = Relay.start(config("relay"));
+                MemberlistNode sender = MemberlistNode.start(config("sender"), new byte[0], new MessageListener() {});
+                MemberlistNode receiver = MemberlistNode.start(config("receiver"), new byte[0], listener)) {
+            assertEquals(1, sender.join(List.of(relay.address())));
+            assertEquals(1, receiver.join(List.of(relay.address())));
+            byte[] relayed = null;
+            // Gossip may miss a member, and the relay ignores a repeated message.
+            for (int attempt = 0; relayed == null; attempt++) {
+                sender.send("relay", ByteBuffer.allocate(1_024).putInt(attempt).array());
+                relayed = received.poll(1, TimeUnit.SECONDS);
+            }
+            assertEquals(1_024, relayed.length);
+        }
+    }
+
+    private static MemberlistConfig config(final String name) {
+        return MemberlistConfig.builder().name(name).bind(ANYWHERE).build();
     }
 }

@@ -52,7 +52,9 @@ final class QueryFilters {
 
     private static boolean finds(final String expression, final String value) {
         try {
-            return Pattern.compile(expression).matcher(new Steps(value)).find();
+            return Pattern.compile(GoRegex.toJava(expression))
+                    .matcher(new Steps(value))
+                    .find();
         } catch (final PatternSyntaxException | TooManySteps | StackOverflowError e) {
             return false;
         }

@@ -182,6 +182,9 @@ public final class SerfLayer implements Layer {
     }
 
     private Bytes answerInternal(final Query query) {
+        if (query.name().equals(ConflictQuery.NAME)) {
+            return ConflictQuery.answerOrNull(query.payload().toText(), node);
+        }
         final SwimKeyRing before = node.keys();
         final Bytes answer = KeyQueries.answerOrNull(query.name(), query.payload(), node);
         if (!node.keys().equals(before)) {

@@ -3,7 +3,7 @@ package io.gossip.memberlist.swim;
 /**
  * The result of joining through one seed.
  *
- * @param isAccepted whether the seed's response shows that this member was accepted
+ * @param isAccepted whether the seed's response shows no reason for a refusal
  * @param refusal the reason for a refusal; empty if the seed accepted or did not respond
  */
 public record JoinAnswer(boolean isAccepted, String refusal) {

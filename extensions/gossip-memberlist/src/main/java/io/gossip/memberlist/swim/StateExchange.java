@@ -3,10 +3,13 @@ package io.gossip.memberlist.swim;
 import io.gossip.memberlist.wire.SwimEndpoint;
 import io.gossip.memberlist.wire.SwimMemberState;
 import io.gossip.memberlist.wire.SwimMessage.PushPull;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Performs push/pull exchanges of the full state over TCP, to join and to repair lost updates. Each round also contacts one dead
@@ -15,11 +18,18 @@ import java.util.function.Consumer;
 final class StateExchange {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Long enough for a seed to merge a join, and for the refutation of a restarted member to reach it. */
+    private static final long JOIN_CHECK_DELAY_NS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A seed responds before it decides on a join, so only a later exchange shows whether it has admitted this member. */
+    private record JoinCheck(SwimEndpoint seed, long dueNs, Runnable onUnlisted) {}
+
     private final SwimSettings settings;
     private final SwimMemberTable table;
     private final SwimMembership membership;
     private final SwimOutbox outbox;
     private final Layer layer;
+    private final Queue<JoinCheck> joinChecks = new ArrayDeque<>();
     private long nextNs;
 
     StateExchange(
@@ -36,7 +46,9 @@ final class StateExchange {
     }
 
     long deadlineNs() {
-        return nextNs;
+        return joinChecks.isEmpty()
+                ? nextNs
+                : Math.min(nextNs, joinChecks.element().dueNs());
     }
 
     void start(final long nowNs) {
@@ -44,6 +56,9 @@ final class StateExchange {
     }
 
     void run(final long nowNs) {
+        while (!joinChecks.isEmpty() && joinChecks.element().dueNs() <= nowNs) {
+            check(joinChecks.remove(), nowNs);
+        }
         if (nowNs < nextNs) {
             return;
         }
@@ -53,25 +68,53 @@ final class StateExchange {
                 new ArrayList<>(table.choose(1, member -> member.status() == MemberStatus.ALIVE));
         others.addAll(table.choose(1, member -> member.status() == MemberStatus.DEAD));
         for (final SwimMember other : others) {
-            begin(other.endpoint(), false, nowNs, answer -> {});
+            begin(other.endpoint(), false, nowNs, (answer, answeredNs) -> {});
         }
+    }
+
+    void join(final SwimEndpoint seed, final long nowNs, final Consumer<JoinAnswer> onEnd, final Runnable onUnlisted) {
+        begin(seed, true, nowNs, (answer, answeredNs) -> {
+            if (answer.isAccepted()
+                    && joinChecks.stream().noneMatch(check -> check.seed().equals(seed))) {
+                joinChecks.add(new JoinCheck(seed, answeredNs + JOIN_CHECK_DELAY_NS, onUnlisted));
+            }
+            onEnd.accept(answer);
+        });
+    }
+
+    private void check(final JoinCheck check, final long nowNs) {
+        final SwimMember self = table.self();
+        // The request is a join again, because memberlist applies its merge check to joins only.
+        outbox.exchange(check.seed(), localState(true, nowNs), TIMEOUT_NS, (answer, answeredNs) -> {
+            if (answer instanceof final PushPull state
+                    && !self.status().isGone()
+                    && state.members().stream().noneMatch(this::isLiveUnderOwnName)) {
+                check.onUnlisted().run();
+            }
+        });
+    }
+
+    private boolean isLiveUnderOwnName(final SwimMemberState member) {
+        return (member.state() == SwimMemberState.ALIVE || member.state() == SwimMemberState.SUSPECT)
+                && member.name().equals(table.self().name());
     }
 
     /**
      * Starts an exchange.
      *
      * @param join whether this member is joining
-     * @param onEnd receives the result
+     * @param onEnd receives the result and its time
      */
-    void begin(final SwimEndpoint other, final boolean join, final long nowNs, final Consumer<JoinAnswer> onEnd) {
+    private void begin(
+            final SwimEndpoint other, final boolean join, final long nowNs, final ObjLongConsumer<JoinAnswer> onEnd) {
         outbox.exchange(other, localState(join, nowNs), TIMEOUT_NS, (answer, answeredNs) -> {
             if (!(answer instanceof final PushPull state)) {
-                onEnd.accept(JoinAnswer.SILENCE);
+                onEnd.accept(JoinAnswer.SILENCE, answeredNs);
                 return;
             }
             final String otherCluster = merge(state, answeredNs);
             final String refusal = otherCluster == null ? nameTakenOrNull(state) : otherCluster;
-            onEnd.accept(refusal == null ? JoinAnswer.ACCEPTED : new JoinAnswer(false, refusal));
+            onEnd.accept(refusal == null ? JoinAnswer.ACCEPTED : new JoinAnswer(false, refusal), answeredNs);
         });
     }
 
@@ -79,11 +122,7 @@ final class StateExchange {
     private String nameTakenOrNull(final PushPull state) {
         final SwimMember self = table.self();
         for (final SwimMemberState member : state.members()) {
-            final boolean isThere =
-                    member.state() == SwimMemberState.ALIVE || member.state() == SwimMemberState.SUSPECT;
-            if (isThere
-                    && member.name().equals(self.name())
-                    && !member.endpoint().equals(self.endpoint())) {
+            if (isLiveUnderOwnName(member) && !member.endpoint().equals(self.endpoint())) {
                 return "its name is taken there, member=" + member.name() + " address="
                         + member.endpoint().toText();
             }

@@ -82,9 +82,15 @@ public final class SwimNode {
         wakeNs = deadlineNs();
     }
 
-    /** Joins through a seed, and passes the result to {@code onEnd}. */
-    public void join(final SwimEndpoint seed, final long nowNs, final Consumer<JoinAnswer> onEnd) {
-        exchange.begin(seed, true, nowNs, onEnd);
+    /**
+     * Joins through a seed.
+     *
+     * @param onEnd receives the result
+     * @param onUnlisted runs a few seconds after an accepted join if the seed does not list this member
+     */
+    public void join(
+            final SwimEndpoint seed, final long nowNs, final Consumer<JoinAnswer> onEnd, final Runnable onUnlisted) {
+        exchange.join(seed, nowNs, onEnd, onUnlisted);
     }
 
     /** Broadcasts the layer's current metadata. */

@@ -70,7 +70,7 @@ class RecordedExchangesTest {
         private JoinAnswer join(final String recorded) {
             answer = read(recorded);
             final List<JoinAnswer> answers = new ArrayList<>();
-            swim.join(SEED, 0, answers::add);
+            swim.join(SEED, 0, answers::add, () -> {});
             return answers.get(0);
         }
 

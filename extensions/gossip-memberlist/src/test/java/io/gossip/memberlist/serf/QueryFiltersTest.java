@@ -53,4 +53,33 @@ class QueryFiltersTest {
         final Map<String, String> tags = Map.of("role", "a".repeat(60) + "b");
         assertFalse(QueryFilters.match(List.of(tag("role", "^(a|aa|a?)*$")), "a", tags));
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ' ', textBlock = """
+        web[[:digit:]] web1 webd
+        web[[:^digit:]] webx web1
+        web[^[:digit:]x] webd web1
+        ^[[:upper:][:digit:]-]+$ A-1 a-1
+        ^[[:word:]][[:^word:]]$ _- __
+        ^[[:xdigit:]][[:ascii:]]$ fz gz
+        [[:alnum:]][[:alpha:]][[:lower:]][[:punct:]][[:graph:]][[:print:]] 1Aa!!! 1AA!!!
+        ^[^[:blank:][:cntrl:][:space:]]$ a aa
+        ^[][:digit:]]+$ ]1 d
+        ^[^][:digit:]]$ d ]
+        [a][:digit:] ad a1
+        \\[[:digit:]] [d] [1]
+        \\Q[[:digit:]]\\E[[:digit:]] [[:digit:]]1 11
+        ^[[a&&b]+$ [&a c
+        """)
+    void shouldReadCharacterClassesAsGoDoes(final String expression, final String matching, final String other) {
+        final List<Bytes> filters = List.of(tag("role", expression));
+        assertTrue(QueryFilters.match(filters, "a", Map.of("role", matching)));
+        assertFalse(QueryFilters.match(filters, "a", Map.of("role", other)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[[:web:]]", "[[:alpha:]", "[", "[^", "web\\"})
+    void shouldMatchNothingWhenTheExpressionIsMalformed(final String expression) {
+        assertFalse(QueryFilters.match(List.of(tag("role", expression)), "a", Map.of("role", "web")));
+    }
 }

@@ -13,6 +13,7 @@ import io.gossip.memberlist.wire.SwimKeyRing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -190,5 +191,26 @@ class SerfSimulation {
                 new MsgPackWriter().type(7).map(1).text("Key").bytes(key).toBytes();
         asking.layer.sendQuery("_serf_" + query, request, 1, cluster.nowNs(), answers -> {});
         cluster.runFor(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void shouldVoteForTheFirstOwnerOfAContestedName() {
+        join(3);
+        new Agent(cluster, "s0").node.join(agents.get(1).node);
+        // Type 6, followed by {Addr: 10.0.0.1, Name: s0, Port: 7946}.
+        final Bytes first =
+                Bytes.of(HexFormat.of().parseHex("0683a441646472a40a000001a44e616d65a27330a4506f7274cd1f0a"));
+        assertEquals(Map.of("s1", first, "s2", first), votesOn("s0"));
+        assertEquals(
+                Bytes.of(HexFormat.of().parseHex("06c0")), votesOn("unknown").get("s1"));
+    }
+
+    private Map<String, Bytes> votesOn(final String name) {
+        final Map<String, Bytes> votes = new HashMap<>();
+        agents.get(0)
+                .layer
+                .sendQuery("_serf_conflict", Bytes.ofText(name), 1_000_000_000L, cluster.nowNs(), votes::putAll);
+        cluster.runFor(Duration.ofSeconds(2));
+        return votes;
     }
 }
