@@ -10,6 +10,7 @@ import java.net.UnknownHostException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Resolves host names to all of their addresses. */
 public final class Names {
@@ -44,12 +45,22 @@ public final class Names {
     /** Resolves names with the given resolver. */
     public static Set<NodeAddress> lookUp(final Collection<NodeAddress> names, final NameService service)
             throws UnknownHostException {
+        return lookUp(names, service, address -> {});
+    }
+
+    /** Resolves names in turn, and passes each address to {@code onFound} before it resolves the next name. */
+    public static Set<NodeAddress> lookUp(
+            final Collection<NodeAddress> names, final NameService service, final Consumer<NodeAddress> onFound)
+            throws UnknownHostException {
         final Set<NodeAddress> found = new LinkedHashSet<>();
         UnknownHostException failure = null;
         for (final NodeAddress name : names) {
             try {
                 for (final InetAddress address : service.lookup(name.host())) {
-                    found.add(new NodeAddress(IpLiteral.format(address), name.port()));
+                    final NodeAddress resolved = new NodeAddress(IpLiteral.format(address), name.port());
+                    if (found.add(resolved)) {
+                        onFound.accept(resolved);
+                    }
                 }
             } catch (final UnknownHostException e) {
                 failure = e;

@@ -3,7 +3,6 @@ package io.gossip.core.shell.seeds;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.SeedSource;
-import io.gossip.core.shell.address.Names;
 import io.gossip.spi.SeedSourceProvider;
 import io.gossip.spi.address.AddressText;
 import io.gossip.spi.address.SeedText;
@@ -14,7 +13,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Provides the seed source {@code file:/path}. The file has one {@linkplain SeedText#addresses address} per line and {@code #} comments, and is read for
@@ -83,7 +81,7 @@ public final class FileSeeds implements SeedSourceProvider {
         }
     }
 
-    private static final class Source implements SeedSource {
+    private static final class Source implements HostListSource {
         private final Path file;
         /** The file is read every few seconds, so a warning is logged only when it is new. */
         private volatile String lastWarning = "";
@@ -93,7 +91,7 @@ public final class FileSeeds implements SeedSourceProvider {
         }
 
         @Override
-        public Set<NodeAddress> seeds() throws IOException {
+        public List<NodeAddress> names() throws IOException {
             final List<String> warnings = new ArrayList<>();
             final List<NodeAddress> names = parse(TextFile.read(file), file, warnings);
             final String warning = warnings.isEmpty() ? "" : warnings.get(0);
@@ -101,7 +99,7 @@ public final class FileSeeds implements SeedSourceProvider {
                 SettingLog.log(warning);
             }
             lastWarning = warning;
-            return Names.lookUp(names);
+            return names;
         }
 
         @Override

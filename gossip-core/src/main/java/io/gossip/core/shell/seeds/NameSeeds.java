@@ -2,13 +2,10 @@ package io.gossip.core.shell.seeds;
 
 import io.gossip.NodeAddress;
 import io.gossip.SeedSource;
-import io.gossip.core.shell.address.Names;
 import io.gossip.spi.SeedSourceProvider;
 import io.gossip.spi.address.SeedText;
-import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Provides the seed source {@code host:port}, which yields all current addresses of the name, or of each name in a range. The JDK
@@ -35,12 +32,7 @@ public final class NameSeeds implements SeedSourceProvider {
     }
 
     /** A range is one source, so that it needs one thread, and a pod that does not exist yet is not reported as a problem. */
-    private record Source(List<NodeAddress> names, String description) implements SeedSource {
-        @Override
-        public Set<NodeAddress> seeds() throws IOException {
-            return Names.lookUp(names);
-        }
-
+    private record Source(List<NodeAddress> names, String description) implements HostListSource {
         @Override
         public String toString() {
             return description;

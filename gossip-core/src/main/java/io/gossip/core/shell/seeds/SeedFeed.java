@@ -7,6 +7,7 @@ import io.gossip.core.finding.FindingCode;
 import io.gossip.core.monitoring.health.HealthMonitor;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
+import io.gossip.core.shell.address.Names;
 import io.gossip.core.shell.address.OwnAddress;
 import io.gossip.core.shell.seeds.SeedLookup.Answer;
 import io.gossip.core.shell.system.Futures;
@@ -14,6 +15,7 @@ import io.gossip.core.shell.system.Upkeep;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.view.Census;
 import io.gossip.spi.address.BindAddress;
+import io.gossip.spi.address.NameService;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -46,6 +48,7 @@ public final class SeedFeed implements Upkeep {
         private final SeedLookup source;
         private volatile long numberBeforeStart;
         private long seenNumber;
+        private long seenPartialCount;
         private long nextCheckNs = Long.MIN_VALUE;
         private long nextLookupNs = Long.MIN_VALUE;
         private long lastLookupNs;
@@ -67,13 +70,23 @@ public final class SeedFeed implements Upkeep {
             final NodeMemory memory,
             final Executor threads,
             final RandomGenerator random) {
+        this(sources, own, Names.SYSTEM, memory, threads, random);
+    }
+
+    SeedFeed(
+            final List<SeedSource> sources,
+            final OwnAddress own,
+            final NameService names,
+            final NodeMemory memory,
+            final Executor threads,
+            final RandomGenerator random) {
         this.own = own;
         this.memory = memory;
         this.threads = threads;
         this.random = random;
         this.feeds = new Feed[sources.size()];
         for (int i = 0; i < feeds.length; i++) {
-            feeds[i] = new Feed(new SeedLookup(sources.get(i), own, this::onAnswer));
+            feeds[i] = new Feed(new SeedLookup(sources.get(i), own, names, this::onAnswer));
         }
     }
 
@@ -95,13 +108,14 @@ public final class SeedFeed implements Upkeep {
             feed.numberBeforeStart = feed.source.answer().number();
             // Pass the results of the previous run to the restarted node.
             feed.seenNumber = 0;
+            feed.seenPartialCount = 0;
         }
         for (final Feed feed : feeds) {
             feed.source.tryAsk(threads);
         }
     }
 
-    /** Sets a callback that runs after each lookup, on any thread. */
+    /** Sets a callback that runs after each lookup and each partial result, on any thread. */
     public void listener(final Runnable value) {
         listener = Optional.of(value);
     }
@@ -132,7 +146,7 @@ public final class SeedFeed implements Upkeep {
     public Set<NodeAddress> others() {
         final Set<NodeAddress> others = new LinkedHashSet<>();
         for (final Feed feed : feeds) {
-            others.addAll(feed.source.answer().others());
+            feed.source.addOthersTo(others);
         }
         return others;
     }
@@ -141,7 +155,7 @@ public final class SeedFeed implements Upkeep {
     public Set<NodeAddress> all() {
         final Set<NodeAddress> all = new LinkedHashSet<>();
         for (final Feed feed : feeds) {
-            all.addAll(feed.source.answer().all());
+            feed.source.addAllTo(all);
         }
         return all;
     }
@@ -154,6 +168,11 @@ public final class SeedFeed implements Upkeep {
         for (final Feed feed : feeds) {
             final Answer answer = feed.source.answer();
             areUnresolved |= answer.number() == feed.numberBeforeStart || !answer.isResolved();
+            final long partialCount = feed.source.partialCount();
+            if (partialCount != feed.seenPartialCount) {
+                feed.seenPartialCount = partialCount;
+                answers++;
+            }
             if (answer.number() != feed.seenNumber) {
                 feed.seenNumber = answer.number();
                 answers++;

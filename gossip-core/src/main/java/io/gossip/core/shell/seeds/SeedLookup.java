@@ -6,10 +6,15 @@ import io.gossip.core.shell.address.Names;
 import io.gossip.core.shell.address.OwnAddress;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.PlainText;
+import io.gossip.spi.address.NameService;
+import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Queries one seed source on a background thread, one call at a time. After a failure, the previous addresses stay in use.
@@ -18,9 +23,18 @@ import java.util.concurrent.atomic.AtomicBoolean;
 final class SeedLookup implements Runnable {
     private final SeedSource source;
     private final OwnAddress own;
+    private final NameService names;
     private final Runnable onAnswer;
     private final AtomicBoolean isRunning = new AtomicBoolean();
     private volatile Answer answer = new Answer(0, Set.of(), Set.of(), null);
+
+    /**
+     * The new addresses that the running lookup has found so far, each with whether it is a peer's. They are removed after the
+     * answer is published, so a reader that reads them before the answer misses none.
+     */
+    private final Map<NodeAddress, Boolean> partial = new ConcurrentSkipListMap<>();
+
+    private final AtomicLong partialCount = new AtomicLong();
 
     /**
      * The result of a lookup.
@@ -37,10 +51,11 @@ final class SeedLookup implements Runnable {
         }
     }
 
-    /** Creates an instance that calls {@code onAnswer} on the background thread after each lookup. */
-    SeedLookup(final SeedSource source, final OwnAddress own, final Runnable onAnswer) {
+    /** Creates an instance that calls {@code onAnswer} on the background thread after each lookup and each partial result. */
+    SeedLookup(final SeedSource source, final OwnAddress own, final NameService names, final Runnable onAnswer) {
         this.source = source;
         this.own = own;
+        this.names = names;
         this.onAnswer = onAnswer;
     }
 
@@ -63,6 +78,27 @@ final class SeedLookup implements Runnable {
         return answer;
     }
 
+    /** Returns a number that increases when a running lookup finds a new address. */
+    long partialCount() {
+        return partialCount.get();
+    }
+
+    /** Adds the addresses of the last answer and of the running lookup. */
+    void addAllTo(final Set<NodeAddress> all) {
+        all.addAll(partial.keySet());
+        all.addAll(answer.all());
+    }
+
+    /** Adds those addresses that are reachable and not this node's. */
+    void addOthersTo(final Set<NodeAddress> others) {
+        partial.forEach((address, isPeer) -> {
+            if (isPeer) {
+                others.add(address);
+            }
+        });
+        others.addAll(answer.others());
+    }
+
     @Override
     public void run() {
         final Answer last = answer;
@@ -73,6 +109,7 @@ final class SeedLookup implements Runnable {
             // The source may be application code, which can throw anything.
             answer = new Answer(number, last.all(), last.others(), e);
         } finally {
+            partial.clear();
             isRunning.set(false);
         }
         onAnswer.run();
@@ -93,13 +130,31 @@ final class SeedLookup implements Runnable {
     private Answer ask(final long number) throws Exception {
         final Set<NodeAddress> all = new LinkedHashSet<>();
         final Set<NodeAddress> others = new LinkedHashSet<>();
-        for (final NodeAddress seed : Arguments.notNull(source.seeds(), "seeds")) {
+        for (final NodeAddress seed : Arguments.notNull(seeds(), "seeds")) {
             all.add(Names.reachable(seed, "seed"));
-            if (own.canReach(seed) && !own.isOwn(seed)) {
+            if (isPeer(seed)) {
                 others.add(seed);
             }
         }
         return new Answer(number, all, others, null);
+    }
+
+    private Collection<NodeAddress> seeds() throws Exception {
+        return source instanceof final HostListSource hosts
+                ? Names.lookUp(hosts.names(), names, this::onFound)
+                : source.seeds();
+    }
+
+    private void onFound(final NodeAddress seed) {
+        if (!answer.all().contains(seed)) {
+            partial.put(seed, isPeer(seed));
+            partialCount.incrementAndGet();
+            onAnswer.run();
+        }
+    }
+
+    private boolean isPeer(final NodeAddress seed) {
+        return own.canReach(seed) && !own.isOwn(seed);
     }
 
     /** Returns the source's description, or a placeholder for a lambda. */

@@ -18,8 +18,13 @@ import io.gossip.core.fixture.RecordingTransport.Sent;
 import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.core.shell.address.OwnAddress;
+import io.gossip.spi.address.IpLiteral;
+import io.gossip.spi.address.NameService;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +34,9 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** In virtual time; the threads that ask are this test's. */
 class SeedFeedTest {
@@ -230,5 +237,42 @@ class SeedFeedTest {
         nowNs += TimeUnit.SECONDS.toNanos(6);
         feed.run(node, nowNs);
         assertEquals(1, threads.size(), "the one that came back");
+    }
+
+    @Test
+    void shouldContactEachAddressOfARangeBeforeTheNextNameResolves() {
+        assertContactsEarly(new NameSeeds().open("shop-[0-2]:" + OWN.port()));
+    }
+
+    @Test
+    void shouldContactEachAddressOfAFileBeforeTheNextNameResolves(@TempDir final Path folder) throws IOException {
+        final Path file = Files.writeString(folder.resolve("seeds"), "shop-[0-2]:" + OWN.port());
+        assertContactsEarly(new FileSeeds().open(file.toString()));
+    }
+
+    /** Each name takes five seconds. The first is this node, the second is a peer, and the third is unknown. */
+    private void assertContactsEarly(final SeedSource range) {
+        final NodeAddress peer = new NodeAddress("10.9.9.9", OWN.port());
+        final AtomicReference<SeedFeed> feed = new AtomicReference<>();
+        final List<Set<NodeAddress>> contacted = new ArrayList<>();
+        final List<Boolean> answered = new ArrayList<>();
+        final NameService names = host -> {
+            runFor(feed.get(), TimeUnit.SECONDS.toNanos(5));
+            contacted.add(joined());
+            answered.add(feed.get().hasAnswered());
+            if (host.equals("shop-2")) {
+                throw new UnknownHostException(host);
+            }
+            return new InetAddress[] {IpLiteral.parseOrNull(host.equals("shop-0") ? OWN.host() : peer.host())};
+        };
+        feed.set(new SeedFeed(
+                List.of(range), new OwnAddress(OWN, Optional.empty()), names, memory, threads::add, new Random(7)));
+        node.start(nowNs, List.of());
+        feed.get().begin();
+        threads.remove().run();
+        assertEquals(List.of(Set.of(), Set.of(), Set.of(peer)), contacted);
+        assertEquals(List.of(false, false, false), answered);
+        assertTrue(feed.get().hasAnswered());
+        assertEquals(Set.of(OWN, peer), feed.get().all());
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
 import io.gossip.SeedSource;
+import io.gossip.core.shell.address.Names;
 import io.gossip.core.shell.address.OwnAddress;
 import java.io.IOException;
 import java.util.Optional;
@@ -16,7 +17,7 @@ class SeedLookupTest {
     private static final NodeAddress OWN = NodeAddress.parse("10.0.0.1:7946");
 
     private static String lineOf(final SeedSource source) {
-        final SeedLookup asked = new SeedLookup(source, new OwnAddress(OWN, Optional.empty()), () -> {});
+        final SeedLookup asked = new SeedLookup(source, new OwnAddress(OWN, Optional.empty()), Names.SYSTEM, () -> {});
         asked.run();
         asked.run();
         return asked.line();
@@ -35,7 +36,8 @@ class SeedLookupTest {
     /** An {@code Error}, too: a class that a thread factory of the application lacks, for instance. */
     @Test
     void shouldAskAgainWhenThereWasNoThreadForIt() {
-        final SeedLookup asked = new SeedLookup(() -> Set.of(OWN), new OwnAddress(OWN, Optional.empty()), () -> {});
+        final SeedLookup asked =
+                new SeedLookup(() -> Set.of(OWN), new OwnAddress(OWN, Optional.empty()), Names.SYSTEM, () -> {});
         assertFalse(asked.tryAsk(task -> {
             throw new NoClassDefFoundError("made up");
         }));
