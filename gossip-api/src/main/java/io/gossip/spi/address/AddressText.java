@@ -49,11 +49,17 @@ public record AddressText(String host, int port) {
                 throw new InvalidValueException(
                         "not of the form host, host:port or [ipv6]:port with a port up to " + NodeAddress.MAX_PORT
                                 + ", address='" + SettingLog.shown(text) + "'"
-                                + (isDigits(bare) ? ": write a port alone with a colon before it" : ""),
+                                + adviceForPort(bare),
                         e);
             }
             return address;
         }
+    }
+
+    private static String adviceForPort(final String text) {
+        return withPortOrNull("", ":" + text) == null
+                ? ""
+                : ": write the host before the port, as in 127.0.0.1:" + text + "; only bind and http accept :" + text;
     }
 
     /** Parses the forms that {@link NodeAddress#parse} rejects. */

@@ -4,6 +4,7 @@ import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.file.SettingLog;
+import java.io.File;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -11,6 +12,7 @@ import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,30 +22,43 @@ import java.util.regex.Pattern;
 
 /** Selects the address of this machine that the name of an interface or a network stands for. Immutable. */
 public final class LocalAddresses {
-    /** The usual names of interfaces on Linux and macOS. */
+    /** The usual names of interfaces on Linux and macOS. The JDK does not list an interface that has no address. */
     private static final Pattern INTERFACE_NAME =
-            Pattern.compile("(eth|en[opsx]?|em|wlan|wl[opsx]|bond|br|ib|tun|utun|wg|net|vlan)[0-9][a-z0-9]*");
+            Pattern.compile("(eth|en[opsx]?|em|wlan|wl[opsx]|bond|br|ib|tun|utun|wg|net|vlan"
+                    + "|tap|ppp|tailscale|nebula|wt|docker|virbr|cni)[0-9][a-z0-9]*");
 
     private final Map<String, List<InetAddress>> byInterface;
+    private final Set<InetAddress> aliases;
     private final NameService names;
 
-    /** @param byInterface the addresses of each interface; none for one that is down */
-    LocalAddresses(final Map<String, List<InetAddress>> byInterface, final NameService names) {
+    /**
+     * Describes a machine.
+     *
+     * @param byInterface the addresses of each interface; none for one that is down
+     * @param aliases those addresses that belong to a subinterface such as {@code eth0:1}
+     */
+    LocalAddresses(
+            final Map<String, List<InetAddress>> byInterface, final Set<InetAddress> aliases, final NameService names) {
         this.byInterface = new TreeMap<>(byInterface);
+        this.aliases = Set.copyOf(aliases);
         this.names = names;
     }
 
     private static LocalAddresses ofMachine() {
         final Map<String, List<InetAddress>> byInterface = new TreeMap<>();
+        final Set<InetAddress> aliases = new HashSet<>();
         try {
             for (final NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
                 byInterface.put(each.getName(), isUp(each) ? Collections.list(each.getInetAddresses()) : List.of());
+                for (final NetworkInterface alias : Collections.list(each.getSubInterfaces())) {
+                    aliases.addAll(Collections.list(alias.getInetAddresses()));
+                }
             }
         } catch (final SocketException e) {
             // The JDK throws this if the machine has no interface. Host names do not need one.
             byInterface.clear();
         }
-        return new LocalAddresses(byInterface, InetAddress::getAllByName);
+        return new LocalAddresses(byInterface, aliases, InetAddress::getAllByName);
     }
 
     private static boolean isUp(final NetworkInterface each) {
@@ -99,11 +114,20 @@ public final class LocalAddresses {
             return resolves(host) ? host : only(byInterface.get(host), setting, host, bindOrNull);
         }
         // An unknown bind host fails the start. An advertised name may be known to the peers only, so it is kept.
-        if (bindOrNull != null && INTERFACE_NAME.matcher(host).matches() && !resolves(host)) {
+        if (bindOrNull != null && isInterfaceName(host) && !resolves(host)) {
             SettingLog.warn(
-                    setting, host, "no interface has this name, and it does not resolve: choose one of " + describe());
+                    setting,
+                    host,
+                    "no interface has this name and an address, and it does not resolve: choose one of " + describe());
         }
         return host;
+    }
+
+    private static boolean isInterfaceName(final String host) {
+        // Linux has an entry here for each interface of the network namespace, with or without an address.
+        final String[] interfaces = new File("/proc/sys/net/ipv4/neigh").list();
+        return INTERFACE_NAME.matcher(host).matches()
+                || (interfaces != null && List.of(interfaces).contains(host));
     }
 
     private boolean resolves(final String host) {
@@ -153,8 +177,10 @@ public final class LocalAddresses {
     }
 
     /** Most interfaces have a link-local address and both families. A lower rank is preferred. */
-    private static int rank(final InetAddress address) {
-        return (address.isLinkLocalAddress() ? 2 : 0) + (address instanceof Inet4Address ? 0 : 1);
+    private int rank(final InetAddress address) {
+        return (address.isLinkLocalAddress() ? 4 : 0)
+                + (address instanceof Inet4Address ? 0 : 2)
+                + (aliases.contains(address) ? 1 : 0);
     }
 
     /** The JDK gives every IPv6 address of an interface a zone, which only a link-local one needs. */

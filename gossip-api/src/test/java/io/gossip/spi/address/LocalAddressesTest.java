@@ -3,15 +3,19 @@ package io.gossip.spi.address;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.spi.file.SettingLog;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,9 +30,12 @@ class LocalAddressesTest {
                     "eth0", addresses("fe80::1%2", "fd00::5%2", "10.0.0.5"),
                     "eth1", addresses("192.168.1.5", "192.168.2.5"),
                     "eth2", addresses(),
+                    "eth3", addresses("172.20.0.6", "172.20.0.5"),
+                    "eth4", addresses("172.21.0.6", "fd04::5%6"),
                     "wg0", addresses("fe80::7%4", "fd07::7%4"),
                     "usb0", addresses("fe80::9%5"),
                     "storage", addresses("172.16.0.5")),
+            Set.copyOf(addresses("172.20.0.6", "172.21.0.6")),
             this::lookUp);
 
     private static List<InetAddress> addresses(final String... literals) {
@@ -55,6 +62,9 @@ class LocalAddressesTest {
     @CsvSource({
         "eth0, 10.0.0.5",
         "eth0:8000, 10.0.0.5",
+        "eth3, 172.20.0.5",
+        "eth4, 172.21.0.6",
+        "172.20.0.6/32, 172.20.0.6",
         "lo, 127.0.0.1",
         "wg0, fd07::7",
         "usb0, fe80::9%5",
@@ -99,12 +109,25 @@ class LocalAddressesTest {
         assertTrue(message.endsWith(BindAddress.FOR_BOTH_FAMILIES), message);
     }
 
-    @Test
-    void shouldWarnWithTheCandidatesWhenAnAdvertisedInterfaceDoesNotExist() {
+    @ParameterizedTest
+    @CsvSource({"ens5", "tailscale0"})
+    void shouldWarnWithTheCandidatesWhenAnAdvertisedInterfaceDoesNotExist(final String name) {
         final List<String> warnings = new ArrayList<>();
-        assertEquals("ens5", SettingLog.redirect(warnings::add, () -> advertise("ens5", "0.0.0.0:7946")));
+        assertEquals(name, SettingLog.redirect(warnings::add, () -> advertise(name, "0.0.0.0:7946")));
         assertEquals(1, warnings.size());
-        assertTrue(warnings.get(0).contains("advertise='ens5': no interface has this name"), warnings::toString);
+        assertTrue(
+                warnings.get(0).contains("advertise='" + name + "': no interface has this name"), warnings::toString);
         assertTrue(warnings.get(0).contains("eth0=[10.0.0.5"), warnings::toString);
+    }
+
+    @Test
+    void shouldWarnWhenLinuxHasAnAdvertisedInterfaceThatTheJdkDoesNotList() {
+        assumeTrue(Files.exists(Path.of("/proc/sys/net/ipv4/neigh/lo")));
+        final LocalAddresses empty = new LocalAddresses(Map.of(), Set.of(), this::lookUp);
+        final List<String> warnings = new ArrayList<>();
+        SettingLog.redirect(
+                warnings::add,
+                () -> empty.select("advertise", AddressText.parse("lo"), NodeAddress.parse("0.0.0.0:7946")));
+        assertEquals(1, warnings.size());
     }
 }

@@ -49,4 +49,12 @@ class SeedTextTest {
     void shouldSplitAListButNotTheArgumentOfAScheme(final String list, final String expected) {
         assertEquals(expected, String.join(" ", SeedSchemes.split(list, Set.of("dns", "dnssrv", "file", "own"))));
     }
+
+    @Test
+    void shouldRecommendAValidSeedWhenGivenOnlyAPort() {
+        final String message = assertThrows(InvalidValueException.class, () -> SeedText.addresses("7950"))
+                .getMessage();
+        final String example = message.replaceAll(".* as in ([^;]+);.*", "$1");
+        assertEquals(7_950, SeedText.addresses(example).get(0).port());
+    }
 }

@@ -69,7 +69,7 @@ class UsageTest {
         members all                           | unexpected argument, argument='all' (see
         agent --id                            | --id
         agent --id=                           | must not be empty, nodeId=''
-        agent --id a --bind 7946              | address='7946': write a port alone with a colon
+        agent --id a --bind 7946              | address='7946': write the host before the port
         agent --id a --bind 127.0.0.1:70000   | address='127.0.0.1:70000'
         agent --id a --join 127.0.0.1,127.0.1 | address='127.0.1'
         agent --id a --join file:/seeds       | require --expect
