@@ -62,7 +62,8 @@ final class MembersCommand implements Callable<Integer> {
             if (!entry.key().equals(DutyRecord.KEY.name())) {
                 values.merge(
                         entry.value().node(),
-                        entry.key() + "=" + ReadableValue.of(entry.value().value()),
+                        entry.key() + "="
+                                + ReadableValue.numberFirst(entry.value().value()),
                         (a, b) -> a + " " + b);
             }
         }

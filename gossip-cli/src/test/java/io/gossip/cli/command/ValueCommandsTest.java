@@ -139,9 +139,18 @@ class ValueCommandsTest {
         assertTrue(run("get").contains(escaped));
         terminal = Optional.of(new Terminal(24, 80, false));
         assertTrue(run("get length --json").contains("\"value\":\"" + escaped));
-        for (final String line : List.of("get", "get length", "get length --node a", "members")) {
+        for (final String line : List.of("get", "get length", "get length --node a")) {
             assertTrue(run(line).contains("0x2a00000000000000 (42)"), line);
         }
+    }
+
+    @Test
+    void shouldShowThePlausibleNumberFirstInTheListOfMembers() {
+        terminal = Optional.of(new Terminal(24, 80, false));
+        run("set load 0.7 --type float64");
+        assertTrue(run("members").contains("load=0.7 (0x666666666666e63f)"));
+        run("set load 42 --type int64");
+        assertTrue(run("members").contains("load=42 (0x2a00000000000000)"));
     }
 
     @Test

@@ -20,6 +20,15 @@ public final class ReadableValue {
 
     /** Returns text with its non-printing characters escaped, or binary data in hexadecimal, followed by its number if it has 8 bytes. */
     public static String of(final byte[] value) {
+        return format(value, false);
+    }
+
+    /** Like {@link #of}, but begins with the more plausible number, for a column that may be truncated. */
+    public static String numberFirst(final byte[] value) {
+        return format(value, true);
+    }
+
+    private static String format(final byte[] value, final boolean isNumberFirst) {
         final String text = textOrNull(Arguments.notNull(value, "value"));
         if (text != null) {
             return PlainText.of(text);
@@ -31,6 +40,9 @@ public final class ReadableValue {
         final long whole = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN).getLong();
         final double fraction = Double.longBitsToDouble(whole);
         final boolean isFloat = Math.abs(fraction) >= MIN_FLOAT && Math.abs(fraction) <= MAX_FLOAT;
+        if (isNumberFirst) {
+            return (isFloat ? Double.toString(fraction) : Long.toString(whole)) + " (" + hex + ")";
+        }
         return hex + " (" + whole + (isFloat ? " or " + fraction : "") + ")";
     }
 
