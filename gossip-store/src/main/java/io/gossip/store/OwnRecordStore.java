@@ -32,7 +32,7 @@ final class OwnRecordStore implements OwnerStore {
         final Memory ofPeers = new Memory(limits.maxMemory(), false);
         this.owners = new OwnerTable(hash::of, slotHash, limits.maxOwners(), self, ofPeers);
         this.reader = new ViewReader(owners, id, hash, slotHash, limits.maxValueLength());
-        this.replica = new PeerReplica(owners, self, hash, limits, slotHash, rules);
+        this.replica = new PeerReplica(owners, self, hash, limits, slotHash, rules.merge(), rules.cut());
     }
 
     /** The rules of the three parties. */

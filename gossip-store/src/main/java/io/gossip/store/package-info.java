@@ -8,6 +8,22 @@
  * CutRules} for the sender and {@code SelfRules} for the owner, so that the code reads as the rules do and a test can
  * switch one off.
  *
+ * <h2>Groups</h2>
+ *
+ * The internal types form five groups, which {@code OwnRecordStore} assembles. A group uses only later ones. {@code StoreGroupsTest} lists
+ * their types, and the few exceptions with their reasons. In a node, the merging thread is the protocol thread.
+ *
+ * <ol>
+ *   <li><b>Reading</b> ({@code ViewReader}): any thread, without a lock.
+ *   <li><b>Replicas and deltas</b> ({@code PeerReplica}): the merging thread. Other threads only look up records in {@code OwnerTable}.
+ *   <li><b>The own record</b> ({@code SelfRecord}): the thread that holds the writers' lock. A writer encodes its values before it takes
+ *       the lock.
+ *   <li><b>Overwrites</b> ({@code OverwriteTable}): any thread writes and reads them without a lock. Peers can see one only after the
+ *       holder of the writers' lock has <em>folded</em> it, that is, moved it into the own log.
+ *   <li><b>The log</b> ({@code OwnerRecord}): any thread reads it. A replica's log is appended to and compacted by the merging thread, and
+ *       the own log by the holder of the writers' lock.
+ * </ol>
+ *
  * <h2>Memory</h2>
  *
  * A record is one block of memory outside the heap: an append-only log of entries with a hash index ({@code
