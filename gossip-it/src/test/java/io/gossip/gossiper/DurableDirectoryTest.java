@@ -207,8 +207,8 @@ class DurableDirectoryTest {
         final Path lock = directory.resolve("gossip.lock");
         try (Gossiper node = builder().build()) {
             node.start();
-            final Path away = Files.move(lock, directory.resolve("away"));
-            Files.createFile(lock);
+            final Path away = Files.createLink(directory.resolve("away"), lock);
+            Files.move(Files.createFile(directory.resolve("other")), lock, StandardCopyOption.ATOMIC_MOVE);
             node.updateSelf(KEY, 1L);
             assertInstanceOf(
                     JournalException.class,

@@ -39,7 +39,6 @@ public final class Journal implements AutoCloseable {
     private static final String NOT_OURS = "; choose a directory that this process can write to";
 
     private final Path directory;
-    private final ProcessLock lock;
     private final LockedDisk disk;
     private final Queue<String> warnings = new ArrayDeque<>();
     private final CounterFile counters;
@@ -50,12 +49,12 @@ public final class Journal implements AutoCloseable {
     private Journal(
             final Path directory,
             final JournalOwner owner,
-            final LockedDisk disk,
+            final Disk unlocked,
             final RandomGenerator random,
-            final ProcessLock lock) {
+            final ProcessLock lock)
+            throws IOException {
         this.directory = directory;
-        this.lock = lock;
-        this.disk = disk;
+        this.disk = new LockedDisk(unlocked, directory, lock, warnings);
         final JournalState state = JournalReader.read(disk, directory.resolve(JournalDescriptor.STATE_FILE), owner);
         final JournalState newest = JournalReader.read(disk, directory.resolve(JournalDescriptor.COUNTER_FILE), owner);
         counter = Math.max(state.counter(), newest.counter());
@@ -87,7 +86,7 @@ public final class Journal implements AutoCloseable {
         final ProcessLock lock = lock(absolute);
         boolean isOpen = false;
         try {
-            final Journal journal = new Journal(absolute, owner, new LockedDisk(able, absolute), random, lock);
+            final Journal journal = new Journal(absolute, owner, able, random, lock);
             isOpen = true;
             return journal;
         } catch (final IOException e) {
@@ -299,6 +298,6 @@ public final class Journal implements AutoCloseable {
     @Override
     public void close() {
         log.close();
-        lock.close();
+        disk.unlock();
     }
 }

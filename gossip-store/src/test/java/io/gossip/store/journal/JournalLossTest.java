@@ -179,6 +179,40 @@ final class JournalLossTest {
         assertStart(Map.of("a", "1"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file may keep its name")
+    void shouldLockAgainWhenOnlyTheLockFileIsDeleted(final boolean rewrites) throws IOException {
+        final Path lock = directory.resolve(JournalDescriptor.LOCK_FILE);
+        try (DurableNode node = startWith("1")) {
+            Files.delete(lock);
+            node.put("b", "2");
+            node.remove("a");
+            if (rewrites) {
+                assertTrue(node.store().self().tryPurge(node.store().self().version()));
+            }
+            node.confirm();
+            assertEquals(1, node.warnings().size());
+            assertTrue(Files.exists(lock));
+            assertThrows(JournalException.class, () -> DurableNode.start(directory));
+        }
+        assertStart(Map.of("b", "2"));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "an open file cannot be replaced")
+    void shouldNotLockAgainWhenTheJournalWasReplacedToo() throws IOException {
+        final Path lock = directory.resolve(JournalDescriptor.LOCK_FILE);
+        try (DurableNode node = startWith("1")) {
+            Files.delete(lock);
+            Disk.REAL.replace(Files.copy(file, copy), file);
+            node.put("a", "2");
+            assertThrows(JournalException.class, node::confirm);
+            assertTrue(Files.notExists(lock));
+        }
+        assertStart(Map.of("a", "1"));
+    }
+
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a directory with open files cannot be moved")
     void shouldLeaveADirectoryAloneWhenItHasTakenThePlaceOfItsOwn() throws IOException {
