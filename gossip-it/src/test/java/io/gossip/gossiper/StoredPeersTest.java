@@ -169,6 +169,29 @@ class StoredPeersTest {
         awaitOneCluster();
     }
 
+    /** The second half has lost its journals, so the first one must find it after its own join. */
+    @Test
+    void shouldReuniteWhenTheMembersHaveExchangedTheirAddresses() {
+        startCluster();
+        start("d", "a");
+        awaitOneCluster();
+        closeAll();
+        addresses.put("a", addresses.put("b", addresses.get("a")));
+        addresses.put("c", addresses.put("d", addresses.get("c")));
+        start("a");
+        start("b", "a");
+        awaitOneCluster();
+        run(5);
+        List.of("c", "d").forEach(this::deleteJournal);
+        start("c");
+        start("d", "c");
+        awaitOneCluster();
+    }
+
+    private void deleteJournal(final String id) {
+        assertTrue(root.resolve(id).resolve("gossip.journal").toFile().delete());
+    }
+
     @Test
     void shouldNotConfirmAStopWhenNoStoredAddressHasAnswered() {
         startCluster();

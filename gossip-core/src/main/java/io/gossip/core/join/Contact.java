@@ -61,7 +61,7 @@ final class Contact implements Comparable<Contact> {
     boolean isSought;
     /** Hash of the member that was found there, or came there, last; 0 when none was. */
     long takenBy;
-    /** Hash of the member that the journal has at this address, or 0. */
+    /** Hash of the member that the journal has at this address; 0 if it has none, or once a member has been seen here. */
     long storedMember;
     /** Whether this stored address still awaits its first join request, which any node may answer. */
     boolean isJoinOwed;
