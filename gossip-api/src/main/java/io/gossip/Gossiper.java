@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  * <p>Listeners, and callbacks of returned futures, run on pools that grow when needed, so a listener that blocks never delays the node.
  * A listener that finds all threads busy gets a new one after 1 ms. Beyond 16 busy threads a pool grows more slowly, but without a limit.
  * It has about 70 threads after a backlog of 7 s, unless all its threads are blocked. The pool for futures grows by a thread each
- * millisecond while a callback has waited for 50 ms.
+ * millisecond while a callback has waited for 50 ms, up to 1,024 threads.
  * Idle threads end after 5 s, except that each pool of a running node keeps one for each of its subscriptions, up to 8. Look-ups of names
  * and the journal have threads of their own. Interrupts do nothing to any of these threads. A call that meets an error, even an {@code
  * OutOfMemoryError}, throws it, and the node goes on.

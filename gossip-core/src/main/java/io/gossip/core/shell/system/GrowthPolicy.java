@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
  *   <li>Beyond that, a pool of n threads grows once in n&sup2;/16 ms, so that its size follows the cube root of a backlog's duration.
  *   <li>If no task has finished for n ms, the threads are probably blocked, and the pool grows once in 1 ms.
  *   <li>A pool of futures also grows once in 1 ms while a task has waited for 50 ms, because the delay adds to a request's timeout.
+ *       This ends at {@value #MAX_FAST_THREADS} threads, because more of them do not help tasks that compete for a lock or a processor.
  * </ol>
  *
  * Not thread-safe.
@@ -20,6 +21,7 @@ final class GrowthPolicy {
     static final int PROMPT_THREADS = 16;
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
+    private static final int MAX_FAST_THREADS = 1_024;
     private static final long MAX_FUTURE_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final boolean completesFutures;
@@ -56,7 +58,9 @@ final class GrowthPolicy {
         final long sinceGrowthNs = nowNs - lastGrowthNs;
         final long gradualNs = STEP_NS * threads * threads / PROMPT_THREADS - sinceGrowthNs;
         final long blockedNs = STEP_NS * threads - (nowNs - lastFinishNs);
-        final long overdueNs = completesFutures ? MAX_FUTURE_WAIT_NS - (nowNs - queuedNs) : Long.MAX_VALUE;
+        final long overdueNs = completesFutures && threads < MAX_FAST_THREADS
+                ? MAX_FUTURE_WAIT_NS - (nowNs - queuedNs)
+                : Long.MAX_VALUE;
         final long fastNs = Math.max(Math.min(blockedNs, overdueNs), STEP_NS - sinceGrowthNs);
         return Math.max(graceNs, Math.min(gradualNs, fastNs));
     }

@@ -45,6 +45,13 @@ class GrowthPolicyTest {
     }
 
     @Test
+    void shouldEndTheFastGrowthWhenABacklogOfFuturesLastsWhileTasksFinish() {
+        policy = new GrowthPolicy(ListenerKind.FUTURE, 0);
+
+        assertEquals(1_024, threadsAfter(60_000, 2));
+    }
+
+    @Test
     void shouldDelayANewTaskByOneMillisecondWhenManyThreadsHaveLongBeenBlocked() {
         assertEquals(MS, policy.delayNs(500, 1_000 * MS, 1_000 * MS));
     }
