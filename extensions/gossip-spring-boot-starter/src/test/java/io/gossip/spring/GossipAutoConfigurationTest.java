@@ -226,6 +226,21 @@ class GossipAutoConfigurationTest {
     }
 
     @Test
+    void shouldDeclareTheDomainsOfMembers() {
+        try (ConfigurableApplicationContext context = run(
+                Plain.class,
+                "gossip.node-id=a",
+                "gossip.members=a,b[1-2]",
+                "gossip.member-domains=a=east, b[1-2]=west")) {
+            assertEquals(
+                    List.of("east", "west", "west"),
+                    context.getBean(Gossiper.class).view().members().values().stream()
+                            .map(member -> member.clusterDomain())
+                            .toList());
+        }
+    }
+
+    @Test
     void shouldAdoptTheDirectoryOfTheFormerCluster(@TempDir final Path folder) {
         Gossiper.node("a")
                 .clusterId("old")
