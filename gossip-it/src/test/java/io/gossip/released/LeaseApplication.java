@@ -16,6 +16,9 @@ public interface LeaseApplication {
     /** Makes one attempt to acquire a lock, and completes with whether it succeeded. */
     CompletableFuture<Boolean> lock(String name, Duration atMost, Duration atLeast);
 
+    /** Waits in the queue of a lock, and completes when the wait ends. The third release cannot wait. */
+    CompletableFuture<?> waitFor(String name, Duration timeout);
+
     /** Releases all locks. */
     void unlock();
 

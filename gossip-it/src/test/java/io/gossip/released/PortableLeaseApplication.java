@@ -49,6 +49,11 @@ public final class PortableLeaseApplication implements LeaseApplication, Duty {
     }
 
     @Override
+    public CompletableFuture<?> waitFor(final String name, final Duration timeout) {
+        return duties.lock(name, timeout).acquireAsync(timeout);
+    }
+
+    @Override
     public void unlock() {
         for (final Term term : List.copyOf(terms)) {
             if (term instanceof DutyLock lock && !term.duty().equals("work")) {

@@ -12,6 +12,7 @@ import io.gossip.duties.LockAttempt;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.time.SeededRandom;
+import io.gossip.spi.Lane;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -363,5 +364,26 @@ class ReleasedDutiesTest {
         } else {
             final Object unused = member.lock(name, atMost, Duration.ofSeconds(random.nextInt(2)));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rrrrpr", "pppprp", "rpprpr"})
+    void shouldReleaseALockWithFewPacketsWhenAWaiterHasRestarted(final String builds) throws IOException {
+        load(Release.SIXTH);
+        start(builds, 1);
+        assertTrue(tryLock("n3", Duration.ZERO));
+        assertFalse(members.get("n4").waitFor("job", HOUR).isDone());
+        run(100);
+        final CompletableFuture<?> next = members.get("n5").waitFor("job", HOUR);
+        restart("n4", builds.charAt(4) == 'r');
+        run(400);
+        final long before = cluster.totalTraffic(Lane.BEST_EFFORT).packetsSent();
+
+        members.get("n3").unlock();
+        run(2_000);
+
+        final long packets = cluster.totalTraffic(Lane.BEST_EFFORT).packetsSent() - before;
+        assertTrue(packets < 500, "packets=" + packets);
+        assertTrue(next.isDone());
     }
 }
