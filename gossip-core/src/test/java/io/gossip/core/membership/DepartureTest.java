@@ -110,6 +110,16 @@ class DepartureTest {
     }
 
     @Test
+    void shouldNotBackdateAFailureBeyondTheDepartureOfARemovedMember() {
+        apply(aged(DEAD, 1, 1));
+        parts.reaper.tryBury(aged(GONE, 1, 0), NOW);
+        apply(claim(DEAD, 1, GENERATION + 1, 0).withAge(50 * MINUTE));
+
+        assertEquals(2, parts.table.countedSize());
+        assertEquals(NOW + 4 * MINUTE, expiry.deadlineNs());
+    }
+
+    @Test
     void shouldNotPassOnAForgottenMemberAsOneThatLeftGracefully() {
         apply(claim(LEFT, 1, GENERATION, Cluster.hash(2)));
 
