@@ -109,7 +109,7 @@ public abstract class ClusterNode implements AutoCloseable {
      * @param seeds the addresses of any members
      * @return the number of seeds whose response shows no reason for a refusal. These reasons are logged: a different cluster or
      *     version, or another member with this name. A seed can still refuse the node after it has responded, as Consul does. That
-     *     is logged as a warning about 5 s later
+     *     is logged as a warning 5 to 10 s later
      * @throws io.gossip.spi.TransportException if a host name cannot be resolved
      */
     public final int join(final Collection<NodeAddress> seeds) {

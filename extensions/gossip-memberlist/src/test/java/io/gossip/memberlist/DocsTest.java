@@ -7,6 +7,7 @@ import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
+import java.lang.reflect.Field;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -101,6 +102,30 @@ class DocsTest {
             }
             assertEquals(1_024, relayed.length);
         }
+    }
+
+    /** Reflection keeps accessors out of the page's listing. {@code BroadcastQueueTest} checks the bound of the queued copies. */
+    @Test
+    void shouldRememberOnlyTheLatestShortMessages() throws ReflectiveOperationException {
+        final Relay relay = new Relay();
+        try (MemberlistNode node = MemberlistNode.start(config("relay"), new byte[0], relay)) {
+            relayField("node").set(relay, node);
+            node.submit((swim, nowNs) -> {
+                for (int i = 0; i < 10_100; i++) {
+                    relay.onMessage(ByteBuffer.allocate(4).putInt(i).array());
+                }
+                relay.onMessage(new byte[1_025]);
+            });
+        }
+        final Set<?> seen = (Set<?>) relayField("seen").get(relay);
+        assertEquals(10_000, seen.size());
+        assertEquals(ByteBuffer.allocate(4).putInt(0, 100), seen.iterator().next());
+    }
+
+    private static Field relayField(final String name) throws NoSuchFieldException {
+        final Field field = Relay.class.getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private static MemberlistConfig config(final String name) {

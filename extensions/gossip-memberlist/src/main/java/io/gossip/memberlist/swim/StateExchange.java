@@ -18,11 +18,11 @@ import java.util.function.ObjLongConsumer;
 final class StateExchange {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Long enough for a seed to merge a join, and for the refutation of a restarted member to reach it. */
+    /** Long enough for a seed to merge a join, and usually for the refutation of a restarted member to reach it. */
     private static final long JOIN_CHECK_DELAY_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** A seed responds before it decides on a join, so only a later exchange shows whether it has admitted this member. */
-    private record JoinCheck(SwimEndpoint seed, long dueNs, Runnable onUnlisted) {}
+    private record JoinCheck(SwimEndpoint seed, long dueNs, boolean isLast, Runnable onUnlisted) {}
 
     private final SwimSettings settings;
     private final SwimMemberTable table;
@@ -76,7 +76,7 @@ final class StateExchange {
         begin(seed, true, nowNs, (answer, answeredNs) -> {
             if (answer.isAccepted()
                     && joinChecks.stream().noneMatch(check -> check.seed().equals(seed))) {
-                joinChecks.add(new JoinCheck(seed, answeredNs + JOIN_CHECK_DELAY_NS, onUnlisted));
+                joinChecks.add(new JoinCheck(seed, answeredNs + JOIN_CHECK_DELAY_NS, false, onUnlisted));
             }
             onEnd.accept(answer);
         });
@@ -86,9 +86,17 @@ final class StateExchange {
         final SwimMember self = table.self();
         // The request is a join again, because memberlist applies its merge check to joins only.
         outbox.exchange(check.seed(), localState(true, nowNs), TIMEOUT_NS, (answer, answeredNs) -> {
-            if (answer instanceof final PushPull state
-                    && !self.status().isGone()
-                    && state.members().stream().noneMatch(this::isLiveUnderOwnName)) {
+            if (!(answer instanceof final PushPull state)
+                    || self.status().isGone()
+                    || state.members().stream().anyMatch(this::isLiveUnderOwnName)) {
+                return;
+            }
+            if (!check.isLast()
+                    && state.members().stream().anyMatch(member -> member.name().equals(self.name()))) {
+                // Gossip has not brought the refutation to the seed. This request has, but the response precedes its
+                // merge.
+                joinChecks.add(new JoinCheck(check.seed(), answeredNs + JOIN_CHECK_DELAY_NS, true, check.onUnlisted()));
+            } else {
                 check.onUnlisted().run();
             }
         });

@@ -7,6 +7,7 @@ import io.gossip.memberlist.swim.SwimCluster.Node;
 import io.gossip.memberlist.wire.Bytes;
 import io.gossip.memberlist.wire.SwimKeyRing;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class JoinCheckTest {
@@ -36,6 +37,37 @@ class JoinCheckTest {
     void shouldNotWarnWhenTheSeedAdmitsTheMember() {
         joiner.join(cluster.add("seed"));
         assertEquals(0, warnings());
+    }
+
+    @Test
+    void shouldNotWarnWhenOnlyTheCheckBringsTheRefutationToTheSeed() {
+        final Node seed = cluster.add("seed");
+        failAndRejoinWithoutGossip(seed, () -> {});
+        assertEquals(0, warnings());
+        assertEquals(MemberStatus.ALIVE, seed.statusOf(joiner));
+    }
+
+    @Test
+    void shouldWarnOnceWhenTheSeedKeepsListingTheMemberAsFailed() {
+        final AtomicReference<String> refusal = new AtomicReference<>();
+        final Node seed = cluster.add("seed", SwimKeyRing.NONE, new Layer() {
+            @Override
+            public String refusalOrNull(final Bytes theirs) {
+                return refusal.get();
+            }
+        });
+        failAndRejoinWithoutGossip(seed, () -> refusal.set("wrong datacenter"));
+        assertEquals(1, warnings());
+    }
+
+    private void failAndRejoinWithoutGossip(final Node seed, final Runnable whileFailed) {
+        joiner.join(seed);
+        cluster.setWay((from, to, connection) -> false);
+        cluster.runFor(Duration.ofSeconds(15));
+        assertEquals(MemberStatus.DEAD, seed.statusOf(joiner));
+        whileFailed.run();
+        cluster.setWay((from, to, connection) -> connection);
+        joiner.join(seed);
     }
 
     @Test
