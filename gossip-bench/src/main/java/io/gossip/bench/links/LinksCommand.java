@@ -3,15 +3,12 @@ package io.gossip.bench.links;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossip.bench.peers.ChildProcess;
+import io.gossip.bench.peers.Comparison;
 import io.gossip.bench.peers.Network;
 import io.gossip.bench.peers.PeerJars;
-import io.gossip.bench.report.Machine;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -22,10 +19,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures each variant once on each link, in a new namespace, and writes a report. */
 @Command(
@@ -57,15 +53,6 @@ public final class LinksCommand implements Callable<Integer> {
         }
     }
 
-    @Spec
-    private CommandSpec spec;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Print this help.")
-    boolean isHelp;
-
     @Option(
             names = "--only",
             split = ",",
@@ -81,12 +68,8 @@ public final class LinksCommand implements Callable<Integer> {
             description = "The round trip, rate and queue of each link (default: ${DEFAULT-VALUE}).")
     private List<String> links;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIRECTORY",
-            defaultValue = "${sys:gossip.bench.out:-target/bench}",
-            description = "Where links.md and the logs go (default: ${DEFAULT-VALUE}).")
-    private Path out;
+    @Mixin
+    private Comparison comparison;
 
     /** Creates a command whose options the parser sets. */
     public LinksCommand() {}
@@ -95,39 +78,34 @@ public final class LinksCommand implements Callable<Integer> {
     public Integer call() {
         for (final String link : links) {
             if (!link.matches("[1-9]\\d{0,3}(/[1-9]\\d{0,3}){2}")) {
-                throw new ParameterException(
-                        spec.commandLine(),
-                        "bench: invalid link, link='" + link
-                                + "'; write three numbers from 1 to 9999, as in 80/10/100");
+                throw comparison.usageError(
+                        "invalid link, link='" + link + "'; write three numbers from 1 to 9999, as in 80/10/100");
             }
         }
         try {
-            Files.createDirectories(out);
-            final Path file = Files.write(out.resolve("links.md"), measureAll());
-            spec.commandLine().getOut().println("\nWritten to " + file);
-            return ExitCode.OK;
-        } catch (final IOException e) {
-            spec.commandLine().getErr().println("bench: the measurement failed, cause='" + e + "'");
+            comparison.begin(FLAGS, "seconds for 10 MB");
+            return comparison.finish(measureAll());
+        } catch (final IOException | ParameterException e) {
+            comparison.fail("the measurement failed, cause='" + e + "'");
             return ExitCode.SOFTWARE;
         }
     }
 
     private List<String> measureAll() throws IOException {
-        final List<String> lines = new ArrayList<>(Machine.now(FLAGS)
-                .toMarkdown(Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(), "seconds for 10 MB"));
+        final List<String> lines = new ArrayList<>();
         lines.add("");
         lines.add(variants.stream()
                 .map(variant -> variant.title)
                 .collect(Collectors.joining(" | ", "| Round trip in ms | Mbit/s | Queue in ms | ", " |")));
         lines.add("|" + "---:|".repeat(3 + variants.size()));
-        lines.forEach(spec.commandLine().getOut()::println);
+        lines.forEach(comparison::progress);
         for (final String link : links) {
             final StringBuilder row = new StringBuilder("| " + link.replace("/", " | ") + " |");
             for (final Variant variant : variants) {
                 row.append(String.format(Locale.ROOT, " %.1f |", measureNs(link, variant) / 1e9));
             }
             lines.add(row.toString());
-            spec.commandLine().getOut().println(row);
+            comparison.progress(row.toString());
         }
         return lines;
     }
@@ -139,8 +117,8 @@ public final class LinksCommand implements Callable<Integer> {
         if (variant == Variant.AERON_TUNED) {
             java.addAll(List.of("termLength", Long.toString(termLength(link))));
         }
-        final Path emulatorLog = out.resolve("links-emulator.log");
-        final Path hostLog = out.resolve("links-" + variant + ".log");
+        final Path emulatorLog = comparison.out().resolve("links-emulator.log");
+        final Path hostLog = comparison.out().resolve("links-" + variant + ".log");
         try (Network network = Network.open()) {
             if (!network.isIsolated()) {
                 throw new IOException(Network.NO_NAMESPACE);

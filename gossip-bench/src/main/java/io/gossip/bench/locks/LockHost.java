@@ -1,9 +1,6 @@
 package io.gossip.bench.locks;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.BufferedReader;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import io.gossip.bench.peers.LoadProcess;
 import java.nio.file.Path;
 
 /** A child process with the servers and clients of one library. It reads a {@link LockLoad} from each line, and prints its result, both as JSON. */
@@ -12,14 +9,9 @@ final class LockHost {
 
     /** Takes the names of a {@link LockLibrary} and a {@link Durability}, the number of clients, and an empty directory for the servers. */
     public static void main(final String[] arguments) {
-        final ObjectMapper json = new ObjectMapper();
         try (LockService service = LockLibrary.valueOf(arguments[0])
                 .start(Durability.valueOf(arguments[1]), Integer.parseInt(arguments[2]), Path.of(arguments[3]))) {
-            final BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                System.out.println(json.writeValueAsString(
-                        json.readValue(line, LockLoad.class).run(service)));
-            }
+            LoadProcess.serve(LockLoad.class, load -> load.run(service));
         } catch (final Exception | LinkageError e) {
             System.getLogger(LockHost.class.getName()).log(System.Logger.Level.ERROR, "the locks failed", e);
             System.exit(1);

@@ -1,5 +1,6 @@
 package io.gossip.bench.locks;
 
+import io.gossip.bench.peers.LoadProcess;
 import io.gossip.bench.report.JitWarmUp;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,7 @@ record LockLoad(int firstClient, int clients, long millis) {
      * @param fewestLocks the count of the least successful client
      * @param compilationMs how long the JIT compiler ran
      */
-    record Result(long locks, long elapsedNs, long fewestLocks, long compilationMs) {
+    record Result(long locks, long elapsedNs, long fewestLocks, long compilationMs) implements LoadProcess.Outcome {
         double perSecond() {
             return locks * 1e9 / elapsedNs;
         }

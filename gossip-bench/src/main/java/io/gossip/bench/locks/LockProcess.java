@@ -1,9 +1,7 @@
 package io.gossip.bench.locks;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gossip.bench.peers.ChildProcess;
+import io.gossip.bench.peers.LoadProcess;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,15 +13,8 @@ import java.util.stream.Stream;
 final class LockProcess implements AutoCloseable {
     static final List<String> FLAGS = List.of("-Xms1g", "-Xmx1g", "-XX:+UseG1GC", "-Djava.net.preferIPv4Stack=true");
 
-    /** The time for starting the servers and for the last attempts, after which the process is killed. */
-    private static final long REPLY_TIMEOUT_MS = 180_000;
-
-    private final ObjectMapper json = new ObjectMapper();
-    private final LockLibrary library;
-    private final Path logFile;
     private final Path directory;
-    private final ChildProcess process;
-    private long compilationMs;
+    private final LoadProcess process;
 
     /**
      * Starts the process.
@@ -38,8 +29,7 @@ final class LockProcess implements AutoCloseable {
             final List<String> java,
             final Path out)
             throws IOException {
-        this.library = library;
-        this.logFile = out.resolve("locks-" + library + "-" + durability + ".log");
+        final Path logFile = out.resolve("locks-" + library + "-" + durability + ".log");
         this.directory = Files.createTempDirectory(out, "locks-data-");
         final List<String> command = new ArrayList<>(java);
         command.addAll(List.of(
@@ -49,7 +39,7 @@ final class LockProcess implements AutoCloseable {
                 Integer.toString(clients),
                 directory.toString()));
         try {
-            this.process = new ChildProcess(command, logFile);
+            this.process = new LoadProcess(library.title(), command, logFile);
         } catch (final IOException e) {
             Files.delete(directory);
             throw e;
@@ -57,22 +47,12 @@ final class LockProcess implements AutoCloseable {
     }
 
     LockLoad.Result run(final LockLoad load) {
-        try {
-            final String reply = process.ask(json.writeValueAsString(load), load.millis() + REPLY_TIMEOUT_MS);
-            final LockLoad.Result result = json.readValue(reply, LockLoad.Result.class);
-            compilationMs += result.compilationMs();
-            return result;
-        } catch (final IOException e) {
-            throw new UncheckedIOException(
-                    library.title() + " failed: its process ended or hung, cause='" + e.getMessage() + "'; see "
-                            + logFile,
-                    e);
-        }
+        return process.run(load, load.millis(), LockLoad.Result.class);
     }
 
     /** Returns the time of the JIT compiler during all runs so far. */
     long compilationMs() {
-        return compilationMs;
+        return process.compilationMs();
     }
 
     @Override

@@ -1,16 +1,13 @@
 package io.gossip.bench.locks;
 
+import io.gossip.bench.peers.Comparison;
 import io.gossip.bench.peers.Network;
 import io.gossip.bench.peers.PeerJars;
 import io.gossip.bench.report.JitWarmUp;
-import io.gossip.bench.report.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -24,16 +21,15 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures the locks of each library in alternating rounds, and writes a report. */
 @Command(
         name = "locks",
-        description = "Compares the locks of this library with Apache Curator's on loopback: locks per second of one"
-                + " client and of several that contend, with and without fsync.",
+        description =
+                "Compares the locks of this library with Apache Curator's on loopback: locks per second of one"
+                        + " client and of several that contend, with and without fsync. The servers write to the disk of --out.",
         sortOptions = false,
         footer = {"", "Exit codes: 0 done, 1 a library failed or one named by --only cannot run, 2 wrong usage."})
 public final class LocksCommand implements Callable<Integer> {
@@ -43,15 +39,6 @@ public final class LocksCommand implements Callable<Integer> {
     private static final long WARM_UP_STEP_MS = 500;
     /** The compiler can be idle for seconds before a method that runs once for each lock is hot enough to be optimized. */
     private static final long WARM_UP_LOCKS = 30_000;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Print this help.")
-    boolean isHelp;
 
     @Option(
             names = "--only",
@@ -86,23 +73,13 @@ public final class LocksCommand implements Callable<Integer> {
                     + " settled after 30,000 locks (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds = 90;
 
-    @Option(
-            names = "--jars",
-            paramLabel = "DIRECTORY",
-            description = "The jars of Curator and ZooKeeper (default: the folder 'peers' beside benchmarks.jar).")
-    private Path jars = PeerJars.defaultFolder();
+    @Mixin
+    private PeerJars jars;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIRECTORY",
-            defaultValue = "${sys:gossip.bench.out:-target/bench}",
-            description = "Where locks.md and the logs go. The servers write to this disk too (default:"
-                    + " ${DEFAULT-VALUE}).")
-    private Path out;
+    @Mixin
+    private Comparison comparison;
 
     private final LocksReport report = new LocksReport();
-    /** Notes on skipped or failed measurements, for the report. */
-    private final List<String> notes = new ArrayList<>();
 
     /** Creates a command whose options the parser sets. */
     public LocksCommand() {}
@@ -110,47 +87,24 @@ public final class LocksCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         validate();
-        final List<String> lines = new ArrayList<>(Machine.now(LockProcess.FLAGS)
-                .toMarkdown(
-                        Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
-                        rounds + " rounds of " + seconds + " s"));
-        boolean isComplete;
+        comparison.begin(LockProcess.FLAGS, rounds + " rounds of " + seconds + " s");
         try (Network network = Network.open()) {
             final Map<LockLibrary, List<String>> commands = prepare(network);
             if (commands.isEmpty()) {
                 return ExitCode.SOFTWARE;
             }
-            isComplete = commands.size() == libraries.size()
-                    || !spec.commandLine().getParseResult().hasMatchedOption("--only");
             for (final Durability mode : modes) {
-                isComplete &= tryMeasure(mode, commands);
+                measure(mode, commands);
             }
         }
-        lines.addAll(report.toMarkdown());
-        notes.forEach(note -> lines.addAll(List.of("", note)));
-        final Path file = Files.write(out.resolve("locks.md"), lines);
-        spec.commandLine().getOut().println("\n" + String.join("\n", lines) + "\n\nWritten to " + file);
-        return isComplete ? ExitCode.OK : ExitCode.SOFTWARE;
+        return comparison.finish(report.toMarkdown());
     }
 
     private void validate() {
-        requireRange("--contenders", contenders, 2, MAX_CONTENDERS);
-        requireRange("--rounds", rounds, 1, MAX_ROUNDS);
-        requireRange("--seconds", seconds, 1, MAX_SECONDS);
-        requireRange("--warm-up", warmUpSeconds, 0, MAX_SECONDS);
-        try {
-            Files.createDirectories(out);
-        } catch (final IOException e) {
-            throw new ParameterException(
-                    spec.commandLine(), "bench: cannot create the report's directory, out='" + out + "'", e);
-        }
-    }
-
-    private void requireRange(final String option, final int value, final int min, final int max) {
-        if (value < min || value > max) {
-            throw new ParameterException(
-                    spec.commandLine(), "bench: out of range, " + option + "=" + value + "; use " + min + " to " + max);
-        }
+        comparison.requireRange("--contenders", contenders, 2, MAX_CONTENDERS);
+        comparison.requireRange("--rounds", rounds, 1, MAX_ROUNDS);
+        comparison.requireRange("--seconds", seconds, 1, MAX_SECONDS);
+        comparison.requireRange("--warm-up", warmUpSeconds, 0, MAX_SECONDS);
     }
 
     /** Returns the Java command of each library that can run. */
@@ -158,32 +112,31 @@ public final class LocksCommand implements Callable<Integer> {
         final Map<LockLibrary, List<String>> commands = new EnumMap<>(LockLibrary.class);
         for (final LockLibrary library : libraries) {
             try {
-                final Optional<Path> peerJars = library == LockLibrary.GOSSIP ? Optional.empty() : Optional.of(jars);
+                final Optional<Path> peerJars =
+                        library == LockLibrary.GOSSIP ? Optional.empty() : Optional.of(jars.folder());
                 commands.put(library, network.enter(PeerJars.javaCommand(LockProcess.FLAGS, peerJars)));
             } catch (final IOException e) {
-                note(library.title() + " is skipped: " + e.getMessage());
+                comparison.skip(library.title(), e.getMessage());
             }
         }
         return commands;
     }
 
-    private boolean tryMeasure(final Durability mode, final Map<LockLibrary, List<String>> commands)
-            throws IOException {
+    private void measure(final Durability mode, final Map<LockLibrary, List<String>> commands) throws IOException {
         final Map<LockLibrary, LockProcess> processes = new EnumMap<>(LockLibrary.class);
         try {
             for (final LockLibrary library : commands.keySet()) {
-                processes.put(library, new LockProcess(library, mode, contenders, commands.get(library), out));
+                processes.put(
+                        library, new LockProcess(library, mode, contenders, commands.get(library), comparison.out()));
             }
             processes.forEach((library, process) -> {
-                spec.commandLine().getOut().println(library.title() + ", " + mode + ": warming up");
+                comparison.progress(library.title() + ", " + mode + ": warming up");
                 warmUp(process);
             });
             measure(mode, 1, processes);
             measure(mode, contenders, processes);
-            return true;
         } catch (final UncheckedIOException e) {
-            note(e.getMessage());
-            return false;
+            comparison.fail(e.getMessage());
         } finally {
             for (final LockProcess process : processes.values()) {
                 process.close();
@@ -215,23 +168,16 @@ public final class LocksCommand implements Callable<Integer> {
             for (final LockLibrary library : order) {
                 final LockLoad.Result result = processes.get(library).run(load);
                 report.add(mode, clients, library, result);
-                spec.commandLine()
-                        .getOut()
-                        .println(String.format(
-                                Locale.ROOT,
-                                "%s, %s, clients=%d round=%d: %,.0f locks per second",
-                                library.title(),
-                                mode,
-                                clients,
-                                round + 1,
-                                result.perSecond()));
+                comparison.progress(String.format(
+                        Locale.ROOT,
+                        "%s, %s, clients=%d round=%d: %,.0f locks per second",
+                        library.title(),
+                        mode,
+                        clients,
+                        round + 1,
+                        result.perSecond()));
             }
             Collections.reverse(order);
         }
-    }
-
-    private void note(final String text) {
-        notes.add(text);
-        spec.commandLine().getErr().println("bench: " + text);
     }
 }

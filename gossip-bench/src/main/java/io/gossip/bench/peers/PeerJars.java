@@ -7,10 +7,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Option;
 
-/** Locates the jars of the other libraries, which are not part of {@code benchmarks.jar}. */
+/** A mixin that locates the jars of the other libraries, which are not part of {@code benchmarks.jar}. */
 public final class PeerJars {
-    private PeerJars() {}
+    @Option(
+            names = "--jars",
+            paramLabel = "DIRECTORY",
+            description = "The jars of the other libraries (default: the folder 'peers' beside benchmarks.jar).")
+    private Path folder = defaultFolder();
+
+    /** Creates a mixin whose option the parser sets. */
+    public PeerJars() {}
+
+    /** {@return the folder of the jars, which may not exist} */
+    public Path folder() {
+        return folder;
+    }
 
     /** {@return the folder beside {@code benchmarks.jar} to which the build copies them} */
     public static Path defaultFolder() {

@@ -1,15 +1,10 @@
 package io.gossip.bench.peers;
 
-import io.gossip.bench.report.Machine;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -19,10 +14,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures one library after the other, and writes a report. */
 @Command(
@@ -45,15 +38,6 @@ public final class PeersCommand implements Callable<Integer> {
             new PauseRun.Profile(4, Duration.ofSeconds(3), Duration.ofMinutes(1));
     private static final PauseRun.Profile QUICK_PAUSES =
             new PauseRun.Profile(1, Duration.ofSeconds(1), Duration.ofSeconds(3));
-
-    @Spec
-    private CommandSpec spec;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Print this help.")
-    boolean isHelp;
 
     @Option(
             names = "--only",
@@ -87,23 +71,13 @@ public final class PeersCommand implements Callable<Integer> {
             description = "The Go command that builds the program for memberlist (default: ${DEFAULT-VALUE}).")
     private String go = "go";
 
-    @Option(
-            names = "--jars",
-            paramLabel = "DIRECTORY",
-            description = "The jars of scalecube and JGroups (default: the folder 'peers' beside benchmarks.jar).")
-    private Path jars = PeerJars.defaultFolder();
+    @Mixin
+    private PeerJars jars;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIRECTORY",
-            defaultValue = "${sys:gossip.bench.out:-target/bench}",
-            description = "Where peers.md and the nodes' logs go (default: ${DEFAULT-VALUE}).")
-    private Path out;
+    @Mixin
+    private Comparison comparison;
 
     private final PeersReport report = new PeersReport();
-
-    /** Notes on skipped or failed measurements, for the report. */
-    private final List<String> notes = new ArrayList<>();
 
     /** Creates a command whose options the parser sets. */
     public PeersCommand() {}
@@ -120,7 +94,8 @@ public final class PeersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        validate();
+        comparison.requireRange("--nodes", nodes, MIN_NODES, MAX_NODES);
+        comparison.begin(HostPrograms.JVM_FLAGS, nodes + " nodes, " + (isQuick ? "quick" : "full"));
         try (Network network = Network.open()) {
             return run(network);
         }
@@ -133,63 +108,38 @@ public final class PeersCommand implements Callable<Integer> {
         }
         final Set<Experiment> possible = EnumSet.copyOf(experiments);
         if (!network.isIsolated() && possible.remove(Experiment.IDLE)) {
-            note("idle traffic is skipped: " + Network.NO_NAMESPACE);
+            comparison.note("idle traffic is skipped: " + Network.NO_NAMESPACE);
         }
-        final String date = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        final String profile = nodes + " nodes, " + (isQuick ? "quick" : "full");
-        final List<String> lines =
-                new ArrayList<>(Machine.now(HostPrograms.JVM_FLAGS).toMarkdown(date, profile));
-        boolean isComplete = commands.size() == libraries.size()
-                || !spec.commandLine().getParseResult().hasMatchedOption("--only");
         for (final Library library : commands.keySet()) {
-            isComplete &= tryMeasure(library, commands.get(library), network, possible);
+            measure(library, commands.get(library), network, possible);
         }
-        lines.addAll(report.toMarkdown());
-        notes.forEach(note -> lines.addAll(List.of("", note)));
-        final Path file = Files.write(out.resolve("peers.md"), lines);
-        spec.commandLine().getOut().println("\n" + String.join("\n", lines) + "\n\nWritten to " + file);
-        return isComplete ? ExitCode.OK : ExitCode.SOFTWARE;
-    }
-
-    private void validate() {
-        if (nodes < MIN_NODES || nodes > MAX_NODES) {
-            throw new ParameterException(
-                    spec.commandLine(),
-                    "bench: unsupported cluster size, nodes=" + nodes + "; use " + MIN_NODES + " to " + MAX_NODES);
-        }
-        try {
-            Files.createDirectories(out);
-        } catch (final IOException e) {
-            throw new ParameterException(
-                    spec.commandLine(), "bench: cannot create the report's directory, out='" + out + "'", e);
-        }
+        return comparison.finish(report.toMarkdown());
     }
 
     /** Finds out before the first measurement which libraries cannot run. */
     private Map<Library, List<String>> prepare(final Network network) throws InterruptedException {
-        final HostPrograms programs = new HostPrograms(jars, go, out);
+        final HostPrograms programs = new HostPrograms(jars.folder(), go, comparison.out());
         final Map<Library, List<String>> commands = new EnumMap<>(Library.class);
         for (final Library library : libraries) {
             if (library.needsIsolation() && !network.isIsolated()) {
-                note(library.title() + " is skipped: " + Network.NO_NAMESPACE);
+                comparison.skip(library.title(), Network.NO_NAMESPACE);
                 continue;
             }
             try {
-                spec.commandLine().getOut().println(library.title() + ": preparing");
+                comparison.progress(library.title() + ": preparing");
                 commands.put(library, programs.command(library));
             } catch (final IOException e) {
-                note(library.title() + " is skipped: " + e.getMessage());
+                comparison.skip(library.title(), e.getMessage());
             }
         }
         return commands;
     }
 
-    private boolean tryMeasure(
+    private void measure(
             final Library library, final List<String> command, final Network network, final Set<Experiment> possible)
             throws InterruptedException {
-        final PrintWriter console = spec.commandLine().getOut();
-        final Consumer<String> progress = text -> console.println(library.title() + ": " + text);
-        final Path logFile = out.resolve("peers-" + library + ".log");
+        final Consumer<String> progress = text -> comparison.progress(library.title() + ": " + text);
+        final Path logFile = comparison.out().resolve("peers-" + library + ".log");
         final ClusterRun.Durations durations = isQuick ? QUICK : FULL;
         try {
             Files.deleteIfExists(logFile);
@@ -219,15 +169,8 @@ public final class PeersCommand implements Callable<Integer> {
                     report.add(library, cluster.version(), samples);
                 }
             }
-            return true;
         } catch (final IOException | UncheckedIOException | IllegalStateException e) {
-            note(library.title() + " failed: " + e.getMessage() + "; see " + logFile);
-            return false;
+            comparison.fail(library.title() + " failed: " + e.getMessage() + "; see " + logFile);
         }
-    }
-
-    private void note(final String text) {
-        notes.add(text);
-        spec.commandLine().getErr().println("bench: " + text);
     }
 }

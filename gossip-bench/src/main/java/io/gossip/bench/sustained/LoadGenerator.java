@@ -2,6 +2,7 @@ package io.gossip.bench.sustained;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import io.gossip.bench.peers.LoadProcess;
 import io.gossip.bench.report.JitWarmUp;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -39,7 +40,8 @@ final class LoadGenerator implements AutoCloseable {
             long cpuNs,
             long compilationMs,
             long allocatedBytes,
-            List<Long> stalenessNs) {}
+            List<Long> stalenessNs)
+            implements LoadProcess.Outcome {}
 
     private final ExecutorService executor = Executors.newCachedThreadPool();
     private final ReplicatedStore store;

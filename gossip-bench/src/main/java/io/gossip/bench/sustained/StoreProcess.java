@@ -1,7 +1,6 @@
 package io.gossip.bench.sustained;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.gossip.bench.peers.ChildProcess;
+import io.gossip.bench.peers.LoadProcess;
 import io.gossip.bench.peers.Network;
 import io.gossip.bench.peers.PeerJars;
 import java.io.IOException;
@@ -25,19 +24,12 @@ final class StoreProcess implements AutoCloseable {
             "--add-opens=java.management/sun.management=ALL-UNNAMED",
             "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
 
-    /** The time for starting the nodes and for working off a backlog, after which the process is killed. */
-    private static final long REPLY_TIMEOUT_MS = 180_000;
-
-    private final ObjectMapper json = new ObjectMapper();
     private final Network network = Network.open();
-    private final ChildProcess process;
-    private final Path logFile;
-    private long compilationMs;
+    private final LoadProcess process;
 
     /** Starts the process, or throws an exception that names the missing requirement. */
     StoreProcess(final StoreKind kind, final int nodes, final int threads, final Path jars, final Path logFile)
             throws IOException {
-        this.logFile = logFile;
         final boolean isPeer = kind == StoreKind.HAZELCAST;
         try {
             final List<String> command = PeerJars.javaCommand(FLAGS, isPeer ? Optional.of(jars) : Optional.empty());
@@ -46,7 +38,7 @@ final class StoreProcess implements AutoCloseable {
             }
             command.addAll(List.of(
                     StoreHost.class.getName(), kind.name(), Integer.toString(nodes), Integer.toString(threads)));
-            process = new ChildProcess(network.enter(command), logFile);
+            process = new LoadProcess(kind.title(), network.enter(command), logFile);
         } catch (final IOException e) {
             network.close();
             throw e;
@@ -57,19 +49,17 @@ final class StoreProcess implements AutoCloseable {
     void run(final int rate, final long millis, final Totals totals) {
         try {
             final long bytesBefore = bytesSent();
-            final String line = process.ask(rate + " " + millis, millis + REPLY_TIMEOUT_MS);
-            final LoadGenerator.Result result = json.readValue(line, LoadGenerator.Result.class);
-            compilationMs += result.compilationMs();
+            final LoadGenerator.Result result =
+                    process.run(new StoreHost.Load(rate, millis), millis, LoadGenerator.Result.class);
             totals.add(result, bytesSent() - bytesBefore);
         } catch (final IOException e) {
-            throw new UncheckedIOException(
-                    "its process ended or hung, rate=" + rate + " cause='" + e.getMessage() + "'; see " + logFile, e);
+            throw new UncheckedIOException("cannot count the sent bytes, cause='" + e.getMessage() + "'", e);
         }
     }
 
     /** Returns the time of the JIT compiler during all runs so far. */
     long compilationMs() {
-        return compilationMs;
+        return process.compilationMs();
     }
 
     private long bytesSent() throws IOException {

@@ -1,15 +1,12 @@
 package io.gossip.bench.sustained;
 
+import io.gossip.bench.peers.Comparison;
 import io.gossip.bench.peers.PeerJars;
 import io.gossip.bench.report.JitWarmUp;
-import io.gossip.bench.report.Machine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -22,10 +19,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures the stores in turn at each rate, so that a change in the machine's speed affects all of them, and writes a report. */
 @Command(
@@ -39,15 +34,6 @@ public final class SustainedCommand implements Callable<Integer> {
 
     /** A higher rate can saturate the machine, which would starve the JIT compiler. */
     private static final int WARM_UP_RATE = 3_000;
-
-    @Spec
-    private CommandSpec spec;
-
-    @Option(
-            names = {"-h", "--help"},
-            usageHelp = true,
-            description = "Print this help.")
-    boolean isHelp;
 
     @Option(
             names = "--only",
@@ -91,23 +77,14 @@ public final class SustainedCommand implements Callable<Integer> {
             description = "The writing threads of each Hazelcast member, whose put blocks (default: ${DEFAULT-VALUE}).")
     private int threads = 16;
 
-    @Option(
-            names = "--jars",
-            paramLabel = "DIRECTORY",
-            description = "The folder with Hazelcast's jar (default: 'peers' beside benchmarks.jar).")
-    private Path jars = PeerJars.defaultFolder();
+    @Mixin
+    private PeerJars jars;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIRECTORY",
-            defaultValue = "${sys:gossip.bench.out:-target/bench}",
-            description = "Where sustained.md, sustained.svg and the logs go (default: ${DEFAULT-VALUE}).")
-    private Path out;
+    @Mixin
+    private Comparison comparison;
 
     private final Map<StoreKind, StoreProcess> processes = new EnumMap<>(StoreKind.class);
     private final Map<StoreKind, SortedMap<Integer, Totals>> results = new EnumMap<>(StoreKind.class);
-    private final List<String> notes = new ArrayList<>();
-    private boolean hasFailed;
 
     /** Creates a command whose options the parser sets. */
     public SustainedCommand() {}
@@ -115,9 +92,7 @@ public final class SustainedCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         validate();
-        final String date = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-        final List<String> header = Machine.now(StoreProcess.FLAGS)
-                .toMarkdown(date, nodes + " nodes, " + rounds + " x " + seconds + " s at each rate");
+        comparison.begin(StoreProcess.FLAGS, nodes + " nodes, " + rounds + " x " + seconds + " s at each rate");
         try {
             stores.forEach(this::start);
             for (int round = 1; round <= rounds; round++) {
@@ -131,32 +106,16 @@ public final class SustainedCommand implements Callable<Integer> {
         } finally {
             processes.values().forEach(StoreProcess::close);
         }
-        if (!results.isEmpty()) {
-            writeReport(header);
-        }
-        return hasFailed || results.isEmpty() ? ExitCode.SOFTWARE : ExitCode.OK;
+        return results.isEmpty() ? ExitCode.SOFTWARE : writeReport();
     }
 
     private void validate() {
-        checkRange("nodes", nodes, 2, 64);
-        rates.forEach(rate -> checkRange("rates", rate, 1, 10_000_000));
-        checkRange("seconds", seconds, 1, 600);
-        checkRange("rounds", rounds, 1, 100);
-        checkRange("warm-up", warmUpSeconds, 0, 600);
-        checkRange("threads", threads, 1, 256);
-        try {
-            Files.createDirectories(out);
-        } catch (final IOException e) {
-            throw new ParameterException(
-                    spec.commandLine(), "bench: cannot create the report's directory, out='" + out + "'", e);
-        }
-    }
-
-    private void checkRange(final String name, final int value, final int min, final int max) {
-        if (value < min || value > max) {
-            throw new ParameterException(
-                    spec.commandLine(), "bench: out of range, " + name + "=" + value + "; use " + min + " to " + max);
-        }
+        comparison.requireRange("--nodes", nodes, 2, 64);
+        rates.forEach(rate -> comparison.requireRange("--rates", rate, 1, 10_000_000));
+        comparison.requireRange("--seconds", seconds, 1, 600);
+        comparison.requireRange("--rounds", rounds, 1, 100);
+        comparison.requireRange("--warm-up", warmUpSeconds, 0, 600);
+        comparison.requireRange("--threads", threads, 1, 256);
     }
 
     private void start(final StoreKind kind) {
@@ -166,13 +125,12 @@ public final class SustainedCommand implements Callable<Integer> {
                     kind,
                     nodes,
                     kind == StoreKind.HAZELCAST ? threads : 1,
-                    jars,
-                    out.resolve("sustained-" + kind + ".log"));
+                    jars.folder(),
+                    comparison.out().resolve("sustained-" + kind + ".log"));
             processes.put(kind, process);
             warmUp(process);
         } catch (final IOException e) {
-            hasFailed |= spec.commandLine().getParseResult().hasMatchedOption("--only");
-            note(kind.title() + " is skipped: " + e.getMessage());
+            comparison.skip(kind.title(), e.getMessage());
         } catch (final UncheckedIOException e) {
             onFailure(kind, e);
         }
@@ -207,22 +165,19 @@ public final class SustainedCommand implements Callable<Integer> {
     }
 
     private void onFailure(final StoreKind kind, final UncheckedIOException cause) {
-        hasFailed = true;
         processes.remove(kind).close();
-        note(kind.title() + " failed: " + cause.getMessage());
+        comparison.fail(cause.getMessage());
     }
 
-    private void writeReport(final List<String> header) throws IOException {
-        final List<String> lines = new ArrayList<>(header);
+    private int writeReport() throws IOException {
+        final List<String> lines = new ArrayList<>();
         lines.add("");
         lines.add("| Store | Writes per second and node | " + String.join(" | ", Totals.HEADINGS) + " |");
         lines.add("|---" + "|---:".repeat(1 + Totals.HEADINGS.size()) + "|");
         results.forEach((kind, byRate) -> byRate.forEach((rate, totals) -> lines.add(row(kind, rate, totals))));
         lines.addAll(List.of("", "![Staleness by write rate](sustained.svg)"));
-        notes.forEach(note -> lines.addAll(List.of("", note)));
-        Files.writeString(out.resolve("sustained.svg"), StalenessChart.draw(results));
-        final Path file = Files.write(out.resolve("sustained.md"), lines);
-        spec.commandLine().getOut().println("\n" + String.join("\n", lines) + "\n\nWritten to " + file);
+        Files.writeString(comparison.out().resolve("sustained.svg"), StalenessChart.draw(results));
+        return comparison.finish(lines);
     }
 
     private String row(final StoreKind kind, final int rate, final Totals totals) {
@@ -231,11 +186,6 @@ public final class SustainedCommand implements Callable<Integer> {
     }
 
     private void progress(final StoreKind kind, final String text) {
-        spec.commandLine().getOut().println(kind.title() + ": " + text);
-    }
-
-    private void note(final String text) {
-        notes.add(text);
-        spec.commandLine().getErr().println("bench: " + text);
+        comparison.progress(kind.title() + ": " + text);
     }
 }
