@@ -156,7 +156,8 @@ public final class LocalAddresses {
         for (final InetAddress address : addresses) {
             final String literal = format(address);
             if (bindOrNull == null || BindAddress.canReach(bindOrNull, new NodeAddress(literal, 0))) {
-                byRank.computeIfAbsent(rank(address), rank -> new TreeSet<>()).add(literal);
+                byRank.computeIfAbsent(rank(address, bindOrNull), rank -> new TreeSet<>())
+                        .add(literal);
             }
         }
         final String subject = setting + "='" + SettingLog.shown(host) + "'";
@@ -177,10 +178,12 @@ public final class LocalAddresses {
     }
 
     /** Most interfaces have a link-local address and both families. A lower rank is preferred. */
-    private int rank(final InetAddress address) {
+    private int rank(final InetAddress address, final NodeAddress bindOrNull) {
+        // A node that is bound to an alias does not listen on the primary address.
+        final boolean isBound = bindOrNull != null && address.equals(IpLiteral.parseOrNull(bindOrNull.host()));
         return (address.isLinkLocalAddress() ? 4 : 0)
                 + (address instanceof Inet4Address ? 0 : 2)
-                + (aliases.contains(address) ? 1 : 0);
+                + (aliases.contains(address) && !isBound ? 1 : 0);
     }
 
     /** The JDK gives every IPv6 address of an interface a zone, which only a link-local one needs. */

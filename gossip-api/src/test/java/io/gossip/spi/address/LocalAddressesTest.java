@@ -102,6 +102,14 @@ class LocalAddressesTest {
     }
 
     @Test
+    void shouldNotAdvertiseThePrimaryAddressWhenTheNodeListensOnlyOnAnAlias() {
+        final String message = assertThrows(InvalidValueException.class, () -> advertise("eth3", "172.20.0.6:7946"))
+                .getMessage();
+        assertTrue(message.startsWith("several addresses"), message);
+        assertEquals("172.20.0.5", advertise("eth3", "172.20.0.5:7946"));
+    }
+
+    @Test
     void shouldAdvertiseOnlyAFamilyThatTheNodeListensOn() {
         assertEquals("fd00::5", advertise("eth0", "[fd00::5]:7946"));
         final String message = assertThrows(InvalidValueException.class, () -> advertise("wg0", "0.0.0.0:7946"))

@@ -250,6 +250,32 @@ class SeedFeedTest {
         assertContactsEarly(new FileSeeds().open(file.toString()));
     }
 
+    @Test
+    void shouldPassTheAddressesOfARunningLookupToARestartedNode() {
+        final NodeAddress peer = new NodeAddress("10.9.9.9", OWN.port());
+        final AtomicReference<SeedFeed> feed = new AtomicReference<>();
+        final List<Integer> results = new ArrayList<>();
+        final NameService names = host -> {
+            if (host.equals("shop-1")) {
+                results.add(feed.get().run(node, nowNs));
+                results.add(feed.get().run(node, nowNs));
+                feed.get().begin();
+                results.add(feed.get().run(node, nowNs));
+            }
+            return new InetAddress[] {IpLiteral.parseOrNull(peer.host())};
+        };
+        final List<SeedSource> range = List.of(new NameSeeds().open("shop-[0-1]:" + OWN.port()));
+        feed.set(
+                new SeedFeed(range, new OwnAddress(OWN, Optional.empty()), names, memory, threads::add, new Random(7)));
+        node.start(nowNs, List.of());
+        feed.get().begin();
+        threads.remove().run();
+
+        assertEquals(List.of(1, 0, 1), results);
+        assertTrue(threads.isEmpty(), "the restart begins no second lookup");
+        assertTrue(feed.get().hasAnswered());
+    }
+
     /** Each name takes five seconds. The first is this node, the second is a peer, and the third is unknown. */
     private void assertContactsEarly(final SeedSource range) {
         final NodeAddress peer = new NodeAddress("10.9.9.9", OWN.port());
