@@ -78,6 +78,7 @@ class ReleasedTransitionsTest {
         old.messenger().publish(TOPIC, "after");
         cluster.run(Duration.ofSeconds(1));
 
-        assertEquals(List.of("missed 1 of old", "after"), calls);
+        final boolean canTell = release.compareTo(Release.SIXTH) >= 0;
+        assertEquals(canTell ? List.of("after") : List.of("missed 1 of old", "after"), calls);
     }
 }
