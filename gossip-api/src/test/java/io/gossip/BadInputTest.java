@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.spi.AbstractValueHandle;
+import io.gossip.spi.ForwardingModuleSupport;
 import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.NodeAccess;
@@ -94,6 +95,7 @@ class BadInputTest {
             entry("io.gossip.MessageListener", "interface, implemented by the user"),
             entry("io.gossip.spi.GossiperProvider", "interface, implemented in another module"),
             entry("io.gossip.spi.ModuleNode", "interface, implemented in other modules"),
+            entry("io.gossip.spi.ModuleThreads", "interface, implemented in another module"),
             entry("io.gossip.spi.UserCode", "its arguments are what other code throws, and steps of ours"),
             entry("io.gossip.spi.UserCode$Steps", "interface, implemented in other modules"),
             entry("io.gossip.spi.ModuleReporter", "interface, implemented in other modules"),
@@ -156,6 +158,13 @@ class BadInputTest {
                             BadInputTest.class.getClassLoader(),
                             new Class<?>[] {GossipStore.class},
                             (store, method, arguments) -> null)),
+            entry(TextCodec.class, ValueCodec.text(String::valueOf, text -> text)),
+            entry(ForwardingModuleSupport.class, new ForwardingModuleSupport() {
+                @Override
+                protected ModuleSupport support() {
+                    return ModuleSupport.NONE;
+                }
+            }),
             entry(ModuleSupport.class, ModuleSupport.NONE),
             entry(GossipStartConfiguration.class, GossipStartConfiguration.alone()),
             entry(GossiperConfiguration.class, Samples.gossiper()),

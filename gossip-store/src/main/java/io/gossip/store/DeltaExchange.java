@@ -23,6 +23,7 @@ import org.jspecify.annotations.NullMarked;
  * twice the length of its longest message.
  */
 @NullMarked
+@SuppressWarnings("exports") // the annotation is optional, so users are not made to depend on its module
 public final class DeltaExchange {
     /** The length of a digest in bytes. Every delta is longer, so the length tells the two apart on a shared channel. */
     public static final int DIGEST_LENGTH = ExchangeMessage.DIGEST_LENGTH;
