@@ -1,9 +1,7 @@
 package io.gossip.docs;
 
 import io.gossip.GossipIntervals;
-import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
-import io.gossip.GossiperConfiguration;
 import io.gossip.NodeConfig;
 import io.gossip.Retention;
 import io.gossip.StoreLimits;
@@ -13,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** What can be set of a node, with the defaults of a builder that was told no more than an id. */
@@ -48,11 +45,7 @@ final class SettingTables {
     static Table settings() {
         final Javadoc builder = new Javadoc(GossiperBuilder.class.getName());
         final Javadoc node = new Javadoc(NodeConfig.class.getName());
-        final GossiperConfiguration configuration =
-                (GossiperConfiguration) Hidden.call(Gossiper.builder().nodeId("a"), "configuration");
-        final Map<String, Object> defaults = values(configuration);
-        defaults.putAll(values(configuration.node()));
-        defaults.remove("nodeId");
+        final SettingDefaults defaults = new SettingDefaults();
         final Table table = new Table("setting", "default", "meaning");
         final List<String> order = new ArrayList<>(builder.names());
         Stream.of(GossiperBuilder.class.getMethods())
@@ -66,19 +59,10 @@ final class SettingTables {
                             MORE.containsKey(name)
                                     ? "[" + Table.code(name) + "](" + MORE.get(name) + ")"
                                     : Table.code(name),
-                            ValueText.of(name, defaults.get(name)),
+                            defaults.text(name),
                             text.startsWith("See ") ? node.component("NodeConfig", name) : text);
                 });
         return table;
-    }
-
-    /** {@return the components of a record by name} */
-    private static Map<String, Object> values(final Record record) {
-        final Map<String, Object> values = new TreeMap<>();
-        for (final RecordComponent component : record.getClass().getRecordComponents()) {
-            values.put(component.getName(), Hidden.call(record, component.getName()));
-        }
-        return values;
     }
 
     static Table rhythm() {

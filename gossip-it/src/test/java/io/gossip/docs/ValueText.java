@@ -1,13 +1,11 @@
 package io.gossip.docs;
 
 import io.gossip.GossipIntervals;
+import io.gossip.MessageLimits;
 import io.gossip.Retention;
 import io.gossip.StoreLimits;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 
 /** Values of settings as people write them. */
 final class ValueText {
@@ -18,7 +16,7 @@ final class ValueText {
 
     /**
      * @param name of the setting, which tells sizes from other numbers
-     * @return the value; empty where there is none, or a table of its own
+     * @return the value with its unit, or the name of the preset that it equals
      */
     static String of(final String name, final Object value) {
         if (value instanceof final Duration time) {
@@ -28,14 +26,13 @@ final class ValueText {
             final boolean isSize = name.endsWith("Length") || name.endsWith("Memory");
             return isSize ? size(number.longValue()) : String.format(Locale.ROOT, "%,d", number);
         }
-        final boolean isNone = value == null
-                || value.equals("")
-                || value.equals(Map.of())
-                || value.equals(Optional.empty())
-                || value.equals(OptionalLong.empty());
-        final boolean hasTable =
-                value instanceof GossipIntervals || value instanceof StoreLimits || value instanceof Retention;
-        return isNone || hasTable ? "" : Table.code(value.toString());
+        if (value.equals(GossipIntervals.lan())) {
+            return Table.code("lan()");
+        }
+        final boolean isDefaults = value.equals(StoreLimits.defaults())
+                || value.equals(Retention.defaults())
+                || value.equals(MessageLimits.defaults());
+        return Table.code(isDefaults ? "defaults()" : value.toString());
     }
 
     private static String time(final long ms) {
