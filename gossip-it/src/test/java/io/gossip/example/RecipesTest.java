@@ -2,16 +2,20 @@ package io.gossip.example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
 import io.gossip.NodeId;
 import io.gossip.duties.Duties;
+import io.gossip.duties.FencedLock;
+import io.gossip.duties.LeadershipListener;
 import io.gossip.services.Places;
 import io.gossip.services.Services;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -179,6 +183,70 @@ class RecipesTest {
                                 .mapToObj(shard -> seen.holder("orders", shard).orElseThrow())
                                 .collect(Collectors.toSet())));
         assertEquals(64, database.terms().size());
+    }
+
+    @Test
+    void shouldElectOneLeaderAtATimeWithRisingTokens() {
+        final List<Long> tokens = new ArrayList<>();
+        final Set<Long> leaderCounts = new HashSet<>();
+        final LeadershipListener listener = new LeadershipListener() {
+            private long leaders;
+
+            @Override
+            public void onElected(final long fencingToken) {
+                tokens.add(fencingToken);
+                leaderCounts.add(++leaders);
+            }
+
+            @Override
+            public void onRevoked() {
+                leaders--;
+            }
+        };
+        exercise(
+                node -> Duties.of(node, VOTERS).election("report", listener),
+                (node, election) -> election.resign(),
+                members -> {
+                    final List<NodeId> leaders = members.keySet().stream()
+                            .filter(id -> members.get(id).isLeader())
+                            .toList();
+                    assertEquals(1, leaders.size(), leaders::toString);
+                    members.values()
+                            .forEach(election -> assertEquals(
+                                    leaders.get(0), election.leader().orElseThrow()));
+                });
+        assertEquals(Set.of(1L), leaderCounts);
+        assertRising(tokens);
+    }
+
+    @Test
+    void shouldGiveALockToOneMemberAtATimeAndToEachInTurn() {
+        final List<FencedLock> granted = new ArrayList<>();
+        final List<FencedLock> overlapping = new ArrayList<>();
+        final Set<NodeId> waiting = new HashSet<>();
+        exercise(
+                node -> {
+                    waiting.remove(node.nodeId());
+                    return Duties.of(node, VOTERS).lock("cleanup", Duration.ofMinutes(5));
+                },
+                (node, cleanup) -> {
+                    waiting.add(node.nodeId());
+                    final Object unused = cleanup.acquireAsync(Duration.ofMinutes(5))
+                            .thenAccept(attempt -> attempt.lock().ifPresent(lock -> {
+                                granted.stream().filter(FencedLock::holds).forEach(overlapping::add);
+                                granted.add(lock);
+                                waiting.remove(node.nodeId());
+                                cluster.node(node.nodeId().value()).runAfter(Duration.ofMillis(200), lock::close);
+                            }));
+                },
+                members -> assertEquals(Set.of(), waiting));
+        assertEquals(List.of(), overlapping);
+        assertRising(granted.stream().map(FencedLock::fencingToken).toList());
+    }
+
+    private static void assertRising(final List<Long> tokens) {
+        assertTrue(tokens.size() > 1, tokens::toString);
+        assertEquals(tokens.stream().distinct().sorted().toList(), tokens);
     }
 
     @Test

@@ -12,7 +12,8 @@ final class SharedCounter {
 
     /** The {@code process} must be new at each start, for example {@link UUID#randomUUID}. */
     SharedCounter(final Gossiper node, final String name, final UUID process) {
-        this.slots = new MergedMap<>(node, KeyPrefix.int64("counter/" + name + "/"), Math::max);
+        // The length keeps the slots of "orders/eu" out of the total of "orders".
+        this.slots = new MergedMap<>(node, KeyPrefix.int64("counter/" + name.length() + "/" + name + "/"), Math::max);
         this.slot = process.toString();
     }
 

@@ -166,6 +166,13 @@ class SharedValuesTest {
         awaitEverywhere(" 0");
     }
 
+    @Test
+    void shouldKeepCountersApartWhenOneNameExtendsTheOther() {
+        start(1, 1, 0);
+        new SharedCounter(cluster.node("n0").gossiper(), "orders/eu", new UUID(1, 0)).increment();
+        assertEquals(0, running.get("n0").counter.total());
+    }
+
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"10, 20", "100, 1900"})
