@@ -127,6 +127,17 @@ class ModuleHostTest {
 
     @ParameterizedTest
     @EnumSource
+    void shouldLetTasksWaitForEachOther(final Host host) {
+        final Gossiper node = start(host);
+        node.moduleSupport().beforeLeaving(() -> calls.add("first " + node.await(store -> !calls.isEmpty(), TIMEOUT)));
+        node.moduleSupport()
+                .beforeLeaving(() -> calls.add("second " + node.await(store -> false, Duration.ofMillis(20))));
+        assertTrue(node.stop(TIMEOUT));
+        assertEquals(List.of("second false", "first true"), calls);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void shouldRunNoTaskWhenStoppedAbruptly(final Host host) {
         final Gossiper node = start(host);
         node.moduleSupport().beforeLeaving(() -> calls.add("leaving"));

@@ -28,6 +28,14 @@ public final class DrivenTask extends Thread {
     private final BlockingQueue<Wait> waits = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> abandoned = new CompletableFuture<>();
 
+    /** The current wait, or null if the task has ended or was abandoned. Only the host's thread uses this field and the next two. */
+    private Wait wait;
+
+    /** The time that will remain for all tasks when the current wait times out. */
+    private long remainingAtTimeoutNs;
+
+    private boolean hasEnded;
+
     private record Wait(BooleanSupplier condition, Duration timeout, CompletableFuture<Void> resume) {
         boolean isOver() {
             try {
@@ -76,30 +84,63 @@ public final class DrivenTask extends Thread {
         }
     }
 
-    /** Runs the task until it ends or no time is left, and returns whether it has ended. Called by the host's thread. */
-    boolean drive(final DrivenGossiper.Host host, final LongSupplier remainingNs) {
-        start();
+    /** Runs the tasks in turns until they have ended or no time is left, and returns whether all have ended. Called by the host's thread. */
+    static boolean drive(final List<DrivenTask> tasks, final DrivenGossiper.Host host, final LongSupplier remainingNs) {
         try {
-            while (true) {
-                final Wait wait = waits.poll(TURN_SECONDS, TimeUnit.SECONDS);
-                for (int count = deferred.size(); count > 0; count--) {
-                    deferred.remove().run();
+            for (final DrivenTask task : tasks) {
+                task.start();
+                task.awaitEndOfTurn(remainingNs);
+            }
+            while (tasks.stream().anyMatch(task -> task.wait != null)) {
+                final List<DrivenTask> waiting =
+                        tasks.stream().filter(task -> task.wait != null).toList();
+                final long firstTimeoutNs = waiting.stream()
+                        .mapToLong(task -> task.remainingAtTimeoutNs)
+                        .max()
+                        .orElseThrow();
+                host.runUntil(
+                        () -> waiting.stream().anyMatch(task -> task.mayResume(remainingNs)),
+                        Duration.ofNanos(Math.max(1, remainingNs.getAsLong() - firstTimeoutNs)));
+                for (final DrivenTask task : waiting) {
+                    if (task.mayResume(remainingNs)) {
+                        task.wait.resume.complete(null);
+                        task.awaitEndOfTurn(remainingNs);
+                    }
                 }
-                final Duration remaining = Duration.ofNanos(remainingNs.getAsLong());
-                if (wait == null || END.equals(wait) || remaining.isZero()) {
-                    return END.equals(wait);
-                }
-                // Each wait takes some time, so that a polling task reaches the deadline.
-                final Duration timeout = Collections.max(List.of(wait.timeout, Duration.ofMillis(1)));
-                host.runUntil(wait::isOver, Collections.min(List.of(timeout, remaining)));
-                wait.resume.complete(null);
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            return false;
         } finally {
-            abandoned.completeExceptionally(new LifecycleException("the node has left without waiting for this task"));
-            interrupt();
+            tasks.forEach(DrivenTask::abandon);
         }
+        return tasks.stream().allMatch(task -> task.hasEnded);
+    }
+
+    private boolean mayResume(final LongSupplier remainingNs) {
+        return remainingNs.getAsLong() <= remainingAtTimeoutNs || wait.isOver();
+    }
+
+    private void awaitEndOfTurn(final LongSupplier remainingNs) throws InterruptedException {
+        wait = waits.poll(TURN_SECONDS, TimeUnit.SECONDS);
+        for (int count = deferred.size(); count > 0; count--) {
+            deferred.remove().run();
+        }
+        hasEnded = END.equals(wait);
+        final Duration remaining = Duration.ofNanos(remainingNs.getAsLong());
+        if (wait == null || hasEnded || remaining.isZero()) {
+            abandon();
+        } else {
+            // Each wait takes some time, so that a polling task reaches the deadline.
+            final Duration timeout = Collections.max(List.of(wait.timeout, Duration.ofMillis(1)));
+            remainingAtTimeoutNs = remaining
+                    .minus(Collections.min(List.of(timeout, remaining)))
+                    .toNanos();
+        }
+    }
+
+    private void abandon() {
+        wait = null;
+        abandoned.completeExceptionally(new LifecycleException("the node has left without waiting for this task"));
+        interrupt();
     }
 }
