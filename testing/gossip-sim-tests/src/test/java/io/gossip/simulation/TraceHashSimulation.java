@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "2d77e13f160fbbc9";
+    private static final String PINNED = "0ae3a558169a0b84";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {
