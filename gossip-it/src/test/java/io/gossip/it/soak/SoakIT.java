@@ -39,7 +39,7 @@ class SoakIT {
     private static final long SEED = Long.getLong("soak.seed", 1);
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("soak.seconds", 45));
     /** Allows for a busy machine. The simulator checks the exact times. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
     /** Three times the documented limit, yet less than the minute after which a dead connection has filled its buffer and stalls. */
     private static final Duration RECONNECT_PATIENCE = Duration.ofSeconds(45);
 
