@@ -99,6 +99,8 @@ class HostilePacketSimulation {
     /** A sync of some dozens of bytes asks for the whole member table. */
     @Test
     void shouldSendTheMemberTableOnRequestButNotAtWill() {
+        // A stream that has been used recently, as by the join, would also carry the pings of the watchdog.
+        cluster.run(Duration.ofSeconds(31));
         final long before = cluster.traffic("n0", Lane.RELIABLE).packetsSent();
         for (int i = 0; i < 100; i++) {
             send("n2", Lane.BEST_EFFORT, packet -> packet.trySync(true, 0));
