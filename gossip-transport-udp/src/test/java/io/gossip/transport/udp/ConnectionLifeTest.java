@@ -3,6 +3,8 @@ package io.gossip.transport.udp;
 import static io.gossip.testkit.transport.TransportPeer.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
@@ -16,6 +18,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -91,6 +94,33 @@ class ConnectionLifeTest {
         clock.advance(Duration.ofSeconds(1));
         a.transport().reconnect(b.address());
         assertEquals(1, count(a, UdpCounter.CONNECTIONS_CLOSED));
+    }
+
+    @Test
+    void shouldReuseTheBufferOfALongMessageUntilIdle() {
+        final TransportPeer a = open(1);
+        final TransportPeer b = open(1);
+        final DirectBuffer first = bufferOfLongMessage(a, b);
+        clock.advance(Duration.ofSeconds(9));
+        assertSame(first, bufferOfLongMessage(a, b));
+
+        clock.advance(Duration.ofSeconds(10));
+
+        assertNotSame(first, bufferOfLongMessage(a, b));
+    }
+
+    private static DirectBuffer bufferOfLongMessage(final TransportPeer from, final TransportPeer to) {
+        final DirectBuffer[] used = {null};
+        to.poll();
+        assertEquals(Transport.SENT, from.send(Lane.RELIABLE, to, bytes(1, 8_500)));
+        TransportPeer.until(
+                () -> {
+                    to.transport().poll((lane, source, buffer, offset, length) -> used[0] = buffer, 1);
+                    return used[0] != null;
+                },
+                from);
+        to.poll();
+        return used[0];
     }
 
     @Test

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Counts the objects of the library that are reachable from one, by class: memory, without a tool of the JVM. */
 public final class HeldObjects {
@@ -33,12 +34,21 @@ public final class HeldObjects {
 
     /** Counts only the objects that are reachable through classes that pass a filter. */
     public static Map<String, Integer> of(final Object root, final Predicate<Class<?>> isFollowed) {
+        return walk(root, isFollowed).counts;
+    }
+
+    /** Returns the objects that are reachable through classes that pass a filter, in no particular order. */
+    public static Stream<Object> stream(final Object root, final Predicate<Class<?>> isFollowed) {
+        return walk(root, isFollowed).seen.stream();
+    }
+
+    private static HeldObjects walk(final Object root, final Predicate<Class<?>> isFollowed) {
         final HeldObjects held = new HeldObjects(isFollowed);
         held.add(root);
         while (!held.open.isEmpty()) {
             held.visit(held.open.remove());
         }
-        return held.counts;
+        return held;
     }
 
     private void add(final Object object) {
