@@ -14,6 +14,7 @@ import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
+import io.gossip.spi.Lane;
 import java.util.List;
 
 /**
@@ -68,8 +69,8 @@ final class Messaging {
         }
     }
 
-    void onAck(final long senderHash, final long nowNs) {
-        unicast.onAck(senderHash, nowNs);
+    void onAck(final long senderHash, final Lane lane, final long nowNs) {
+        unicast.onAck(senderHash, lane, nowNs);
     }
 
     void onBoundaryRequest(final Letter letter, final Member source, final Member neighbor, final long nowNs) {

@@ -6,6 +6,7 @@ import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.probe.PingKind;
+import io.gossip.core.probe.Pinger;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.view.QuorumTracker;
 import io.gossip.core.wire.DeclarationMessage;
@@ -219,7 +220,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
         final boolean isReportedDown = hasNack && nackSequence == sequence;
         quorum.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
         swim.onAck(from, sequence, isReportedDown);
-        messaging.onAck(from.senderHash(), nowNs);
+        messaging.onAck(from.senderHash(), Pinger.laneOfPing(sequence, from.lane()), nowNs);
         if (kind == PingKind.TRANSFER) {
             replication.onTransferAck(from.senderHash(), sequence);
         }

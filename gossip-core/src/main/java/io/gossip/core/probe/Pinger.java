@@ -14,6 +14,9 @@ import java.util.Deque;
  * node of that id answers. Pings under way are bounded. Protocol thread only.
  */
 public final class Pinger implements TimedTask {
+    /** This kind is also acknowledged by datagram, which does not wait behind the peer's own messages. */
+    private static final int STREAM_SEQUENCE = PingKind.TRANSFER.number(-1);
+
     private static final int ATTEMPTS = 3;
     private static final int MAX_UNDER_WAY = 1_024;
 
@@ -108,10 +111,15 @@ public final class Pinger implements TimedTask {
     }
 
     /** Pings a member once and keeps no state, for a caller that sees all acks. */
-    public void pingOnce(final Member member) {
-        parts.ownWord()
-                .tryPing(parts.outbox().begin(member.lane()), PingKind.REQUEST.number(nextSequence++), member.hash());
-        parts.outbox().send(member.lane(), member.address());
+    public void pingOnce(final Member member, final Lane lane) {
+        final int sequence = lane == Lane.RELIABLE ? STREAM_SEQUENCE : PingKind.REQUEST.number(nextSequence++);
+        parts.ownWord().tryPing(parts.outbox().begin(lane), sequence, member.hash());
+        parts.outbox().send(lane, member.address());
+    }
+
+    /** Returns the reliable lane if an ack answers a {@link #pingOnce} on that lane, and otherwise the lane of the ack. */
+    public static Lane laneOfPing(final int sequence, final Lane ackLane) {
+        return sequence == STREAM_SEQUENCE ? Lane.RELIABLE : ackLane;
     }
 
     private void send(final Ping ping, final long nowNs) {

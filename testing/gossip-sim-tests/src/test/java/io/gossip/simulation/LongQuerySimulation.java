@@ -9,6 +9,7 @@ import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,7 +46,8 @@ class LongQuerySimulation {
     @ParameterizedTest(name = "{0} from {1} to {2}, handler of {3} ms, timeout of {4} ms")
     @CsvSource({
         "all, a, b, 0, 100", "all, b, a, 0, 100", "all, a, b, 350, 500", "all, b, a, 350, 500",
-        "streams, a, b, 0, 500", "streams, b, a, 0, 500", "datagrams, a, b, 0, 100", "datagrams, b, a, 0, 100"
+        "streams, a, b, 0, 500", "streams, b, a, 0, 500", "datagrams, a, b, 0, 100", "datagrams, b, a, 0, 100",
+        "streams, a, b, 800, 1000", "streams, b, a, 800, 1000", "both streams, a, b, 0, 200"
     })
     void shouldTakeARelayInTimeWhenTheDirectPathIsCut(
             final String lanes, final String from, final String to, final int handlerMillis, final int timeoutMillis) {
@@ -54,12 +56,26 @@ class LongQuerySimulation {
                 final VirtualCluster cluster = start(seed, LinkModel.lan(), handlerMillis, lengths);
                 switch (lanes) {
                     case "streams" -> cluster.cutStreams(from, to);
+                    case "both streams" -> {
+                        cluster.cutStreams(from, to);
+                        cluster.cutStreams(to, from);
+                    }
                     case "datagrams" -> cluster.cutDatagrams(from, to);
                     default -> cluster.cut(from, to);
                 }
 
                 askAll(cluster, lengths[0], Duration.ofMillis(timeoutMillis));
             }
+        }
+    }
+
+    @Test
+    void shouldRelayTheResponseWhenThereIsTimeForOnlyOnePoll() {
+        for (final long seed : Seeds.few(1)) {
+            final VirtualCluster cluster = start(seed, LinkModel.fixed(Duration.ofMillis(20)), 0, new int[] {1, LONG});
+            cluster.cut("b", "a");
+
+            askAll(cluster, 1, Duration.ofMillis(200));
         }
     }
 

@@ -170,7 +170,7 @@ final class QueryClient implements TimedTask {
         }
         query.nextNs = Math.min(query.endNs, nowNs + query.waitNs);
         if (isKnown && query.delivery != null && !query.isInProgress) {
-            query.nextNs = Math.min(query.nextNs, query.delivery.deadlineNs());
+            query.nextNs = Math.min(query.nextNs, query.delivery.deadlineNs(nowNs));
         }
         query.waitNs = Math.min(MAX_WAIT_NS, 2 * query.waitNs);
     }

@@ -198,10 +198,14 @@ final class QueryServer implements TimedTask {
 
     private boolean trySendLong(final InboundQuery query, final long nowNs) {
         final boolean isFirst = query.delivery.copies() == 0;
+        if (!isFirst && (query.via == 0 || !longLetters.mayNeedDetour(query.reply, query.delivery))) {
+            return true;
+        }
         final boolean hasRoom = longLetters.trySendIfDue(query.reply, query.delivery, query.via, nowNs);
-        if (hasRoom && isFirst && query.via != 0) {
-            // After a slow answerer, the next poll may come too late to prompt the detour.
-            deadlines.add(new Deadline(Math.min(query.endNs, query.delivery.deadlineNs()), query));
+        if (hasRoom && isFirst) {
+            // The next poll may come too late to prompt the detour.
+            deadlines.add(new Deadline(Math.min(query.endNs, query.delivery.deadlineNs(nowNs)), query));
+            deadlines.add(new Deadline(Math.min(query.endNs, query.delivery.detourAtNs()), query));
         }
         return hasRoom;
     }

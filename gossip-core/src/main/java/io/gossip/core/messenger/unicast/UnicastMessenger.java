@@ -18,6 +18,7 @@ import io.gossip.core.messenger.unicast.QueryClient.Request;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.Lane;
 import io.gossip.store.SelfWriter;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,7 +27,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import org.agrona.concurrent.EpochClock;
 
 /**
@@ -97,7 +98,7 @@ public final class UnicastMessenger {
      * @param maxFirstWaitNs the upper bound of the first retransmission timeout
      */
     public UnicastProtocol startProtocol(
-            final ProtocolContext context, final Consumer<Member> pinger, final long maxFirstWaitNs) {
+            final ProtocolContext context, final BiConsumer<Member, Lane> pinger, final long maxFirstWaitNs) {
         final UnicastSender sender =
                 new UnicastSender(context.self().hash(), context.table(), context.outbox(), new UnicastBudget(limits));
         final LongLetterSender longLetters = new LongLetterSender(sender, context.table(), pinger);

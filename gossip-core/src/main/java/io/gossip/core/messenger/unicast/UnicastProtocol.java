@@ -9,6 +9,7 @@ import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
+import io.gossip.spi.Lane;
 import io.gossip.store.OwnerDigest;
 import java.util.List;
 import java.util.function.Consumer;
@@ -122,8 +123,8 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     }
 
     /** Notes that a member has answered a ping. */
-    public void onAck(final long memberHash, final long nowNs) {
-        longLetters.onAck(memberHash, nowNs);
+    public void onAck(final long memberHash, final Lane lane, final long nowNs) {
+        longLetters.onAck(memberHash, lane, nowNs);
     }
 
     /** Notes that a member has the same state as this node, which includes this node's writes up to a version. */

@@ -48,7 +48,7 @@ final class DeduplicationRun {
         unicast = new UnicastMessenger(
                 parts.store.self(), new ListenerScheduler(parts.counters), () -> 0, new OneMember(), () -> {});
         final ProtocolContext context = parts.context();
-        protocol = unicast.startProtocol(context, member -> {}, Cluster.MS);
+        protocol = unicast.startProtocol(context, (member, lane) -> {}, Cluster.MS);
         generationTag = context.generationTag();
         unicast.answer(ECHO, asked -> {
             calls.merge(asked.value(), 1, Integer::sum);
