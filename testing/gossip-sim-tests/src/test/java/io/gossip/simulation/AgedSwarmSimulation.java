@@ -9,7 +9,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs consecutive seeds of the swarm test on clusters with a past. */
 class AgedSwarmSimulation {
-    private static final KnownFailures KNOWN = KnownFailures.none();
+    private static final KnownFailures KNOWN = KnownFailures.none()
+            .with(
+                    290,
+                    "has sent",
+                    "while a one-way cut withholds the acks, each of 100 writes a second is broadcast eleven more times");
 
     static LongStream seeds() {
         return Seeds.withListed(Seeds.range(1, Boolean.getBoolean("long") ? 12 : 1), KNOWN);

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
  */
 final class LeaseWorkload implements Workload {
     private static final int NAMES = 3;
+    private static final int STEPS_PER_RESTART = 200;
     private static final Duration AT_MOST = Duration.ofSeconds(3);
     /** Among healthy members: a few of the longest round trips. */
     private static final Duration GRANT_TIMEOUT = Duration.ofMillis(1_500);
@@ -93,6 +94,9 @@ final class LeaseWorkload implements Workload {
     public void onStep() {
         faults.onStep();
         minimumHold.onStep();
+        if (run.phase() == Phase.FAULTS && random.nextInt(STEPS_PER_RESTART) == 0) {
+            restartWaiter();
+        }
         final List<Member> running = running();
         if (running.stream().filter(member -> member.election.isLeader()).count() > 1) {
             run.fail("two members are the leader");
@@ -111,6 +115,20 @@ final class LeaseWorkload implements Workload {
                 minimumHold.attempt(member.duties);
             }
         });
+    }
+
+    /** Restarts a member so quickly that the voters still queue its requests. */
+    private void restartWaiter() {
+        final Member member = List.copyOf(members.values()).get(random.nextInt(members.size()));
+        final String id = member.node.id().value();
+        if (run.isUsable(member.node)
+                && !voters.contains(id)
+                && member.contenders.stream().anyMatch(contender -> contender.isRequesting)) {
+            run.note("restart the waiter " + id);
+            run.cluster().crash(id);
+            run.cluster().restart(id);
+            onNodeStarted(member.node);
+        }
     }
 
     private void checkToken(final String name, final long token) {
@@ -193,7 +211,8 @@ final class LeaseWorkload implements Workload {
                 }
             } else if (!isRequesting && run.phase().isActive() && random.nextInt(10) == 0) {
                 isRequesting = true;
-                run.countOperations(1);
+                // The request, and its release or withdrawal.
+                run.countOperations(2);
                 final Object unused = lock.acquireAsync(timeout).thenAccept(this::onResult);
             }
         }
