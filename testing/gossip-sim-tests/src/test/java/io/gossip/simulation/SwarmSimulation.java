@@ -23,11 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
 class SwarmSimulation {
     private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none();
-    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none()
-            .with(
-                    21,
-                    "published before its start",
-                    "the first copy of the record lacks an event that is still on its way");
+    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none();
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {

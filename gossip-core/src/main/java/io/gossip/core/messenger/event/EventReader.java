@@ -177,7 +177,9 @@ final class EventReader implements EntryVisitor, ViewVisitor {
      * belong to one process, and then their numbers reveal any gap.
      */
     private boolean mayHaveMissedEnd(final NodeId owner, final Position position) {
-        final boolean mayHaveRestarted = position.run == 0 ? !position.isOf(0, 0) : position.run != run;
+        // A run is named by the nonce of its first generation.
+        final boolean mayHaveRestarted =
+                position.run == 0 ? !position.isOf(0, 0) && (run == 0 || run != position.nonce) : position.run != run;
         return mayHaveRestarted
                 && !owner.equals(reader.selfId())
                 && !leaves.contains(owner, position.counter, position.nonce);

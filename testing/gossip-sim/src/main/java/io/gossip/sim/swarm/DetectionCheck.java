@@ -57,6 +57,7 @@ final class DetectionCheck implements Workload {
         final VirtualNode frozen = Draw.oneOf(random, run.members());
         run.note("pause " + frozen.id() + " until it is DOWN");
         run.cluster().pause(frozen.id().value());
+        final List<Integer> processes = processes(frozen);
         Duration waited = Duration.ZERO;
         do {
             if (waited.compareTo(TIMEOUT) >= 0) {
@@ -65,10 +66,18 @@ final class DetectionCheck implements Workload {
             }
             advance.accept(POLL_INTERVAL);
             waited = waited.plus(POLL_INTERVAL);
-        } while (!unaware(frozen).isEmpty());
+        } while (!unaware(frozen).isEmpty() && processes.equals(processes(frozen)));
         run.note("resume " + frozen.id());
         run.cluster().resume(frozen.id().value());
         run.isMeasuringDetection = false;
+    }
+
+    /** Identifies the processes of the other members. If a workload stops or restarts one, the documented time does not apply. */
+    private List<Integer> processes(final VirtualNode frozen) {
+        return run.members().stream()
+                .filter(node -> !node.equals(frozen))
+                .map(node -> run.isUsable(node) ? node.life() : 0)
+                .toList();
     }
 
     private List<NodeId> unaware(final VirtualNode frozen) {

@@ -91,7 +91,8 @@ final class EventOracle implements MessageListener<Long> {
     public void onMissed(final NodeId from, final long atMost) {
         accounted += atMost;
         missed += atMost;
-        if (atMost == 0) {
+        // Before the first event, a new generation cannot be told from a restart.
+        if (atMost == 0 && accounted > 0) {
             note("another process after " + accounted);
         }
     }
