@@ -552,6 +552,18 @@ class BroadcasterTest extends BroadcastFixture {
     }
 
     @Test
+    void shouldAnnounceAWriteByIdOnlyWhenARunningMemberHasChangedItsZone() {
+        begin(MEMBERS, Parts.PLENTY);
+        broadcaster.onZoneChanged(true, NOW_NS);
+        write("v", NOW_NS + 1);
+        assertTrue(rumorQueue.isEmpty());
+
+        broadcaster.onZoneChanged(false, NOW_NS + 1);
+        write("w", NOW_NS + Broadcaster.LATE_NS);
+        assertFalse(rumorQueue.isEmpty());
+    }
+
+    @Test
     void shouldNotAnnounceAWriteByIdWhenAMemberHasJustJoined() {
         begin(MEMBERS, Parts.PLENTY);
         broadcaster.onJoined(NOW_NS);
