@@ -55,6 +55,14 @@ final class DetectionCheck implements Workload {
         run.isMeasuringDetection = true;
         advance.accept(WARM_UP);
         final VirtualNode frozen = Draw.oneOf(random, run.members());
+        // A user's workload may inject faults of its own.
+        if (run.isUsable(frozen)) {
+            freezeUntilDown(frozen, advance);
+        }
+        run.isMeasuringDetection = false;
+    }
+
+    private void freezeUntilDown(final VirtualNode frozen, final Consumer<Duration> advance) {
         run.note("pause " + frozen.id() + " until it is DOWN");
         run.cluster().pause(frozen.id().value());
         final List<Integer> processes = processes(frozen);
@@ -66,10 +74,11 @@ final class DetectionCheck implements Workload {
             }
             advance.accept(POLL_INTERVAL);
             waited = waited.plus(POLL_INTERVAL);
-        } while (!unaware(frozen).isEmpty() && processes.equals(processes(frozen)));
-        run.note("resume " + frozen.id());
-        run.cluster().resume(frozen.id().value());
-        run.isMeasuringDetection = false;
+        } while (!unaware(frozen).isEmpty() && frozen.isPaused() && processes.equals(processes(frozen)));
+        if (frozen.isPaused()) {
+            run.note("resume " + frozen.id());
+            run.cluster().resume(frozen.id().value());
+        }
     }
 
     /** Identifies the processes of the other members. If a workload stops or restarts one, the documented time does not apply. */
