@@ -13,9 +13,9 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.core.node.GossipNode;
+import io.gossip.core.wire.sbe.LetterDecoder;
 import io.gossip.core.wire.sbe.PartDecoder;
 import io.gossip.core.wire.sbe.PingDecoder;
-import io.gossip.core.wire.sbe.TakenDecoder;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
@@ -175,7 +175,7 @@ class MixedSchemaSimulation {
         faults.cut(other, one);
     }
 
-    /** Sketches are for more than a hundred owners, and joins for who came back from a long separation. */
+    /** Sketches are for more than a hundred owners, joins follow a long separation, and letters ask about failed members. */
     @Test
     void shouldSendEachOtherMessagesOfEveryKind() {
         start(80, 24, 0.1);
@@ -190,7 +190,7 @@ class MixedSchemaSimulation {
         lost.forEach(older.network().faults()::interfaceUp);
         awaitEqual(104);
 
-        final Set<Integer> all = IntStream.rangeClosed(PingDecoder.TEMPLATE_ID, TakenDecoder.TEMPLATE_ID)
+        final Set<Integer> all = IntStream.rangeClosed(PingDecoder.TEMPLATE_ID, LetterDecoder.TEMPLATE_ID)
                 .boxed()
                 .collect(Collectors.toSet());
         assertEquals(all, withoutParts(union(NextNode::kindsToOlder)));
