@@ -48,8 +48,8 @@ public final class LinkHost {
             new Thread(endNs).start();
             final byte[] bytes = new byte[length];
             final long startNs = System.nanoTime();
-            try (Socket source = new Socket(
-                    server.getInetAddress(), server.getLocalPort(), InetAddress.getByName(REGIONS.get(0)), 0)) {
+            // The socket is unbound, like a node's port probes, so the time shows whether those cross the link.
+            try (Socket source = new Socket(server.getInetAddress(), server.getLocalPort())) {
                 source.getOutputStream().write(bytes);
             }
             return endNs.get() - startNs;

@@ -26,9 +26,12 @@ for name, value in ("wan/accept_local", "1"), ("wan/rp_filter", "0"), ("all/rp_f
         setting.write(value)
 os.environ["PATH"] += ":/usr/sbin:/sbin"
 # The rules for outgoing packets precede the lookup of local addresses, which would bypass the link.
+# Unbound sockets get the opposite address as their source. Otherwise a node's port probes would find remote members near.
 subprocess.run(["ip", "-batch", "-"], check=True, text=True, input=f"""link set wan txqueuelen 20000 up
 addr add {left} dev wan
 addr add {right} dev wan
+route replace local {left} dev wan table local src {right}
+route replace local {right} dev wan table local src {left}
 route add default dev wan table 7 congctl cubic
 rule add pref 10 iif lo from {left} to {right} table 7
 rule add pref 10 iif lo from {right} to {left} table 7
