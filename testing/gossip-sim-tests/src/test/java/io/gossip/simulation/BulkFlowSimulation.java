@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,6 +92,27 @@ class BulkFlowSimulation {
 
             awaitRecord(cluster, "r0/n0", Duration.ofMillis(2 * tcpMillis));
             final double copies = (regions.bytes() - before) / 1e6 / megabytes;
+            assertTrue(copies <= 1.5, "seed=" + seed + " copies=" + copies);
+        }
+    }
+
+    @Test
+    void shouldCrossAboutOnceWhenTheOwnerIsAloneInItsZone() {
+        for (final long seed : Seeds.few(1)) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes("r0/n0", "r1/n0", "r1/n1", "r1/n2", "r1/n3")
+                    .seed(seed)
+                    .start();
+            cluster.network().modelTcp();
+            final Regions regions = Regions.connect(cluster, LinkModel.fixed(Duration.ofMillis(40)));
+            regions.narrow(new Bandwidth(1_250_000, 100_000_000, 0));
+            cluster.run(WARM_UP);
+            final long before = regions.bytes();
+
+            writeRecord(cluster, "r0/n0", 125, 40_000);
+
+            awaitRecord(cluster, "r0/n0", Duration.ofSeconds(30));
+            final double copies = (regions.bytes() - before) / 5e6;
             assertTrue(copies <= 1.5, "seed=" + seed + " copies=" + copies);
         }
     }
