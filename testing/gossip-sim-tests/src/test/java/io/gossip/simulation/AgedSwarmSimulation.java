@@ -15,12 +15,22 @@ class AgedSwarmSimulation {
                     "has sent",
                     "while a one-way cut withholds the acks, each of 100 writes a second is broadcast eleven more times");
 
+    private static final KnownFailures WITH_LOCKS = KnownFailures.none()
+            .with(
+                    10,
+                    "was not granted",
+                    "not traced; one of three voters competes for the lock over a link of 480 kbit/s")
+            .with(
+                    21,
+                    "has sent",
+                    "after loss and reordering, the ballots for five voters are repeated and relayed together");
+
     static LongStream seeds() {
         return Seeds.withListed(Seeds.range(1, Boolean.getBoolean("long") ? 12 : 1), KNOWN);
     }
 
-    static long[] seedsWithLocks() {
-        return Seeds.range(1, 4);
+    static LongStream seedsWithLocks() {
+        return Seeds.withListed(Seeds.range(1, 4), WITH_LOCKS);
     }
 
     @ParameterizedTest
@@ -33,11 +43,12 @@ class AgedSwarmSimulation {
     @ParameterizedTest
     @MethodSource("seedsWithLocks")
     void shouldGrantLocksLikeANewCluster(final long seed) {
-        Swarm.withoutWrites()
+        final Swarm swarm = Swarm.withoutWrites()
                 .aged()
                 .with(LeaseWorkload::new)
                 .withPacketBound()
-                .replayedBy("AgedSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
-                .run(seed);
+                .replayedBy("AgedSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=");
+
+        WITH_LOCKS.check(seed, swarm::run);
     }
 }
