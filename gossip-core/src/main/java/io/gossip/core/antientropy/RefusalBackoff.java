@@ -22,6 +22,9 @@ public final class RefusalBackoff {
     /** A shortage of direct memory often ends with the next garbage collection, so only a longer one pauses the requests. */
     private static final long TRANSIENT_SHORTAGE_NS = TimeUnit.SECONDS.toNanos(30);
 
+    /** The store has its own backoff of up to 30 s before it asks the JVM again, to which this pause adds. */
+    private static final long MAX_SHORTAGE_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
+
     private static final class Refusal {
         ExceededLimit limit;
         long counter;
@@ -93,7 +96,8 @@ public final class RefusalBackoff {
         refusal.counter = chunk.counter();
         refusal.versionLow = (int) chunk.targetVersion();
         refusal.atNs = nowNs;
-        refusal.pauseNs = Math.min(MAX_PAUSE_NS, Math.max(tickNs, GROWTH * refusal.pauseNs));
+        final long maxPauseNs = limit == ExceededLimit.SYSTEM_MEMORY ? MAX_SHORTAGE_PAUSE_NS : MAX_PAUSE_NS;
+        refusal.pauseNs = Math.min(maxPauseNs, Math.max(tickNs, GROWTH * refusal.pauseNs));
         final long costNs = Math.min(MAX_PAUSE_AFTER_CHANGE_NS, refusal.attemptLength * PAUSE_NS_PER_BYTE);
         refusal.earlyPauseNs = Math.min(MAX_PAUSE_AFTER_CHANGE_NS, tickNs + costNs * refusals.size());
         refusal.attemptLength = 0;
