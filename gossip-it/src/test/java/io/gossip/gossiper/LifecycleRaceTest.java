@@ -19,6 +19,7 @@ import io.gossip.QuorumProvider;
 import io.gossip.QuorumStatus;
 import io.gossip.StoreKey;
 import io.gossip.spi.Lane;
+import io.gossip.spi.NioBuffer;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;
@@ -38,7 +39,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.agrona.ExpandableArrayBuffer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -229,7 +229,7 @@ class LifecycleRaceTest {
         for (Transport transport = udp.opened.poll(); transport != null; transport = udp.opened.poll()) {
             assertEquals(
                     Transport.CLOSED,
-                    transport.send(Lane.BEST_EFFORT, transport.localAddress(), new ExpandableArrayBuffer(), 0, 1),
+                    transport.send(Lane.BEST_EFFORT, transport.localAddress(), NioBuffer.allocate(1), 0, 1),
                     context);
         }
         assertFalse(
