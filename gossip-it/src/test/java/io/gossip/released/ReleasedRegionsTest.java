@@ -40,7 +40,11 @@ class ReleasedRegionsTest {
     private static final int NODES = 30;
     private static final Bandwidth NARROW = Bandwidth.ofKilobits(512);
 
-    private static final KnownFailures KNOWN_FAILURES = KnownFailures.none();
+    private static final KnownFailures KNOWN_FAILURES = KnownFailures.none()
+            .with(
+                    4,
+                    "the flood has not ended",
+                    "members of release 2 do not back off, so their own traffic can keep the link full");
 
     private VirtualCluster cluster;
     private final List<GossipStore> stores = new ArrayList<>();
