@@ -12,7 +12,9 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,23 +55,59 @@ class BulkFlowSimulation {
                     VirtualCluster.builder().nodes(9).seed(seed).start();
             cluster.run(WARM_UP);
             cluster.bandwidth("n8", Bandwidth.ofKilobits(10_000));
-            final GossipStore reader = cluster.node("n8").store();
             for (int owner = 0; owner < owners; owner++) {
                 writeRecord(cluster, "n" + owner, 700, 7_000 / owners);
             }
 
             for (long write = 0; write < 25; write++) {
-                cluster.write("n7", SMALL, write);
-                int millis = 0;
-                for (; reader.value(NodeId.of("n7"), SMALL).orElse(-1L) < write && millis < 1_000; millis++) {
-                    cluster.run(Duration.ofMillis(1));
-                }
-                delays.add(millis);
-                cluster.run(Duration.ofMillis(Math.max(1, 137 - millis)));
+                delays.add(timeSmallWrite(cluster, "n7", "n8", write));
             }
         }
         delays.sort(null);
         assertTrue(delays.get(delays.size() / 2) <= 50, delays.toString());
+    }
+
+    /** The limits are the mean delays of release 6, whose transfers keep no share of a full link. The downloads last for over 16 s. */
+    @Tag("long")
+    @ParameterizedTest(name = "{0} owners, {1} kbit/s, latency of {2} ms")
+    @CsvSource({"7, 10000, 0, 73", "15, 10000, 0, 108", "7, 10000, 20, 109", "7, 2000, 0, 164"})
+    void shouldNotTakeSharesOfAQueueThatOtherDownloadsCause(
+            final int owners, final int kilobits, final int latencyMillis, final int limitMillis) {
+        final LongSummaryStatistics delays = new LongSummaryStatistics();
+        for (long seed = 0; seed < 8; seed++) {
+            final VirtualCluster cluster =
+                    VirtualCluster.builder().nodes(owners + 2).seed(seed).start();
+            cluster.network().modelTcp();
+            if (latencyMillis > 0) {
+                cluster.link("n0", LinkModel.fixed(Duration.ofMillis(latencyMillis)));
+            }
+            cluster.run(WARM_UP);
+            cluster.bandwidth("n0", Bandwidth.ofKilobits(kilobits));
+            for (int owner = 0; owner < owners; owner++) {
+                writeRecord(cluster, "n" + (owner + 2), 1_000, 2 * kilobits / owners);
+            }
+            final Duration end = cluster.elapsed().plusSeconds(16);
+            for (long write = 0; cluster.elapsed().compareTo(end) < 0; write++) {
+                delays.accept(timeSmallWrite(cluster, "n1", "n0", write));
+            }
+            final GossipStore reader = cluster.node("n0").store();
+            cluster.await(
+                    "the reader has all records", () -> reader.values(DONE).size() == owners, Duration.ofSeconds(16));
+        }
+        assertTrue(delays.getAverage() <= limitMillis, delays.toString());
+    }
+
+    /** Returns the milliseconds until the reader has the write, up to a second, and then lets the interval between writes pass. */
+    private static int timeSmallWrite(
+            final VirtualCluster cluster, final String writer, final String reader, final long write) {
+        final GossipStore store = cluster.node(reader).store();
+        cluster.write(writer, SMALL, write);
+        int millis = 0;
+        for (; store.value(NodeId.of(writer), SMALL).orElse(-1L) < write && millis < 1_000; millis++) {
+            cluster.run(Duration.ofMillis(1));
+        }
+        cluster.run(Duration.ofMillis(Math.max(1, 137 - millis)));
+        return millis;
     }
 
     /** The times of plain TCP are those of Linux on such links. */

@@ -72,6 +72,18 @@ class PathSimulation {
         cluster.await("nothing is wrong any more", () -> allFindNothing(cluster), Duration.ofMinutes(2));
     }
 
+    @Test
+    void shouldEndTheFindingWithinSecondsWhenStreamsWereLostOnlyBriefly() {
+        final VirtualCluster cluster = settled(VirtualCluster.builder().nodes(2));
+        forEachPair(cluster, cluster::cutStreams);
+        cluster.write("n0", LONG, "x".repeat(1_300));
+        cluster.await(
+                "n0 reports the fault", () -> !findings(cluster.node("n0")).isEmpty(), NEWS);
+
+        forEachPair(cluster, cluster::mendStreams);
+        cluster.await("the finding has ended", () -> allFindNothing(cluster), Duration.ofSeconds(5));
+    }
+
     /** Most tunnels carry no less than what IPv6 asks for: 1,280 bytes, headers included. */
     @ParameterizedTest(name = "N = {0}")
     @ValueSource(ints = {2, 3, 12})
