@@ -72,13 +72,15 @@ class PathSimulation {
         cluster.await("nothing is wrong any more", () -> allFindNothing(cluster), Duration.ofMinutes(2));
     }
 
-    @Test
-    void shouldEndTheFindingWithinSecondsWhenStreamsWereLostOnlyBriefly() {
+    @ParameterizedTest(name = "for {0} s after the finding")
+    @ValueSource(ints = {0, 9, 18, 27})
+    void shouldEndTheFindingWithinSecondsWhenStreamsWereLostOnlyBriefly(final int seconds) {
         final VirtualCluster cluster = settled(VirtualCluster.builder().nodes(2));
         forEachPair(cluster, cluster::cutStreams);
         cluster.write("n0", LONG, "x".repeat(1_300));
         cluster.await(
                 "n0 reports the fault", () -> !findings(cluster.node("n0")).isEmpty(), NEWS);
+        cluster.run(Duration.ofSeconds(seconds));
 
         forEachPair(cluster, cluster::mendStreams);
         cluster.await("the finding has ended", () -> allFindNothing(cluster), Duration.ofSeconds(5));
