@@ -34,7 +34,7 @@ final class SettingDefaults {
     private static final List<Object> UNSET =
             List.of("", List.of(), Set.of(), Map.of(), Optional.empty(), OptionalLong.empty(), Duration.ZERO);
 
-    /** What it means that the node has no value for a setting, where "none" would mislead. */
+    /** Describes the default of each setting without a value, where "none" would mislead. */
     private static final Map<String, String> WHEN_UNSET = Map.of(
             "awaitRecords", "off",
             "leaveAtShutdown", "off",

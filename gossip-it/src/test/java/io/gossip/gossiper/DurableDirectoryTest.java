@@ -59,7 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What an operator sees when a durable directory is damaged, deleted, slow, renamed or copied. */
+/** Checks the errors and problems of a node whose durable directory is damaged, deleted, slow, renamed or copied. */
 @Timeout(120)
 @ExtendWith(UdpByDefault.class)
 class DurableDirectoryTest {

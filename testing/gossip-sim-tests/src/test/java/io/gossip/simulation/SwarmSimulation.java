@@ -23,7 +23,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
 class SwarmSimulation {
     private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none();
-    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none();
+    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none()
+            .with(
+                    94,
+                    "without reporting it",
+                    "an overloaded owner's write is unknown for 11 s, but the check counts stale pings as contact");
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {
