@@ -207,6 +207,14 @@ public final class VirtualCluster {
         node(id).start();
     }
 
+    /**
+     * Starts a node that is down with a generation counter one above its last, as a node with a durable directory does. {@link #restart}
+     * takes the counter from the wall clock instead. The node's values are not restored.
+     */
+    public void restartInNextGeneration(final String id) {
+        node(id).startInNextGeneration();
+    }
+
     /** Starts a node that is down at another address; the network counts that as a new machine among the unnamed rest. */
     public void restartAt(final String id, final NodeAddress address) {
         node(id).startAt(address);
@@ -225,6 +233,17 @@ public final class VirtualCluster {
     /** Lets a frozen node go on. */
     public void resume(final String id) {
         node(id).resume();
+    }
+
+    /**
+     * Deschedules a node's protocol thread at random between two packets of a poll, as a busy host does. Packets that arrive during the
+     * pause are handled in the same duty cycle, while listeners and other application code keep running. The setting ends with the process.
+     *
+     * @param probability the probability of a pause after each packet, from 0 to 1; 0 ends the fault
+     * @param pause the length of each pause
+     */
+    public void deschedule(final String id, final double probability, final Duration pause) {
+        node(id).deschedule(probability, pause);
     }
 
     /**

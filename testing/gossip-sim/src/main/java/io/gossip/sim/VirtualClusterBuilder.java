@@ -3,6 +3,7 @@ package io.gossip.sim;
 import io.gossip.GossipIntervals;
 import io.gossip.InvalidValueException;
 import io.gossip.MembershipMode;
+import io.gossip.MessageLimits;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import io.gossip.StoreLimits;
@@ -142,6 +143,16 @@ public final class VirtualClusterBuilder {
      */
     public VirtualClusterBuilder storeLimits(final StoreLimits value) {
         storeLimits = Arguments.notNull(value, "storeLimits");
+        return this;
+    }
+
+    /**
+     * Sets the limits on events, direct messages and queries.
+     *
+     * @param value the limits of every node; {@link MessageLimits#defaults} by default
+     */
+    public VirtualClusterBuilder messageLimits(final MessageLimits value) {
+        operations = operations.withMessageLimits(value);
         return this;
     }
 

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.GossipException;
 import io.gossip.GossipIntervals;
 import io.gossip.MembershipMode;
+import io.gossip.MessageLimits;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
@@ -84,6 +85,7 @@ class NullArgumentTest {
             entry(MembershipMode.class, MembershipMode.OPEN),
             entry(GossipIntervals.class, GossipIntervals.lan()),
             entry(StoreLimits.class, StoreLimits.defaults()),
+            entry(MessageLimits.class, MessageLimits.defaults()),
             entry(TraceKind.class, TraceKind.SENT),
             entry(DirectBuffer.class, NioBuffer.allocate(16)),
             entry(NetworkLimits.class, NetworkLimits.defaults()),

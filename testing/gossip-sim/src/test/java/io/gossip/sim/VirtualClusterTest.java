@@ -6,21 +6,27 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.BackPressureException;
 import io.gossip.GossipEvent;
+import io.gossip.GossipStore;
+import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.LifecycleException;
 import io.gossip.MembershipMode;
+import io.gossip.MessageLimits;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.QuorumProvider;
 import io.gossip.StoreKey;
+import io.gossip.Topic;
 import io.gossip.UnknownNodeException;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.network.Traffic;
 import io.gossip.sim.time.VirtualClock;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,6 +70,50 @@ class VirtualClusterTest {
             assertEquals(5, node.store().view().members().size(), node::toString);
         }
         assertTrue(hasReported(cluster, "n4", GossipEvent.MemberJoined.class, "n0"));
+    }
+
+    @Test
+    void shouldRaiseTheCounterByOneWhenRestartedInTheNextGeneration() {
+        final VirtualCluster cluster = joined(3);
+        final NodeId id = NodeId.of("n1");
+        final GossipStore observer = cluster.node("n0").store();
+        cluster.runTicks(10);
+        final long before = observer.localNodeInfo(id).generation().counter();
+        cluster.crash("n1");
+        cluster.restartInNextGeneration("n1");
+        cluster.runTicks(10);
+        assertEquals(before + 1, observer.localNodeInfo(id).generation().counter());
+    }
+
+    @Test
+    void shouldApplyMessageLimits() {
+        final MessageLimits limits = MessageLimits.defaults().withEventSlots(1);
+        final VirtualNode node = joined(VirtualCluster.builder().messageLimits(limits)).node("n0");
+        node.messenger().publish(Topic.utf8("t"), "first");
+        assertThrows(BackPressureException.class, () -> node.messenger().publish(Topic.utf8("t"), "second"));
+    }
+
+    @Test
+    void shouldHandleLaterPacketsInTheSameCycleWhenDescheduled() {
+        final VirtualCluster cluster = joined(2);
+        final Gossiper reader = cluster.node("n1").gossiper();
+        final List<GossipEvent> reported = new ArrayList<>();
+        reader.subscribe(reported::add, COLOUR);
+        cluster.runTicks(50);
+        reported.clear();
+        cluster.deschedule("n1", 1, Duration.ofMillis(20));
+        cluster.write("n0", COLOUR, "red");
+        cluster.run(Duration.ofMillis(10));
+        cluster.write("n0", COLOUR, "green");
+        cluster.run(Duration.ofMillis(5));
+        assertEquals("red", reader.values(COLOUR).get(NodeId.of("n0")));
+        cluster.await("the second write", () -> reader.values(COLOUR).containsValue("green"), LONG);
+        assertEquals(List.of(), reported, "reports follow at the end of the cycle");
+
+        cluster.deschedule("n1", 0, Duration.ZERO);
+        cluster.run(Duration.ofMillis(21));
+        assertFalse(reported.isEmpty());
+        assertThrows(InvalidValueException.class, () -> cluster.deschedule("n1", 1.5, Duration.ZERO));
     }
 
     @Test
