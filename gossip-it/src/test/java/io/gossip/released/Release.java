@@ -18,7 +18,8 @@ enum Release {
     THIRD("a519a572"),
     FOURTH("b8b1c6f9"),
     FIFTH("cf3de54f"),
-    SIXTH("2004a7c2");
+    SIXTH("2004a7c2"),
+    SEVENTH("250bc26f");
 
     private final String commit;
 

@@ -49,7 +49,7 @@ class ReleasedDutiesTest {
     private VirtualCluster cluster;
 
     static Stream<Arguments> seeds() {
-        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH)
+        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH)
                 .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", 3))
                         .mapToObj(seed -> Arguments.of(release, seed)));
     }
@@ -228,7 +228,16 @@ class ReleasedDutiesTest {
 
     /** All voters stop together, and the other build finds only what they have stored. */
     @ParameterizedTest
-    @CsvSource({"FOURTH, rrrpp", "FOURTH, ppppr", "FIFTH, rrrpp", "FIFTH, ppppr", "SIXTH, rrrpp", "SIXTH, ppppr"})
+    @CsvSource({
+        "FOURTH, rrrpp",
+        "FOURTH, ppppr",
+        "FIFTH, rrrpp",
+        "FIFTH, ppppr",
+        "SIXTH, rrrpp",
+        "SIXTH, ppppr",
+        "SEVENTH, rrrpp",
+        "SEVENTH, ppppr"
+    })
     void shouldOpenTheStoredReservationsOfTheOtherBuild(final Release release, final String builds) throws IOException {
         load(release);
         start(builds, 1);
@@ -301,7 +310,7 @@ class ReleasedDutiesTest {
     @ParameterizedTest
     @CsvSource({"rrrppr, 0", "prrrpr, 1", "rrprrp, 2"})
     void shouldNeverHaveTwoHoldersWithVotersOfAllReleases(final String builds, final long seed) throws IOException {
-        load(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH);
+        load(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH);
         playFaults(builds, seed);
     }
 

@@ -28,7 +28,7 @@ import java.util.zip.GZIPOutputStream;
  * @param counter of its last life
  * @param peers whom it knew
  * @param values all that were live, by key
- * @param lease how long the value of {@link #LEASE} was to stay; the others have no end
+ * @param lease the stored time to live of {@link #LEASE}, the only value that has one. Since release 7, a clean stop stores the remaining time.
  */
 record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreKey<?>, Object> values, Duration lease) {
     static final String CLUSTER = "released";
@@ -93,6 +93,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 51_961)),
                         valuesOfEachType(),
                         Duration.ofDays(3_650));
+            case SEVENTH ->
+                new StoredData(
+                        "a",
+                        1_798_637_644_536L,
+                        List.of(new NodeAddress("127.0.0.1", 50_297)),
+                        valuesOfEachType(),
+                        Duration.ofNanos(315_359_996_883_966_282L));
         };
     }
 
