@@ -5,7 +5,9 @@ import io.gossip.LifecycleException;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeId;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.annotation.Internal;
 import java.time.Duration;
+import java.util.function.Supplier;
 
 /**
  * Assigns slots to the events in this node's record. Event n takes slot n modulo the slot count, and a slot is reused once all
@@ -25,6 +27,14 @@ public final class EventLog {
     private volatile long last;
     /** Events up to this number may be replaced; written by the merging thread. */
     private volatile long released;
+
+    /** Names the members that have yet to acknowledge events, or is null. */
+    private volatile Supplier<String> awaited;
+
+    private volatile boolean hasRefused;
+
+    /** The last event that a clean-up may remove. Merging thread. */
+    private long lastCleanable = Long.MAX_VALUE;
 
     // State of the publish in progress. The lengths are copied when it first changes one.
     private int[] nextLengths = lengths;
@@ -74,6 +84,42 @@ public final class EventLog {
     /** Allows the events up to that number to be replaced. Merging thread. */
     public void release(final long upToNumber) {
         released = Math.max(released, upToNumber);
+    }
+
+    /**
+     * Sets the source of the member ids that a {@link BackPressureException} names. Merging thread.
+     *
+     * @param members called on the publishing thread; returns an empty string if no member is awaited
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public void waitFor(final Supplier<String> members) {
+        awaited = Arguments.notNull(members, "members");
+    }
+
+    /**
+     * {@return whether an event was refused for lack of room since the last call; merging thread}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public boolean takeRefusal() {
+        final boolean result = hasRefused;
+        hasRefused = false;
+        return result;
+    }
+
+    /**
+     * Makes a clean-up do nothing if an event above this number has been published, which no member may have seen yet. Merging thread.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public void allowCleaning(final long upToNumber) {
+        lastCleanable = upToNumber;
     }
 
     /** {@return whether the unreleased events take more than half of the slots or bytes; merging thread} */
@@ -168,8 +214,11 @@ public final class EventLog {
     }
 
     private BackPressureException full(final String limit) {
+        hasRefused = true;
+        final String members = awaited == null ? "" : awaited.get();
         return new BackPressureException(
-                "earlier events are still being delivered, try again within " + maxWait.toMillis() + " ms, " + limit,
+                "earlier events are still being delivered, try again within " + maxWait.toMillis() + " ms, "
+                        + (members.isEmpty() ? "" : "waitingFor=" + members + " ") + limit,
                 maxWait);
     }
 
@@ -187,6 +236,9 @@ public final class EventLog {
 
     /** Empties all events, keeping only the number of the last. Returns the version of the last write added. */
     long cleanAll(final Writes writes, final long version) {
+        if (last > lastCleanable) {
+            return version;
+        }
         long next = version;
         for (long number = first(); number <= last; number++) {
             final int length = rules.keepsNumber(number, last) ? EventDescriptor.TOPIC_OFFSET : 0;

@@ -42,6 +42,7 @@ public record Finding(FindingCode code, String subject, String fact, String reme
                     PARTIAL_PARTITION,
                     DATAGRAMS_LOST,
                     SLOW_LINK,
+                    EVENTS_DELAYED,
                     OTHER_CLUSTER,
                     OTHER_VERSION,
                     CLUSTER_FULL,

@@ -150,7 +150,11 @@ public enum FindingCode {
     REPLICA_BEHIND(
             "replica-behind",
             "the values of a member on this node are more than ten seconds behind their owner",
-            "resolve the other problems of both nodes; otherwise check the bandwidth between them, or make the record smaller");
+            "resolve the other problems of both nodes; otherwise check the bandwidth between them, or make the record smaller"),
+    EVENTS_DELAYED(
+            "events-delayed",
+            "publishers on this node meet back pressure, because a member acknowledges their events late or never",
+            "resolve the problems of that member and of its link, or raise eventSlots and eventBytes");
 
     /** Long enough that a periodically checked problem stays active between checks. */
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);

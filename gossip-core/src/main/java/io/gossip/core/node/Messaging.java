@@ -7,6 +7,7 @@ import io.gossip.core.membership.Member;
 import io.gossip.core.messenger.event.EventBoundaryClient;
 import io.gossip.core.messenger.event.EventBoundaryServer;
 import io.gossip.core.messenger.event.EventRetention;
+import io.gossip.core.messenger.event.SlowReceiverCheck;
 import io.gossip.core.messenger.event.TopicDispatcher;
 import io.gossip.core.messenger.unicast.UnicastProtocol;
 import io.gossip.core.probe.Pinger;
@@ -46,6 +47,8 @@ final class Messaging {
         retention = new EventRetention(
                 memory.self(),
                 unicast,
+                dispatcher,
+                new SlowReceiverCheck(memory.findings, intervals.tickNs()),
                 intervals.tickNs(),
                 memory.messageLimits().keepEvents().toNanos());
     }
@@ -64,7 +67,7 @@ final class Messaging {
         // Confirming events that are held back would let their publisher reuse the slots.
         if (!isForSelf
                 || letter.kind() != LetterKind.HELD
-                || !isWaitingFor(letter.way().source())) {
+                || !boundaryClient.isHolding(letter.way().source())) {
             unicast.onLetter(letter, neighbor, nowNs);
         }
     }
@@ -138,6 +141,7 @@ final class Messaging {
     void end(final String reason) {
         unicast.end(reason);
         boundaryClient.end();
+        dispatcher.deliver();
         dispatcher.onDisconnected();
     }
 }

@@ -1,11 +1,13 @@
 package io.gossip.core.node;
 
+import io.gossip.Batch;
 import io.gossip.ClusterDomainState;
 import io.gossip.NodeId;
 import io.gossip.NodeInfo;
 import io.gossip.NodeStatus;
 import io.gossip.core.store.LocalStore;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Connects the store to the rest of a node. These methods cannot be in {@link LocalStore}, because they use public types of this
@@ -23,7 +25,17 @@ final class NodeStore extends LocalStore {
     protected void onWrite() {
         memory.durability.onChange();
         memory.writeSignal.raise();
-        memory.messenger.events().onOwnWrite();
+    }
+
+    /** Only a batch can contain events. No other write may deliver them, because that takes a lock which the protocol thread needs. */
+    @Override
+    public void updateSelf(final Consumer<Batch> writes) {
+        final long before = memory.self().events().last();
+        super.updateSelf(writes);
+        final long last = memory.self().events().last();
+        if (last != before) {
+            memory.messenger.events().deliverOwn(last);
+        }
     }
 
     @Override

@@ -27,6 +27,7 @@ final class WritePickup implements TimedTask {
     // Null until the first pick-up.
     private Generation generation;
     private long version;
+    private long lastEvent;
     private long lastPickupNs;
     private long pollNs = NEVER;
     private boolean isStream;
@@ -50,7 +51,7 @@ final class WritePickup implements TimedTask {
 
     /** Returns whether there are writes that no poll is scheduled for. */
     boolean hasNewWrites() {
-        return pollNs == NEVER && (self.version() != version || isNewGeneration());
+        return pollNs == NEVER && (self.version() != version || self.events().last() != lastEvent || isNewGeneration());
     }
 
     /** Returns whether the writes up to a version have been picked up. */
@@ -69,6 +70,7 @@ final class WritePickup implements TimedTask {
             self.foldExplicitly(true);
             signal.onProtocolStarted();
         }
+        final long latestEvent = self.events().last();
         final boolean isFolded = self.tryFold();
         final long latest = self.foldedVersion();
         final boolean isNewGeneration = isNewGeneration();
@@ -83,7 +85,11 @@ final class WritePickup implements TimedTask {
             generation = identity.incarnation().generation();
             version = latest;
             lastPickupNs = nowNs;
+        } else if (latestEvent != lastEvent) {
+            // A publisher notes the number of its event only after the version has become visible.
+            replication.onOwnEvents(nowNs);
         }
+        lastEvent = latestEvent;
         final boolean isHeldBack = replication.isHoldingBack() && nowNs - lastPickupNs < POLL_NS;
         // Set together with its poll: if an error came between the two, no later cycle would pick up writes.
         isStream = isStreaming;

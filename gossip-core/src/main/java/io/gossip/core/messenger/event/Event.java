@@ -5,6 +5,9 @@ final class Event {
     /** Marks a restart of the publisher, after which the number of missed events is unknown. */
     static final Event REPLACED = new Event(0, 0, null, null);
 
+    /** The approximate heap size of a queued event, without its value. */
+    private static final int OVERHEAD = 100;
+
     /** The publisher's sequence number, from 1, or 0 for a direct message. */
     final long number;
     /** The number of preceding events that can no longer be read, plus one if this event has been cleared. */
@@ -19,5 +22,10 @@ final class Event {
         this.lost = lost;
         this.topic = topic;
         this.value = value;
+    }
+
+    /** Returns the approximate heap size of this event in a queue. */
+    int heapLength() {
+        return OVERHEAD + (value == null ? 0 : value.length);
     }
 }

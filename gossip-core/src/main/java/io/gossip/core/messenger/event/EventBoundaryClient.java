@@ -204,7 +204,12 @@ public final class EventBoundaryClient implements TimedTask {
         return isRemoved;
     }
 
-    /** Returns whether the events of a member are held back. That member must neither reuse their slots nor finish its leave. */
+    /** Returns whether the events of a member are held back unread, so that it must not reuse their slots. */
+    public boolean isHolding(final long memberHash) {
+        return !queries.isEmpty() && queries.containsKey(memberHash);
+    }
+
+    /** Returns whether a member has yet to say which of its events preceded the join, so that it must not finish its leave. */
     public boolean isWaitingFor(final long memberHash) {
         final Query query = queries.isEmpty() ? null : queries.get(memberHash);
         return query != null && !query.isDecided;

@@ -2,6 +2,7 @@ package io.gossip.core.messenger.event;
 
 import io.gossip.NodeId;
 import io.gossip.store.EntryKind;
+import io.gossip.store.EntrySelector;
 import io.gossip.store.EntryVisitor;
 import io.gossip.store.EventDescriptor;
 import io.gossip.store.OwnerReader;
@@ -31,10 +32,31 @@ final class EventReader implements EntryVisitor, ViewVisitor {
 
     // The state of the current read.
     private final List<Entry> found = new ArrayList<>();
+    private final EventSelector selector = new EventSelector();
     private long run;
     private long counter;
     private long nonce;
     private long version;
+
+    /** Selects the events above a version, so that the record's values are not copied to the heap. */
+    private static final class EventSelector implements EntrySelector, ViewVisitor {
+        private long fromVersionExclusive;
+
+        @Override
+        public boolean selects(final DirectBuffer buffer, final int offset, final int length) {
+            return length == EventDescriptor.KEY_LENGTH && buffer.getByte(offset) == 0;
+        }
+
+        @Override
+        public long fromVersionExclusive(final int range) {
+            return fromVersionExclusive;
+        }
+
+        @Override
+        public void onView(final long counter, final long nonce, final long version, final int liveCount) {
+            // The position takes the view from before the read, for whose generation the range was chosen.
+        }
+    }
 
     /** The contents of one event slot. */
     private static final class Entry implements Comparable<Entry> {
@@ -67,6 +89,9 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         private long run;
         /** The number of the last event read. */
         private long last;
+
+        /** The number of skipped events that the next read reports as missed. */
+        private long missed;
 
         /** Whether the end of {@link #run} has been reported before the first event of its successor. */
         private boolean isEndReported;
@@ -138,6 +163,16 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         return position;
     }
 
+    /**
+     * Moves past events of an owner that the view does not show, and leaves their report as missed to the next read. An owner whose record
+     * was removed gets no position, so that it counts as new if it returns.
+     */
+    void skipAsMissed(final NodeId owner, final Retained retained) {
+        if (reader.look(owner, this)) {
+            startAfter(owner, retained.run(), retained.last()).missed = retained.last();
+        }
+    }
+
     /** Summarises the owner's events without moving its position. */
     Retained peek(final NodeId owner) {
         read(owner, 0);
@@ -194,6 +229,9 @@ final class EventReader implements EntryVisitor, ViewVisitor {
 
     private List<Event> take(final Position position, final boolean hasGap) {
         final List<Event> events = new ArrayList<>();
+        if (position.missed > 0) {
+            events.add(new Event(position.last, position.missed, null, null));
+        }
         final boolean isNewRun = !found.isEmpty() && run != position.run && position.run != 0;
         if (hasGap || (isNewRun && !position.isEndReported)) {
             events.add(Event.REPLACED);
@@ -209,6 +247,7 @@ final class EventReader implements EntryVisitor, ViewVisitor {
         position.isEndReported = found.isEmpty();
         position.run = found.isEmpty() ? position.run : run;
         position.last = last;
+        position.missed = 0;
         return events;
     }
 
@@ -227,7 +266,8 @@ final class EventReader implements EntryVisitor, ViewVisitor {
     private void read(final NodeId owner, final long versionExclusive) {
         found.clear();
         run = 0;
-        reader.forEachEntryAfter(owner, versionExclusive, this);
+        selector.fromVersionExclusive = versionExclusive;
+        reader.select(owner, selector, selector, this);
         Collections.sort(found);
     }
 

@@ -4,7 +4,6 @@ import io.gossip.core.task.TimedTask;
 import io.gossip.store.EventLog;
 import io.gossip.store.SelfWriter;
 import java.util.ArrayDeque;
-import java.util.function.Consumer;
 
 /**
  * Releases the slots of this node's events once all members have replicated them, or after a timeout. It also clears the events
@@ -21,13 +20,18 @@ public final class EventRetention implements TimedTask {
     private final SelfWriter self;
     private final EventLog events;
     private final ReplicationCheck replicationCheck;
+    private final TopicDispatcher dispatcher;
+    private final SlowReceiverCheck slowReceivers;
     private final long heldNs;
     private final long keepNs;
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
-    /** The deadline of the check in progress. */
-    private long askingUntilNs = Long.MIN_VALUE;
 
-    private long askedNs;
+    /** The latest round, until {@link #run} has handled its end; otherwise null. */
+    private AcknowledgementRound round;
+
+    /** The timeout of that round, or its start once it has ended. */
+    private long roundDueNs = NEVER;
+
     private long earliestAskNs = Long.MIN_VALUE;
     /** The number of the last event that a check has covered or that has timed out. */
     private long asked;
@@ -38,14 +42,8 @@ public final class EventRetention implements TimedTask {
     /** Queries whether all members have replicated this node's writes so far. */
     @FunctionalInterface
     public interface ReplicationCheck {
-        /**
-         * Starts a check.
-         *
-         * @param limitNs the timeout
-         * @param end called once, with whether all members that are still present have confirmed
-         * @return the number of members queried
-         */
-        int checkReplication(long limitNs, Consumer<Boolean> end);
+        /** Asks all members, and reports their results to the round within a timeout. */
+        void checkReplication(long limitNs, AcknowledgementRound round);
     }
 
     /** The time by which the events up to a number had been published. */
@@ -53,10 +51,17 @@ public final class EventRetention implements TimedTask {
 
     /** Creates a task that clears all events {@code keepNs} after the last one. */
     public EventRetention(
-            final SelfWriter self, final ReplicationCheck replicationCheck, final long tickNs, final long keepNs) {
+            final SelfWriter self,
+            final ReplicationCheck replicationCheck,
+            final TopicDispatcher dispatcher,
+            final SlowReceiverCheck slowReceivers,
+            final long tickNs,
+            final long keepNs) {
         this.self = self;
         this.events = self.events();
         this.replicationCheck = replicationCheck;
+        this.dispatcher = dispatcher;
+        this.slowReceivers = slowReceivers;
         this.heldNs = HELD_TICKS * tickNs;
         this.keepNs = keepNs;
     }
@@ -68,52 +73,73 @@ public final class EventRetention implements TimedTask {
             seen = last;
             steps.addLast(new Step(last, nowNs));
             cleanNs = nowNs + keepNs;
-            if (nowNs >= askingUntilNs && (nowNs >= earliestAskNs || events.isCrowded())) {
+            if (round == null && (nowNs >= earliestAskNs || events.isCrowded())) {
                 ask(nowNs);
             }
         }
     }
 
     private void ask(final long nowNs) {
-        final long upToNumber = seen;
-        asked = upToNumber;
-        askedNs = nowNs;
-        askingUntilNs = nowNs + heldNs;
-        final int members = replicationCheck.checkReplication(heldNs, areHeld -> onChecked(areHeld, upToNumber));
-        earliestAskNs = nowNs + members * PAUSE_NS_EACH;
+        round = new AcknowledgementRound(seen, nowNs, this::onRoundEnded);
+        roundDueNs = nowNs + heldNs;
+        asked = seen;
+        events.waitFor(round::awaited);
+        replicationCheck.checkReplication(heldNs, round);
+        earliestAskNs = nowNs + round.memberCount() * PAUSE_NS_EACH;
     }
 
     private long nextAskNs() {
-        return asked == seen ? NEVER : Math.max(askingUntilNs, earliestAskNs);
+        return asked == seen || round != null ? NEVER : earliestAskNs;
     }
 
-    private void onChecked(final boolean areHeld, final long upToNumber) {
-        askingUntilNs = Long.MIN_VALUE;
-        if (areHeld) {
-            events.release(upToNumber);
+    private void onRoundEnded(final AcknowledgementRound ended) {
+        // The queries of a round that has timed out end after the next round has begun.
+        if (ended.equals(round)) {
+            roundDueNs = ended.startNs;
+        }
+    }
+
+    private void finishRound(final long nowNs) {
+        if (round.isAcknowledged()) {
+            release(round.upToNumber);
         }
         if (events.isCrowded()) {
-            earliestAskNs = askedNs;
+            earliestAskNs = nowNs;
+        }
+        slowReceivers.onRound(round, events.takeRefusal(), nowNs);
+        round = null;
+        roundDueNs = NEVER;
+    }
+
+    private void release(final long upToNumber) {
+        // A publisher may have been descheduled before it queued its event for this node's own listeners.
+        dispatcher.deliverOwn(upToNumber);
+        events.release(upToNumber);
+        asked = Math.max(asked, upToNumber);
+        while (!steps.isEmpty() && steps.peekFirst().upToNumber() <= upToNumber) {
+            steps.pollFirst();
         }
     }
 
     @Override
     public long deadlineNs() {
         final long releaseNs = steps.isEmpty() ? NEVER : steps.peekFirst().atNs() + heldNs;
-        return Math.min(nextAskNs(), Math.min(releaseNs, cleanNs));
+        return Math.min(Math.min(roundDueNs, nextAskNs()), Math.min(releaseNs, cleanNs));
     }
 
     @Override
     public void run(final long nowNs) {
+        if (roundDueNs <= nowNs) {
+            finishRound(nowNs);
+        }
         while (!steps.isEmpty() && steps.peekFirst().atNs() + heldNs <= nowNs) {
-            final long upToNumber = steps.pollFirst().upToNumber();
-            events.release(upToNumber);
-            asked = Math.max(asked, upToNumber);
+            release(steps.peekFirst().upToNumber());
         }
         if (nextAskNs() <= nowNs) {
             ask(nowNs);
         }
         if (cleanNs <= nowNs) {
+            events.allowCleaning(seen);
             cleanNs = self.tryCleanEvents() ? NEVER : nowNs + RETRY_NS;
         }
     }

@@ -25,10 +25,7 @@ final class MessageSubscription<T> extends SerialSubscription {
     private static final int MAX_DIRECT_MESSAGES = 1_024;
 
     /** The limit for queued events, and separately for direct messages. It holds a burst from a thousand members. */
-    private static final int MAX_BYTES = 8 << 20;
-
-    /** The approximate heap size of a queued event, without its value. */
-    private static final int EVENT_OVERHEAD = 100;
+    static final int MAX_BYTES = 8 << 20;
 
     private final TopicFilter<T> filter;
     private final MessageListener<T> listener;
@@ -60,10 +57,10 @@ final class MessageSubscription<T> extends SerialSubscription {
         this.counters = scheduler.counters();
     }
 
-    /** Queues the retained events of an owner up to a position, if the listener has asked for earlier events. */
-    void replay(final NodeId owner, final EventReader.Position until) {
-        if (wantsEarlier && until.last() > 0) {
-            tasks.add(new Replay(owner, until.run(), until.last()));
+    /** Queues the retained events of an owner up to a number, if the listener has asked for earlier events. */
+    void replay(final NodeId owner, final long run, final long lastNumber) {
+        if (wantsEarlier && lastNumber > 0) {
+            tasks.add(new Replay(owner, run, lastNumber));
         }
     }
 
@@ -86,7 +83,7 @@ final class MessageSubscription<T> extends SerialSubscription {
             if (event.topic == null || !filter.includes(event.topic)) {
                 return;
             }
-            final int length = event.value.length + EVENT_OVERHEAD;
+            final int length = event.heapLength();
             if (eventBytes > MAX_BYTES - length) {
                 addGap(owner, 1);
                 return;

@@ -32,18 +32,22 @@ public final class TopicDispatcher {
     private final AtomicLong lastCounted = new AtomicLong();
     private volatile boolean isClosed;
 
+    /** Whether events of peers were queued without waking the listeners. Protocol thread only. */
+    private boolean hasUnsignalled;
+
     /** Its lock keeps each owner's events in order, and guards the following fields. No application code runs under it. */
     private final EventReader events;
 
     /** The owners whose events are not read until it is known which of them preceded this node's join. */
     private final Set<NodeId> held = new HashSet<>();
 
-    // Events that were read but are not in all queues yet. If the heap is full, the next call continues from here.
-    private NodeId pendingOwner;
-    private List<Event> pendingEvents = List.of();
-    private MessageSubscription<?>[] pendingTargets;
-    private int nextEvent;
-    private int nextTarget;
+    /** The events of peers wait here for the end of the duty cycle, when the view shows their publishers. */
+    private final EventStage peerStage = new EventStage();
+
+    private final EventStage ownStage = new EventStage();
+
+    /** This node's events up to this number are in the queues of its subscriptions. */
+    private volatile long lastOwnQueued;
 
     /**
      * Creates a dispatcher without subscriptions.
@@ -72,6 +76,7 @@ public final class TopicDispatcher {
     public <T> long publish(final Topic<T> topic, final T value) {
         final long number = writer.publish(topic, value);
         onOwnWrite.run();
+        deliverOwn(number);
         return number;
     }
 
@@ -91,7 +96,12 @@ public final class TopicDispatcher {
                 held.clear();
                 reader.forEachOwner(events::skip);
             }
+            final boolean isFlushPending = !peerStage.isEmpty();
             reader.forEachOwner(owner -> catchUp(owner, subscription));
+            ownStage.flush();
+            if (!isFlushPending) {
+                peerStage.flush();
+            }
             subscription.open();
             subscriptions.add(subscription);
         }
@@ -107,41 +117,16 @@ public final class TopicDispatcher {
         subscriptions.remove(subscription);
     }
 
-    /** Brings the existing subscriptions up to date before one is added. An owner that was never read is left to {@link #onLog}. */
+    /** Brings the existing subscriptions up to date before one is added. An owner that was never read is left to {@link #read}. */
     private void catchUp(final NodeId owner, final MessageSubscription<?> added) {
-        if (events.positionOrNull(owner) != null) {
-            distribute(owner);
-            added.replay(owner, events.positionOrNull(owner));
-        }
-    }
-
-    /** Queues the new events of an owner for all subscriptions, and returns whether anything was queued. */
-    private boolean distribute(final NodeId owner) {
-        final boolean hadPending = queuePending();
-        final List<Event> next = events.next(owner);
-        if (next.isEmpty() || !isShown.test(owner)) {
-            return hadPending;
-        }
-        pendingOwner = owner;
-        pendingEvents = next;
-        pendingTargets = subscriptions.snapshot();
-        return queuePending();
-    }
-
-    private boolean queuePending() {
-        if (pendingEvents.isEmpty()) {
-            return false;
-        }
-        for (; nextEvent < pendingEvents.size(); nextEvent++) {
-            for (; nextTarget < pendingTargets.length; nextTarget++) {
-                pendingTargets[nextTarget].put(pendingOwner, pendingEvents.get(nextEvent));
+        final EventReader.Position position = events.positionOrNull(owner);
+        if (position != null) {
+            final EventStage stage = owner.equals(self) ? ownStage : peerStage;
+            if (isShown.test(owner)) {
+                stage.read(events, owner, subscriptions.snapshot());
             }
-            nextTarget = 0;
+            stage.replay(owner, position, added);
         }
-        pendingEvents = List.of();
-        pendingTargets = null;
-        nextEvent = 0;
-        return true;
     }
 
     /** Returns the retained events of one process of an owner, up to a number. */
@@ -161,14 +146,32 @@ public final class TopicDispatcher {
         return subscriptions.snapshot().length > 0;
     }
 
-    /** Delivers the events in a new version of an owner's record. If this throws for lack of memory, the call can be repeated. */
-    public void onLog(final NodeId owner) {
+    /**
+     * Reads the new events in a peer's record for the next {@link #deliver}. The protocol thread calls this after each merge, because it may
+     * acknowledge the events at once, and the next packet may then replace them. If this throws for lack of memory, it can be repeated.
+     */
+    public void read(final NodeId peer) {
         synchronized (events) {
-            if (!isListening() || held.contains(owner) || !distribute(owner)) {
-                return;
+            if (isListening() && !held.contains(peer)) {
+                if (peerStage.isFull()) {
+                    hasUnsignalled = true;
+                    peerStage.flush();
+                }
+                peerStage.read(events, peer, subscriptions.snapshot());
             }
         }
-        signalAll();
+    }
+
+    /** Passes the events that were {@linkplain #read read} to the listeners. The view must have been published. Protocol thread only. */
+    public void deliver() {
+        if (hasUnsignalled || !peerStage.isEmpty()) {
+            hasUnsignalled = true;
+            synchronized (events) {
+                peerStage.flush();
+            }
+            signalAll();
+            hasUnsignalled = false;
+        }
     }
 
     /** Notes that a member has left, and that this node lacks none of its events. */
@@ -224,7 +227,7 @@ public final class TopicDispatcher {
     }
 
     /**
-     * Delivers the held events of an owner that follow this node's join.
+     * Reads the held events of an owner that follow this node's join.
      *
      * @param retained the result of {@link #holdOrNull}
      * @param lastEarlier the last event before the join; if it is empty, the events in {@code retained} are reported as missed
@@ -235,9 +238,7 @@ public final class TopicDispatcher {
                 return;
             }
             if (lastEarlier.isEmpty() && !isShown.test(owner)) {
-                // No listener can be told of a gap. A removed owner gets no position, so it counts as new if it
-                // returns.
-                events.next(owner);
+                events.skipAsMissed(owner, retained);
                 return;
             }
             final EventReader.Position start =
@@ -246,9 +247,11 @@ public final class TopicDispatcher {
                 if (lastEarlier.isEmpty()) {
                     subscription.onUncertain(owner, retained);
                 }
-                subscription.replay(owner, start);
+                subscription.replay(owner, start.run(), start.last());
             }
-            distribute(owner);
+            if (isShown.test(owner)) {
+                read(owner);
+            }
         }
         signalAll();
     }
@@ -276,15 +279,23 @@ public final class TopicDispatcher {
         }
     }
 
-    /** Counts and delivers the events among this node's latest writes. */
-    public void onOwnWrite() {
-        final long last = writer.events().last();
-        for (long counted = lastCounted.get(); counted < last; counted = lastCounted.get()) {
-            if (lastCounted.compareAndSet(counted, last)) {
-                scheduler.counters().add(NodeCounter.EVENTS_PUBLISHED, last - counted);
-                onLog(self);
+    /** Counts this node's events up to a number, and queues them for its own subscriptions. Takes no lock if that has been done. */
+    public void deliverOwn(final long upToNumber) {
+        for (long counted = lastCounted.get(); counted < upToNumber; counted = lastCounted.get()) {
+            if (lastCounted.compareAndSet(counted, upToNumber)) {
+                scheduler.counters().add(NodeCounter.EVENTS_PUBLISHED, upToNumber - counted);
             }
         }
+        if (upToNumber <= lastOwnQueued || !isListening()) {
+            return;
+        }
+        synchronized (events) {
+            final long last = writer.events().last();
+            ownStage.read(events, self, subscriptions.snapshot());
+            ownStage.flush();
+            lastOwnQueued = last;
+        }
+        signalAll();
     }
 
     /** Closes all subscriptions, and refuses new ones. */

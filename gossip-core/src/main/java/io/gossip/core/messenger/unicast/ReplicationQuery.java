@@ -3,13 +3,13 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.Generation;
 import io.gossip.NoAnswer;
 import io.gossip.NodeId;
+import io.gossip.core.messenger.event.AcknowledgementRound;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.spi.NioBuffer;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.OwnerDigest;
 import java.nio.ByteOrder;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** The query whether a member has replicated this node's record up to a version. Its payload is the generation and that version. */
 final class ReplicationQuery {
@@ -54,40 +54,25 @@ final class ReplicationQuery {
         return order > 0 || (order == 0 && replica.frontier() >= buffer.getLong(VERSION_OFFSET, BYTE_ORDER));
     }
 
-    /**
-     * Reports once whether all members have confirmed, except for those that failed or left. Unlike in {@link ReplicationProgress}, a
-     * query that could not be sent counts as unconfirmed. Protocol thread only.
-     */
-    static final class AllConfirmed implements ResponseListener {
-        private final Consumer<Boolean> result;
-        private int outstanding;
-        private boolean areAllConfirmed = true;
-
-        AllConfirmed(final int members, final Consumer<Boolean> result) {
-            this.outstanding = members;
-            this.result = result;
-        }
-
-        private void count(final boolean isConfirmed) {
-            areAllConfirmed &= isConfirmed;
-            if (--outstanding == 0) {
-                result.accept(areAllConfirmed);
-            }
-        }
-
+    /** Passes the results to a round. Unlike in {@link ReplicationProgress}, a query that could not be sent counts as unanswered. */
+    record RoundListener(AcknowledgementRound round) implements ResponseListener {
         @Override
         public void onResponse(final NodeId from, final byte[] value) {
-            count(true);
+            round.onAcknowledged(from);
         }
 
         @Override
         public void onFailure(final NodeId from, final NoAnswer reason, final String detail) {
-            count(reason == NoAnswer.FAILED || reason == NoAnswer.LEFT);
+            if (reason == NoAnswer.FAILED || reason == NoAnswer.LEFT) {
+                round.onGone(from);
+            } else {
+                round.onUnanswered();
+            }
         }
 
         @Override
         public void onAbort(final String cause) {
-            count(false);
+            round.onUnanswered();
         }
     }
 }

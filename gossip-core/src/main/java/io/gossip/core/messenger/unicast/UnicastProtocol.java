@@ -4,6 +4,7 @@ import io.gossip.NoAnswer;
 import io.gossip.NodeId;
 import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
+import io.gossip.core.messenger.event.AcknowledgementRound;
 import io.gossip.core.messenger.event.EventRetention;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
@@ -12,7 +13,6 @@ import io.gossip.core.wire.LetterKind;
 import io.gossip.spi.Lane;
 import io.gossip.store.OwnerDigest;
 import java.util.List;
-import java.util.function.Consumer;
 
 /** Routes incoming direct messages, queries and responses, and runs the application's commands. Protocol thread only. */
 public final class UnicastProtocol implements TimedTask, EventRetention.ReplicationCheck {
@@ -92,19 +92,15 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     }
 
     @Override
-    public int checkReplication(final long limitNs, final Consumer<Boolean> end) {
+    public void checkReplication(final long limitNs, final AcknowledgementRound round) {
         final List<NodeId> others =
                 context.table().peers().stream().map(Member::id).toList();
-        if (others.isEmpty()) {
-            end.accept(true);
-            return 0;
-        }
-        final ResponseListener listener = new ReplicationQuery.AllConfirmed(others.size(), end);
+        round.begin(others);
+        final ResponseListener listener = new ReplicationQuery.RoundListener(round);
         final LocalIdentity self = context.self();
         client.ask(
                 ReplicationQuery.request(self.version(), self.incarnation().generation(), others, limitNs, listener),
                 context.outbox().nowNs());
-        return others.size();
     }
 
     public void onFailed(final Member member) {

@@ -47,13 +47,14 @@ class TopicDispatcherTest {
     private void publish(final long value) {
         store.self().publish(TOPIC, value);
         store.self().events().release(value);
-        dispatcher.onOwnWrite();
+        dispatcher.deliverOwn(value);
     }
 
     private long bytesForPlainWrites(final int count) {
         final long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < count; i++) {
-            dispatcher.onLog(SELF);
+            dispatcher.read(SELF);
+            dispatcher.deliver();
         }
         return threads.getCurrentThreadAllocatedBytes() - before;
     }
@@ -79,7 +80,7 @@ class TopicDispatcherTest {
         final AtomicBoolean isDone = new AtomicBoolean();
         final CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
             while (!isDone.get()) {
-                dispatcher.onOwnWrite();
+                dispatcher.deliverOwn(store.self().events().last());
             }
         });
         try {

@@ -64,7 +64,8 @@ final class EventOracle implements MessageListener<Long> {
             if (retained != null) {
                 dispatcher.release(publisher, retained, OptionalLong.of(accounted));
             }
-            dispatcher.onLog(publisher);
+            dispatcher.read(publisher);
+            dispatcher.deliver();
         }
     }
 

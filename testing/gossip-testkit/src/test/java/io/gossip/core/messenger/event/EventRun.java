@@ -5,6 +5,9 @@ import io.gossip.Generation;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.Topic;
+import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.core.counters.NodeCounters;
+import io.gossip.core.finding.Findings;
 import io.gossip.store.ChunkBuffer;
 import io.gossip.store.CutOutcome;
 import io.gossip.store.KeyedHash;
@@ -14,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 
 /**
  * One random run: a node publishes, begins new lives and cleans up; others hear of it by chunks that are cut short, lost, late, repeated
@@ -50,7 +52,10 @@ final class EventRun {
         publisher = mutation.open(PUBLISHER, life, HASH);
         publisher.self().events().open(SLOTS, MAX_BYTES, Duration.ofSeconds(1));
         publisher.self().put(KEY, 0L);
-        retention = new EventRetention(publisher.self(), this::count, TICK_NS, KEEP_NS);
+        final TopicDispatcher own = new TopicDispatcher(
+                publisher.self(), publisher.reader(), new ListenerScheduler(new NodeCounters()), 1, shown -> true, () -> {});
+        retention = new EventRetention(
+                publisher.self(), this::count, own, new SlowReceiverCheck(new Findings(), TICK_NS), TICK_NS, KEEP_NS);
     }
 
     /**
@@ -78,10 +83,15 @@ final class EventRun {
         return publisher.self().events().last();
     }
 
-    private int count(final long limitNs, final Consumer<Boolean> end) {
-        final long version = publisher.self().version();
-        end.accept(oracles.stream().allMatch(oracle -> oracle.digest().frontier() == version));
-        return oracles.size();
+    private void count(final long limitNs, final AcknowledgementRound round) {
+        round.begin(oracles.stream().map(oracle -> oracle.store().reader().selfId()).toList());
+        for (final EventOracle oracle : oracles) {
+            if (oracle.digest().frontier() == publisher.self().version()) {
+                round.onAcknowledged(oracle.store().reader().selfId());
+            } else {
+                round.onUnanswered();
+            }
+        }
     }
 
     private boolean happens(final double share) {

@@ -1,0 +1,101 @@
+package io.gossip.core.messenger.event;
+
+import io.gossip.NodeId;
+import java.util.List;
+
+/**
+ * Holds events that have been read from their records, in order, until they are moved to the queues of the subscriptions. A call that fails
+ * for lack of memory can be repeated, and then neither loses nor repeats an event. Not thread-safe, except for {@link #isEmpty}.
+ */
+final class EventStage {
+    private volatile Step first;
+    private Step last;
+    private long length;
+
+    /** Allocated before a read, because nothing may fail once the read position has moved. */
+    private Batch spare;
+
+    private abstract static class Step {
+        private Step next;
+
+        abstract void run();
+    }
+
+    /** The events of one read, for the subscriptions that existed then. */
+    private static final class Batch extends Step {
+        private NodeId owner;
+        private List<Event> events;
+        private MessageSubscription<?>[] targets;
+        private int nextEvent;
+        private int nextTarget;
+
+        @Override
+        void run() {
+            for (; nextEvent < events.size(); nextEvent++) {
+                for (; nextTarget < targets.length; nextTarget++) {
+                    targets[nextTarget].put(owner, events.get(nextEvent));
+                }
+                nextTarget = 0;
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return first == null;
+    }
+
+    /** Returns whether the staged events would fill the queue of a subscription. */
+    boolean isFull() {
+        return length >= MessageSubscription.MAX_BYTES;
+    }
+
+    /** Reads and stages the new events of an owner. Allocates nothing if there are none. */
+    void read(final EventReader reader, final NodeId owner, final MessageSubscription<?>[] targets) {
+        if (spare == null) {
+            spare = new Batch();
+        }
+        final List<Event> events = reader.next(owner);
+        if (events.isEmpty()) {
+            return;
+        }
+        spare.owner = owner;
+        spare.events = events;
+        spare.targets = targets;
+        add(spare);
+        spare = null;
+        for (int i = 0; i < events.size(); i++) {
+            length += events.get(i).heapLength();
+        }
+    }
+
+    /** Stages the replay of an owner's retained events, up to the current read position, for a new subscription. */
+    void replay(final NodeId owner, final EventReader.Position until, final MessageSubscription<?> target) {
+        final long run = until.run();
+        final long lastNumber = until.last();
+        add(new Step() {
+            @Override
+            void run() {
+                target.replay(owner, run, lastNumber);
+            }
+        });
+    }
+
+    private void add(final Step step) {
+        if (first == null) {
+            first = step;
+        } else {
+            last.next = step;
+        }
+        last = step;
+    }
+
+    /** Moves everything to the queues of the subscriptions, without waking their listeners. */
+    void flush() {
+        for (Step step = first; step != null; step = step.next) {
+            step.run();
+            first = step.next;
+        }
+        last = null;
+        length = 0;
+    }
+}

@@ -1,0 +1,167 @@
+package io.gossip.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.BackPressureException;
+import io.gossip.MembershipMode;
+import io.gossip.Message;
+import io.gossip.MessageListener;
+import io.gossip.NodeId;
+import io.gossip.NodeUpdate;
+import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
+import io.gossip.Topic;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.Bandwidth;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Events that keep all slots of their publisher in use, with members that are descheduled, undeclared or slow. */
+class EventVolumeSimulation {
+    private static final Topic<Long> TOPIC = Topic.int64("count");
+    private static final String PROBLEM = "events-delayed";
+
+    /** Returns the list of the values that a node receives, with the negated count for each call of {@code onMissed}. */
+    private static List<Long> listen(final VirtualNode node) {
+        final List<Long> received = new ArrayList<>();
+        node.messenger().subscribe(TOPIC, new MessageListener<>() {
+            @Override
+            public void onMessage(final Message<Long> message) {
+                assertTrue(node.store().view().members().containsKey(message.from()), "the view shows the publisher");
+                received.add(message.value());
+            }
+
+            @Override
+            public void onMissed(final NodeId from, final long atMost) {
+                received.add(-atMost);
+            }
+        });
+        return received;
+    }
+
+    private static List<Long> range(final long first, final long last) {
+        return LongStream.rangeClosed(first, last).boxed().toList();
+    }
+
+    private static void publish(final VirtualNode node, final long first, final long last) {
+        range(first, last).forEach(value -> node.gossiper().publishBlocking(TOPIC, value, Duration.ofSeconds(1)));
+    }
+
+    private static VirtualCluster start(final int nodes, final MembershipMode mode) {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(nodes)
+                .membershipMode(mode)
+                .checkInterval(Duration.ofNanos(100_000))
+                .failOnListenerError()
+                .start();
+        cluster.run(Duration.ofSeconds(12));
+        return cluster;
+    }
+
+    private static void declareAll(final VirtualCluster cluster, final String id) {
+        final Map<NodeId, NodeUpdate> all = new HashMap<>();
+        cluster.nodes().forEach(node -> all.put(node.id(), NodeUpdate.member(node.address())));
+        cluster.node(id).gossiper().updateCluster(all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 15})
+    void shouldDeliverEveryEventWhenTheReceiverIsDescheduledBetweenPackets(final int pauseMillis) {
+        final VirtualCluster cluster = start(3, MembershipMode.OPEN);
+        final List<Long> received = listen(cluster.node("n1"));
+        cluster.deschedule("n1", 0.7, Duration.ofMillis(pauseMillis));
+        publish(cluster.node("n0"), 1, 2_000);
+        cluster.runTicks(10);
+        assertEquals(range(1, 2_000), received);
+    }
+
+    @Test
+    void shouldDeliverAfterTheViewWhenAMemberJoinsAndPublishesWithinOneDutyCycle() {
+        final VirtualCluster cluster = start(2, MembershipMode.OPEN);
+        final List<Long> received = listen(cluster.node("n0"));
+        cluster.deschedule("n0", 1, Duration.ofMillis(10));
+        final VirtualNode joiner = cluster.add("joiner");
+        cluster.await("the join", () -> joiner.store().view().quorum().up() == 3, Clusters.LIMIT);
+        publish(joiner, 1, 200);
+        cluster.runTicks(10);
+        assertEquals(range(1, 200), received);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 100})
+    void shouldDeliverRetainedEventsAndReportTheRestWhenTheirPublisherIsDeclared(final int count) {
+        final VirtualCluster cluster = start(3, MembershipMode.MANAGED);
+        final List<Long> received = listen(cluster.node("n0"));
+        final VirtualNode added = cluster.add("n3");
+        cluster.run(Duration.ofSeconds(3));
+        publish(added, 1, count);
+        cluster.runTicks(10);
+        assertEquals(List.of(), received);
+
+        declareAll(cluster, "n0");
+        cluster.runTicks(1);
+        final long missed = Math.max(0, count - 64);
+        final List<Long> expected = new ArrayList<>(missed > 0 ? List.of(-missed) : List.of());
+        expected.addAll(range(missed + 1, count));
+        assertEquals(expected, received);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNameTheMemberWhenItDelaysThePublisher(final boolean refusesRecord) {
+        final AtomicReference<StoreLimits> limits = new AtomicReference<>(StoreLimits.defaults());
+        final VirtualCluster cluster =
+                Clusters.settled(VirtualCluster.builder().nodes(7).configure(node -> node.limits(limits.get())));
+        limits.set(limits.get().withMaxValueLength(refusesRecord ? 1_024 : 4_096));
+        cluster.add("grey");
+        cluster.write("n0", StoreKey.bytes("table"), new byte[2_000]);
+        cluster.run(Duration.ofSeconds(12));
+        if (!refusesRecord) {
+            cluster.bandwidth("grey", Bandwidth.ofKilobits(128));
+        }
+
+        final List<String> refusals = publishFor(cluster, 10);
+        assertFalse(refusals.isEmpty());
+        refusals.forEach(message -> assertTrue(message.contains("waitingFor=grey"), message));
+        final String problem = Problems.text(cluster, "n0", PROBLEM);
+        assertTrue(problem.contains("by grey;"), problem);
+        assertTrue(cluster.node("n0").gossiper().health().ready());
+
+        cluster.crash("grey");
+        Clusters.awaitEqual(cluster, 100);
+        assertEquals(List.of(), publishFor(cluster, 4));
+        assertFalse(Problems.codes(cluster, "n0").contains(PROBLEM));
+    }
+
+    @Test
+    void shouldReportNoProblemWhenThePublisherOutrunsHealthyMembers() {
+        final VirtualCluster cluster = start(3, MembershipMode.OPEN);
+        publish(cluster.node("n0"), 1, 2_000);
+        assertEquals(List.of(), Problems.codes(cluster, "n0"));
+    }
+
+    /** Publishes 200 events a second, and returns the messages of the exceptions. */
+    private static List<String> publishFor(final VirtualCluster cluster, final int seconds) {
+        final List<String> refusals = new ArrayList<>();
+        for (long i = 0; i < 200L * seconds; i++) {
+            try {
+                cluster.node("n0").messenger().publish(TOPIC, i);
+            } catch (final BackPressureException e) {
+                refusals.add(e.getMessage());
+            }
+            cluster.run(Duration.ofMillis(5));
+        }
+        return refusals;
+    }
+}
