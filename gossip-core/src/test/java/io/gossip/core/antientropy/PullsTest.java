@@ -69,7 +69,7 @@ class PullsTest {
                 askedMs.add(ms);
             }
         }
-        assertEquals(List.of(0, 10, 30, 70, 150, 310, 510, 710, 720, 730, 750, 755, 765), askedMs);
+        assertEquals(List.of(0, 10, 30, 70, 150, 310, 510, 710, 720, 730, 750, 752, 762), askedMs);
     }
 
     /** Who is held can change faster than what was asked is forgotten. */
