@@ -173,4 +173,24 @@ public interface Replica {
     default long usedMemory() {
         return 0;
     }
+
+    /**
+     * Returns the bytes that one peer's record occupies, without its stage.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default long usedMemory(final long ownerHash) {
+        return 0;
+    }
+
+    /**
+     * Makes the next merge that needs more direct memory ask the JVM, even if that has refused recently.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default void recheckSystemMemory() {}
 }

@@ -3,7 +3,9 @@ package io.gossip.core.antientropy;
 import io.gossip.store.ChunkSource;
 import io.gossip.store.ExceededLimit;
 import io.gossip.store.Replica;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -19,17 +21,21 @@ public final class RefusalBackoff {
     /** Attempts for records that keep changing take about 32 kB/s together, unless that would exceed the longest pause. */
     private static final long PAUSE_NS_PER_BYTE = TimeUnit.SECONDS.toNanos(1) / 32_000;
 
-    /** A shortage of direct memory often ends with the next garbage collection, so only a longer one pauses the requests. */
+    /** A shortage of direct memory often ends with the next garbage collection, so only a longer one causes pauses and evictions. */
     private static final long TRANSIENT_SHORTAGE_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** The store has its own backoff of up to 30 s before it asks the JVM again, to which this pause adds. */
     private static final long MAX_SHORTAGE_PAUSE_NS = TimeUnit.SECONDS.toNanos(1);
 
+    private static final long NO_SHORTAGE = Long.MAX_VALUE;
+
     private static final class Refusal {
         ExceededLimit limit;
         long counter;
         int versionLow;
-        long firstNs;
+        /** Since when every refusal has been for lack of direct memory. */
+        long shortSinceNs = NO_SHORTAGE;
+
         long atNs;
         long pauseNs;
         long earlyPauseNs;
@@ -39,6 +45,10 @@ public final class RefusalBackoff {
         long usedMemory;
 
         boolean mayFit;
+
+        boolean isShortageLasting(final long nowNs) {
+            return shortSinceNs <= nowNs - TRANSIENT_SHORTAGE_NS;
+        }
 
         boolean isPaused(final long nowNs) {
             return pauseNs > 0 && nowNs - atNs < (mayFit ? Math.min(earlyPauseNs, pauseNs) : pauseNs);
@@ -83,13 +93,14 @@ public final class RefusalBackoff {
         Refusal refusal = find(chunk.ownerHash());
         if (refusal == null) {
             refusal = new Refusal();
-            refusal.firstNs = nowNs;
             refusals.put(chunk.ownerHash(), refusal);
         } else if (refusal.isPaused(nowNs)) {
             // Several members may have answered the same attempt.
             return;
         }
-        if (limit == ExceededLimit.SYSTEM_MEMORY && nowNs - refusal.firstNs < TRANSIENT_SHORTAGE_NS) {
+        refusal.shortSinceNs =
+                limit == ExceededLimit.SYSTEM_MEMORY ? Math.min(refusal.shortSinceNs, nowNs) : NO_SHORTAGE;
+        if (limit == ExceededLimit.SYSTEM_MEMORY && !refusal.isShortageLasting(nowNs)) {
             return;
         }
         refusal.limit = limit;
@@ -122,6 +133,40 @@ public final class RefusalBackoff {
             refusal.mayFit |= freed > 0;
         }
         return refusal.isPaused(nowNs);
+    }
+
+    /** Returns whether no record is refused. */
+    public boolean isEmpty() {
+        return refusals.isEmpty();
+    }
+
+    /** Returns whether any record has lacked direct memory for 30 s. Any counts, because each owner may stay for less than that. */
+    public boolean isShortageLasting(final long nowNs) {
+        for (final Refusal refusal : refusals.values()) {
+            if (refusal.isShortageLasting(nowNs)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Allows one immediate attempt for each record that evictions would give more room than it had at its refusal. Members that have both
+     * joined and left since then therefore cause none. If the attempt fails, the pause keeps growing.
+     *
+     * @param evictable the bytes that evictions can free
+     * @param resumed receives the hashes of the owners to request, in ascending order
+     */
+    public void onEvictable(final long evictable, final LongConsumer resumed) {
+        final long remaining = replica.usedMemory() - evictable;
+        for (final long ownerHash : new TreeSet<>(refusals.keySet())) {
+            final Refusal refusal = refusals.get(ownerHash);
+            if (refusal.limit == ExceededLimit.MEMORY && remaining < refusal.usedMemory) {
+                refusal.mayFit = true;
+                refusal.earlyPauseNs = 0;
+                resumed.accept(ownerHash);
+            }
+        }
     }
 
     /** Ends the backoff, because a version was accepted or the owner was removed. */

@@ -75,6 +75,11 @@ public final class Memory {
         system.onRound();
     }
 
+    /** Passes the next request for direct memory to the JVM, even if that has refused recently. */
+    public void endBackoff() {
+        system.endBackoff();
+    }
+
     /** For tests: treats each request for direct memory as refused by the JVM while the condition holds. */
     public void refuseWhile(final BooleanSupplier condition) {
         system.refuseWhile(condition);
