@@ -71,7 +71,7 @@ class StoredPeersTest {
                 new Surroundings(clockNs::get, System::currentTimeMillis, nowNs -> 0, random::split));
         running.put(id, node);
         node.start(GossipStartConfiguration.seeds(
-                Stream.of(seeds).map(seed -> running.get(seed).address()).toArray(NodeAddress[]::new)));
+                Stream.of(seeds).map(seed -> NodeAddress.parse(addresses.get(seed))).toArray(NodeAddress[]::new)));
         addresses.put(id, node.address().toString());
         return node;
     }
@@ -199,5 +199,60 @@ class StoredPeersTest {
         start("a");
         run(1);
         assertFalse(leave("a"));
+    }
+
+    private void startPair() {
+        start("a");
+        start("b", "a");
+        awaitOneCluster();
+    }
+
+    private void restartWithoutSeeds(final String id) {
+        running.remove(id).close();
+        start(id);
+    }
+
+    @Test
+    void shouldFindAHubThatHasLeftAndRestartedButNoStrangerInItsPlace() {
+        startPair();
+        restartWithoutSeeds("b");
+        awaitOneCluster();
+        leave("a");
+        assertStrangerStaysAloneAtTheAddressOf("a");
+        running.remove("stranger").close();
+
+        deleteJournal("a");
+        start("a");
+
+        awaitOneCluster();
+    }
+
+    @Test
+    void shouldConfirmEachStopWhenAllStoredPeersHaveLeftUntilOneReturns() {
+        startPair();
+        running.get("a").durable().join();
+        assertTrue(leave("b"));
+        for (int run = 0; run < 3; run++) {
+            assertTrue(leave("a"), "run=" + run);
+            start("a");
+            run(1);
+        }
+
+        deleteJournal("b");
+        start("b");
+        awaitOneCluster();
+        closeAll();
+        start("a");
+        assertFalse(leave("a"));
+    }
+
+    @Test
+    void shouldNotConfirmAStopWhenASeedIsSilentAlthoughItHadLeft() {
+        startPair();
+        running.get("b").durable().join();
+        assertTrue(leave("a"));
+        closeAll();
+        start("b", "a");
+        assertFalse(leave("b"));
     }
 }

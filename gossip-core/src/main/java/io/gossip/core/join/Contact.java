@@ -63,6 +63,10 @@ final class Contact implements Comparable<Contact> {
     long takenBy;
     /** Hash of the member that the journal has at this address; 0 if it has none, or once a member has been seen here. */
     long storedMember;
+    /** Whether the address came from the journal. */
+    boolean wasStored;
+    /** Whether the member that is sought here has left gracefully. */
+    boolean hasLeft;
     /** Whether this stored address still awaits its first join request, which any node may answer. */
     boolean isJoinOwed;
 

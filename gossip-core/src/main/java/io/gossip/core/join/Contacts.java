@@ -97,9 +97,7 @@ final class Contacts {
             if (wasOnlyLearnt && !known.isOnlyLearnt()) {
                 // An explicit join must not report the result of an earlier background attempt.
                 known.refusal = null;
-                queue.remove(known);
-                restart(known, firstNs);
-                queue.add(known);
+                retry(known, firstNs);
             }
         } else if (all.size() < max || tryDropOldest() || ground.isAskedFor()) {
             final Contact contact = new Contact(address, ground, nextNumber++, firstBackoffNs, firstNs);
@@ -149,6 +147,13 @@ final class Contacts {
                 drop(address, Ground.NAMED);
             }
         }
+    }
+
+    /** Resets the backoff and the replies of a queued contact. */
+    void retry(final Contact contact, final long firstNs) {
+        queue.remove(contact);
+        restart(contact, firstNs);
+        queue.add(contact);
     }
 
     /** Resets the backoff and the replies of all contacts. */

@@ -47,6 +47,11 @@ public final class JoinProgress implements BiConsumer<NodeAddress, ContactState>
         areSeedsUnresolved = areUnresolved;
     }
 
+    /** Returns whether the node has seeds other than itself and its stored peers. */
+    public boolean hasSeeds() {
+        return areSeedsUnresolved || joiner.hasSeeds();
+    }
+
     /** Returns whether the table of a peer has arrived. */
     public boolean hasTable() {
         return hasTable;

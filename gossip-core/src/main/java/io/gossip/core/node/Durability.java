@@ -49,4 +49,15 @@ public interface Durability extends LongPredicate {
     default Map<NodeAddress, Optional<NodeId>> storedPeers() {
         return Map.of();
     }
+
+    /**
+     * {@return whether all {@link #storedPeers} are known to have left, so that none of them is expected to answer}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    default boolean haveStoredPeersLeft() {
+        return false;
+    }
 }

@@ -82,6 +82,7 @@ final class GracefulLeave implements TimedTask {
     private final Swim swim;
     private final Handshakes handshakes;
     private final Replication replication;
+    private final Durability durability;
     private final GossipIntervals intervals;
     private final Map<Long, Peer> peers = new LinkedHashMap<>();
 
@@ -113,12 +114,14 @@ final class GracefulLeave implements TimedTask {
             final ProtocolContext context,
             final Swim swim,
             final Replication replication,
+            final Durability durability,
             final GossipIntervals intervals) {
         this.self = context.self();
         this.table = context.table();
         this.swim = swim;
         this.handshakes = swim.handshakes();
         this.replication = replication;
+        this.durability = durability;
         this.intervals = intervals;
     }
 
@@ -437,7 +440,9 @@ final class GracefulLeave implements TimedTask {
      */
     private boolean seemsCutOff() {
         if (table.all().isEmpty()) {
-            return swim.joinProgress().stage() == JoinProgress.Stage.CONTACTING;
+            final JoinProgress join = swim.joinProgress();
+            return join.stage() == JoinProgress.Stage.CONTACTING
+                    && (join.hasSeeds() || !durability.haveStoredPeersLeft());
         }
         int reached = 1;
         int unreachable = 0;

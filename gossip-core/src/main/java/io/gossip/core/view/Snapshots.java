@@ -260,6 +260,18 @@ public final class Snapshots implements Supplier<ClusterView> {
         return last.byAddress();
     }
 
+    /** Returns whether each of these former {@link #knownMembers} has left. A peer without an id is identified by its address. */
+    public boolean haveLeft(final Map<NodeAddress, Optional<NodeId>> peers) {
+        final Map<NodeAddress, Optional<NodeId>> remaining = new TreeMap<>(peers);
+        for (final MemberSnapshot member : latestMembers().all()) {
+            if (member.hasLeft()) {
+                remaining.values().remove(Optional.of(member.id()));
+                remaining.remove(member.address(), Optional.empty());
+            }
+        }
+        return remaining.isEmpty();
+    }
+
     private MemberList latestMembers() {
         final MemberList present = table.members();
         return present == MemberList.NONE ? lastMembers : present;

@@ -407,6 +407,42 @@ class JoinerTest {
         assertEquals(TimedTask.NEVER, joiner.deadlineNs());
     }
 
+    private void leaveFromStoredAddress(final boolean isBeforeTheJoin) {
+        parts.withMembers(2);
+        joiner.addStored(Cluster.address(1), Optional.of(Cluster.id(1)), 0);
+        if (!isBeforeTheJoin) {
+            joiner.onJoinComplete();
+        }
+        parts.membership.apply(Cluster.claim(MemberState.LEFT, 1, Cluster.inc(1_000, 0)), false, 0);
+        if (isBeforeTheJoin) {
+            joiner.onJoinComplete();
+        } else {
+            joiner.onLeft(Cluster.hash(1), Cluster.address(1));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void shouldSeekAStoredMemberThatHasLeftWhenThereAreNoSeeds(final boolean isBeforeTheJoin) {
+        leaveFromStoredAddress(isBeforeTheJoin);
+
+        assertEquals(List.of(), joinedAt(2 * TICK_NS));
+        assertEquals(List.of(Cluster.address(1)), sought);
+        assertFalse(joiner.tryAck(Cluster.hash(3), 1, 2 * TICK_NS), "another node");
+        assertTrue(joiner.tryAck(Cluster.hash(1), 1, 2 * TICK_NS));
+        assertEquals(List.of(Cluster.address(1)), joinedAt(2 * TICK_NS));
+        assertEquals(List.of(), joinedAt(joiner.deadlineNs()), "each request needs an ack of its own");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void shouldNotSeekAStoredMemberThatHasLeftWhenThereIsASeed(final boolean isBeforeTheJoin) {
+        joiner.addSeed(Cluster.address(2), 0);
+        leaveFromStoredAddress(isBeforeTheJoin);
+
+        assertFalse(joiner.seeksAny(Cluster.address(1)::equals));
+    }
+
     @Test
     void shouldKeepSearchingWhenAFormerOwnerOfTheAddressIsForgotten() {
         parts.withMembers(1);

@@ -121,6 +121,10 @@ final class EntryEncoder {
         return this;
     }
 
+    void peersLeft() {
+        begin(JournalDescriptor.PEERS_LEFT, 0);
+    }
+
     private void putName(final byte[] name) {
         reserve(1 + name.length).put((byte) name.length).put(name);
     }

@@ -60,7 +60,7 @@ public final class Journal implements AutoCloseable {
         counter = Math.max(state.counter(), newest.counter());
         recovered = new Recovered(owner, directory, counter, state.values(), state.timesLeft(), state.peers());
         warnings.addAll(DataLoss.report(disk, directory, state, newest));
-        log = new StateLog(recovered, disk, random, warnings);
+        log = new StateLog(recovered, state.havePeersLeft(), disk, random, warnings);
         counters = new CounterFile(directory, owner, disk, random);
     }
 
@@ -287,6 +287,16 @@ public final class Journal implements AutoCloseable {
     /** @return addresses to ask at the next start, each with its member if that is known; any thread */
     public Map<NodeAddress, Optional<NodeId>> peers() {
         return log.peers();
+    }
+
+    /** Notes for the next write that all {@link #peers} have left. They are kept, because they may return. */
+    public void markPeersLeft() {
+        log.markPeersLeft();
+    }
+
+    /** Returns whether all {@link #peers} have left, and no member has been written since. Any thread. */
+    public boolean havePeersLeft() {
+        return log.havePeersLeft();
     }
 
     /** @return times the file was written anew */

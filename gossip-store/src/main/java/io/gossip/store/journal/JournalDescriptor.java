@@ -30,6 +30,7 @@ import java.nio.ByteOrder;
  *   |      |        | TIME:    nanoseconds left i64, key                         |
  *   |      |        | REWRITE: 1 if the next record continues it, else 0, u8     |
  *   |      |        | PEER_IDS: for each of the PEERS: id length u8, node id     |
+ *   |      |        | PEERS_LEFT: empty                                          |
  *   +------+--------+------------------------------------------------------------+
  * </pre>
  *
@@ -96,6 +97,8 @@ final class JournalDescriptor {
     static final int REWRITE = 128;
     /** Follows a PEERS entry. An id of length 0 is unknown. */
     static final int PEER_IDS = 129;
+    /** All members of the preceding PEERS entry have left. */
+    static final int PEERS_LEFT = 130;
 
     private JournalDescriptor() {}
 }

@@ -4,6 +4,7 @@ import static io.gossip.store.journal.JournalDescriptor.COUNTER;
 import static io.gossip.store.journal.JournalDescriptor.ENTRY_HEADER_LENGTH;
 import static io.gossip.store.journal.JournalDescriptor.FIRST_OPTIONAL_KIND;
 import static io.gossip.store.journal.JournalDescriptor.PEERS;
+import static io.gossip.store.journal.JournalDescriptor.PEERS_LEFT;
 import static io.gossip.store.journal.JournalDescriptor.PEER_IDS;
 import static io.gossip.store.journal.JournalDescriptor.REMOVED;
 import static io.gossip.store.journal.JournalDescriptor.REWRITE;
@@ -33,6 +34,7 @@ final class JournalState {
     private final SortedMap<String, byte[]> values = new TreeMap<>();
     private final SortedMap<String, Long> timesLeft = new TreeMap<>();
     private Map<NodeAddress, Optional<NodeId>> peers = Map.of();
+    private boolean havePeersLeft;
     private long counter;
     private boolean hasRecords;
     private boolean hasRewriteEntries;
@@ -82,7 +84,12 @@ final class JournalState {
         return Collections.unmodifiableMap(peers);
     }
 
+    boolean havePeersLeft() {
+        return havePeersLeft;
+    }
+
     void dropPeers() {
+        havePeersLeft = false;
         peers = Map.of();
     }
 
@@ -128,6 +135,10 @@ final class JournalState {
             case TIME -> applyTime(payload);
             case REWRITE -> applyRewrite(payload);
             case PEER_IDS -> applyPeerIds(payload);
+            case PEERS_LEFT -> {
+                havePeersLeft = true;
+                yield null;
+            }
             default -> kind >= FIRST_OPTIONAL_KIND ? null : "entryKind=" + kind;
         };
     }
@@ -217,6 +228,7 @@ final class JournalState {
             listed.put(peer, Optional.empty());
         }
         peers = listed;
+        havePeersLeft = false;
         return null;
     }
 

@@ -57,19 +57,19 @@ final class StateLog {
     private Generation generation = Generation.NONE;
     private long version;
     private volatile Map<NodeAddress, Optional<NodeId>> peers;
+    private volatile boolean havePeersLeft;
     private byte[] encodedPeers;
     private boolean arePeersWritten;
     private long rewriteCount;
 
-    StateLog(final Recovered recovered, final Disk disk, final RandomGenerator random, final Queue<String> warnings) {
+    StateLog(final Recovered recovered, final boolean havePeersLeft, final Disk disk, final RandomGenerator random, final Queue<String> warnings) {
         this.path = recovered.directory().resolve(JournalDescriptor.STATE_FILE);
         this.owner = recovered.owner();
         this.disk = disk;
         this.random = random;
         this.warnings = warnings;
         this.recovered = recovered;
-        this.peers = recovered.peers();
-        this.encodedPeers = entries.peers(peers).toBody();
+        setPeers(recovered.peers(), havePeersLeft);
     }
 
     Map<NodeAddress, Optional<NodeId>> peers() {
@@ -80,11 +80,28 @@ final class StateLog {
     @SuppressWarnings("ReferenceEquality") // the caller repeats the same map while the members stay the same
     void peers(final Map<NodeAddress, Optional<NodeId>> known) {
         if (known != peers && !known.isEmpty()) {
-            final byte[] encoded = entries.clear().peers(known).toBody();
-            arePeersWritten &= Arrays.equals(encoded, encodedPeers);
-            encodedPeers = encoded;
-            peers = known;
+            setPeers(known, false);
         }
+    }
+
+    boolean havePeersLeft() {
+        return havePeersLeft;
+    }
+
+    void markPeersLeft() {
+        setPeers(peers, !peers.isEmpty());
+    }
+
+    private void setPeers(final Map<NodeAddress, Optional<NodeId>> next, final boolean haveLeft) {
+        entries.clear().peers(next);
+        if (haveLeft) {
+            entries.peersLeft();
+        }
+        final byte[] encoded = entries.toBody();
+        arePeersWritten &= Arrays.equals(encoded, encodedPeers);
+        encodedPeers = encoded;
+        peers = next;
+        havePeersLeft = haveLeft;
     }
 
     long rewriteCount() {

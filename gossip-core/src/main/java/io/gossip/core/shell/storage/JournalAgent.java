@@ -68,6 +68,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     private NodeMemory memory;
     private CountedFailures failures;
     private volatile Finding problem;
+    private Map<NodeAddress, Optional<NodeId>> knownMembers = Map.of();
     private boolean isFailing;
     private long checkedNs = System.nanoTime();
 
@@ -264,6 +265,11 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     }
 
     @Override
+    public boolean haveStoredPeersLeft() {
+        return journal.havePeersLeft();
+    }
+
+    @Override
     public void run() {
         try {
             UserCode.run(this);
@@ -318,7 +324,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         journal.reserve(wanted.get());
         // A life may begin though the values have to wait.
         reserved = journal.counter();
-        if (journal.write(memory.self(), clock.nanoTime(), memory.knownMembers())) {
+        if (journal.write(memory.self(), clock.nanoTime(), updatePeers())) {
             memory.counters().increment(NodeCounter.JOURNAL_WRITES);
         }
         if (isCheckpointWanted.getAndSet(false) || isSealed) {
@@ -337,6 +343,17 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         isFailing = false;
         problem = null;
         failures.onSuccess();
+    }
+
+    /** Returns the members to store. If there is none, the journal keeps its peers, and is told whether they have left. */
+    private Map<NodeAddress, Optional<NodeId>> updatePeers() {
+        final Map<NodeAddress, Optional<NodeId>> known = memory.knownMembers();
+        // The map is the same while the members are, and the check allocates.
+        if (known != knownMembers && known.isEmpty() && memory.haveLeft(journal.peers())) {
+            journal.markPeersLeft();
+        }
+        knownMembers = known;
+        return known;
     }
 
     /** @return what keeps this node's values from the disk, null while nothing does; any thread */
