@@ -8,6 +8,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
@@ -70,6 +71,11 @@ interface Disk {
     /** Removes a name, if it exists. */
     default void delete(final Path path) throws IOException {
         Files.deleteIfExists(path);
+    }
+
+    /** Reads the attributes of a file without opening it. */
+    default BasicFileAttributes attributes(final Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class);
     }
 
     /** Makes the names in the directory durable. */

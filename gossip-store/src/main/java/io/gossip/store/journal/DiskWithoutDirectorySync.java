@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 
 /**
  * A disk whose file system cannot sync directories, such as some network and virtual machine file systems. File contents are still
@@ -37,6 +38,11 @@ record DiskWithoutDirectorySync(Disk disk) implements Disk {
     @Override
     public void link(final Path file, final Path name) throws IOException {
         disk.link(file, name);
+    }
+
+    @Override
+    public BasicFileAttributes attributes(final Path path) throws IOException {
+        return disk.attributes(path);
     }
 
     @Override

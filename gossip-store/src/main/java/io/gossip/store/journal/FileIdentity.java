@@ -11,24 +11,58 @@ final class FileIdentity {
     /** The result of {@link #lengthAt} for a file that was deleted, moved or replaced. */
     static final long GONE = -1;
 
+    private final Disk disk;
     private final BasicFileAttributes original;
 
-    private FileIdentity(final BasicFileAttributes original) {
-        this.original = original;
+    /** Null if the file system has no inode numbers. */
+    private final Object inode;
+
+    private BasicFileAttributes lastSeen;
+
+    private FileIdentity(final Disk disk, final Path path) throws IOException {
+        this.disk = disk;
+        this.original = disk.attributes(path);
+        this.inode = inodeOrNull(path);
+        this.lastSeen = original;
     }
 
     /** {@return the identity of the file that has this name now} */
-    static FileIdentity of(final Path path) throws IOException {
-        return new FileIdentity(Files.readAttributes(path, BasicFileAttributes.class));
+    static FileIdentity of(final Disk disk, final Path path) throws IOException {
+        return new FileIdentity(disk, path);
+    }
+
+    private static Object inodeOrNull(final Path path) throws IOException {
+        return path.getFileSystem().supportedFileAttributeViews().contains("unix")
+                ? Files.getAttribute(path, "unix:ino")
+                : null;
     }
 
     /** {@return the length of this file if the path leads to it, otherwise {@link #GONE}} */
     long lengthAt(final Path path) throws IOException {
         try {
-            final BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
-            return isSame(attributes) ? attributes.size() : GONE;
+            final BasicFileAttributes attributes = disk.attributes(path);
+            if (!isSame(attributes)) {
+                return GONE;
+            }
+            lastSeen = attributes;
+            return attributes.size();
         } catch (final NoSuchFileException e) {
             return GONE;
+        }
+    }
+
+    /**
+     * Returns whether the path leads to this file's inode number on any device, as it does after a remount. A new file can reuse the number,
+     * so an empty file must also have kept its time. The caller must check the content of any other.
+     */
+    boolean isOnAnyDeviceAt(final Path path) throws IOException {
+        try {
+            return inode != null
+                    && inode.equals(inodeOrNull(path))
+                    && (original.size() > 0
+                            || lastSeen.lastModifiedTime().equals(disk.attributes(path).lastModifiedTime()));
+        } catch (final NoSuchFileException e) {
+            return false;
         }
     }
 

@@ -149,7 +149,7 @@ final class JournalFile implements AutoCloseable {
         force();
         disk.replace(name, path);
         name = path;
-        identity = FileIdentity.of(path);
+        identity = FileIdentity.of(disk, path);
         disk.forceDirectory(path.getParent());
     }
 

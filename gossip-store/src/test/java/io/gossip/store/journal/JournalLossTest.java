@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,11 @@ final class JournalLossTest {
     }
 
     private DurableNode startWith(final String value) {
-        final DurableNode node = DurableNode.start(Journal.open(directory, DurableNode.OWNER, salts));
+        return startWith(value, Disk.REAL);
+    }
+
+    private DurableNode startWith(final String value, final Disk disk) {
+        final DurableNode node = DurableNode.start(Journal.open(directory, DurableNode.OWNER, salts, disk));
         node.put("a", value);
         node.confirm();
         return node;
@@ -230,5 +235,57 @@ final class JournalLossTest {
             assertThrows(JournalException.class, node::write, "a rewrite");
         }
         assertStart(Map.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no device numbers")
+    void shouldLockAgainWhenTheVolumeIsMountedAgain(final boolean writesMeanwhile) throws IOException {
+        final RemountableDisk disk = new RemountableDisk();
+        try (DurableNode node = startWith("1", disk)) {
+            for (final String value : List.of("2", "3")) {
+                final Path unmounted = Files.move(directory, root.resolve("away"));
+                node.put("a", value);
+                if (writesMeanwhile) {
+                    assertThrows(JournalException.class, node::confirm);
+                }
+                Files.move(unmounted, directory);
+                disk.remount();
+                node.confirm();
+                assertTrue(node.warnings().get(0).contains("mounted again"));
+            }
+            assertThrows(JournalException.class, () -> DurableNode.start(directory));
+        }
+        assertStart(Map.of("a", "3"));
+    }
+
+    enum Replacement {
+        LOCK,
+        LOCK_WITH_THE_SAME_INODE,
+        JOURNAL,
+        JOURNAL_WITH_THE_SAME_INODE
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "files have no device numbers")
+    void shouldNotLockAgainWhenARemountedVolumeHasAnotherFile(final Replacement replacement) throws IOException {
+        final Path lock = directory.resolve(JournalDescriptor.LOCK_FILE);
+        final RemountableDisk disk = new RemountableDisk();
+        startWith("0").close();
+        final byte[] other = Files.readAllBytes(file);
+        try (DurableNode node = startWith("1", disk)) {
+            switch (replacement) {
+                case LOCK -> Disk.REAL.replace(Files.createFile(copy), lock);
+                case LOCK_WITH_THE_SAME_INODE -> Files.setLastModifiedTime(lock, FileTime.fromMillis(0));
+                case JOURNAL -> Disk.REAL.replace(Files.copy(file, copy), file);
+                case JOURNAL_WITH_THE_SAME_INODE -> Files.write(file, other);
+            }
+            disk.remount();
+            final byte[] before = Files.readAllBytes(file);
+            assertThrows(JournalException.class, node::confirm);
+            assertThrows(JournalException.class, node::confirm, "a retry");
+            assertArrayEquals(before, Files.readAllBytes(file));
+        }
     }
 }
