@@ -19,14 +19,23 @@ import java.util.Map;
  * cannot notice that, since the kernel keeps accepting its writes.
  *
  * <p>A stream that stays in use carries a ping about once a second. If the ack is overdue, the transport is asked to reconnect. A single
- * burst causes no ping: the protocol repeats whatever matters, and the repetition starts the check. Protocol thread only.
+ * burst causes no ping: the protocol repeats whatever matters, and the repetition starts the check.
+ *
+ * <p>A slow connection with a large send buffer looks like a dead one. Each replacement therefore allows more time for the bytes ahead of
+ * later pings, until a new connection has delivered a comparable amount. Protocol thread only.
  */
 public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
     private static final long PING_INTERVAL_NS = 1_000_000_000L;
     /** Lets TCP retransmit a segment four times. */
     private static final long MIN_TIMEOUT_NS = 4_000_000_000L;
-    /** Limits the allowance for the bytes ahead of a ping. Only measured delays extend the timeout further. */
-    private static final long MAX_TRANSFER_NS = 5_000_000_000L;
+    /** Limits the allowance for the bytes ahead of a ping before the first replacement. */
+    private static final long FIRST_ALLOWANCE_NS = 5_000_000_000L;
+    /** Added by each replacement. The closed connection keeps sending, and can share the link for a receiver's default frame timeout. */
+    private static final long ALLOWANCE_STEP_NS = 30_000_000_000L;
+
+    private static final long MAX_ALLOWANCE_NS = FIRST_ALLOWANCE_NS + 2 * ALLOWANCE_STEP_NS;
+    /** The lost messages may never be repeated, so any ack restores the first allowance this long after a replacement. */
+    private static final long BACKOFF_EXPIRY_NS = 120_000_000_000L;
 
     private static final long IDLE_NS = 30_000_000_000L;
     /** Several times the connections that a transport keeps by default. */
@@ -43,6 +52,11 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
         long pingedNs;
         int lengthAhead;
         boolean hasTimedOut;
+
+        long allowanceNs = FIRST_ALLOWANCE_NS;
+        long replacedNs;
+        /** The bytes that must still be acknowledged to show that the last replacement has helped. */
+        int unprovenLength;
 
         // The latest acknowledged ping, and the bytes that were ahead of it.
         long roundTripNs;
@@ -67,7 +81,7 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
             }
             // Twice the measured time covers twice the measured length. Further bytes may meet the slowest link.
             final int unmeasuredLength = (int) Math.max(0, lengthAhead - 2L * measuredLength);
-            final long transferNs = Math.min(MAX_TRANSFER_NS, CongestionWindow.slowestTransferNs(unmeasuredLength));
+            final long transferNs = Math.min(allowanceNs, CongestionWindow.slowestTransferNs(unmeasuredLength));
             final long delayNs = Math.max(2 * roundTripNs, 4 * pinged.link().longestNs());
             return pingedNs + MIN_TIMEOUT_NS + transferNs + delayNs;
         }
@@ -116,6 +130,11 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
             stream.hasTimedOut = false;
             stream.measuredLength = stream.lengthAhead;
             stream.roundTripNs = nowNs - stream.pingedNs;
+            stream.unprovenLength = Math.max(0, stream.unprovenLength - stream.lengthAhead);
+            if (stream.unprovenLength == 0 || nowNs - stream.replacedNs >= BACKOFF_EXPIRY_NS) {
+                stream.unprovenLength = 0;
+                stream.allowanceNs = FIRST_ALLOWANCE_NS;
+            }
             schedule(stream, nowNs);
         }
     }
@@ -141,7 +160,7 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
         for (int i = streams.size() - 1; i >= 0; i--) {
             final Stream stream = streams.get(i);
             if (stream.pinged != null && stream.deadlineNs() <= nowNs) {
-                onTimeout(stream);
+                onTimeout(stream, nowNs);
             }
             if (stream.deadlineNs() > nowNs || (stream.needsPing() && tryPing(stream, nowNs))) {
                 nextNs = Math.min(nextNs, stream.deadlineNs());
@@ -152,13 +171,16 @@ public final class StreamWatchdog implements Outbox.StreamListener, TimedTask {
         deadlineNs = nextNs;
     }
 
-    private void onTimeout(final Stream stream) {
+    private void onTimeout(final Stream stream, final long nowNs) {
         outbox.destinations().reconnect(stream.destination);
         if (stream.hasTimedOut) {
             // A new connection has not helped, so the path may have changed since its last check.
             stream.pinged.link().forgetPassedCheck();
         }
         stream.hasTimedOut = true;
+        stream.allowanceNs = Math.min(MAX_ALLOWANCE_NS, stream.allowanceNs + ALLOWANCE_STEP_NS);
+        stream.replacedNs = nowNs;
+        stream.unprovenLength = Math.max(stream.unprovenLength, stream.lengthAhead / 2);
         stream.pinged = null;
         stream.sentLength = 0;
     }

@@ -58,6 +58,35 @@ class StreamWatchdogTest {
         assertEquals(List.of(peer.address()), parts.transport.reconnects());
     }
 
+    private int secondsUntilReplacement() {
+        final int before = parts.transport.reconnects().size();
+        int seconds = 0;
+        while (parts.transport.reconnects().size() == before && seconds < 600) {
+            run(1, seconds++ == 0 ? 1_000_000 : 100);
+        }
+        return seconds;
+    }
+
+    @Test
+    void shouldWaitLongerForALargeMessageAfterEachReplacementThatDidNotHelp() {
+        for (final int seconds : new int[] {11, 41, 69, 69}) {
+            assertEquals(seconds, secondsUntilReplacement());
+        }
+    }
+
+    /** A slow link delivers short messages quickly, so they do not show that the old connection was dead. */
+    @ParameterizedTest
+    @CsvSource({"100, 1, 41", "60000, 5, 11", "100, 60, 11"})
+    void shouldRestoreTheFirstTimeoutWhenAReplacementHasHelpedOrIsOld(final int length, final int acks, final int seconds) {
+        assertEquals(11, secondsUntilReplacement());
+        for (int i = 0; i < acks; i++) {
+            run(2, length);
+            watchdog.onAck(peer.hash(), PingKind.TRANSFER.number(StreamWatchdog.FIRST_SEQUENCE + pings - 1), nowNs);
+        }
+
+        assertEquals(seconds, secondsUntilReplacement());
+    }
+
     @Test
     void shouldKeepAStreamThatDeliversSlowly() {
         run(2, 60_000);
