@@ -4,6 +4,7 @@ import io.gossip.GossipStore;
 import io.gossip.Messenger;
 import io.gossip.StoreKey;
 import io.gossip.Subscription;
+import io.gossip.spi.annotation.Internal;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
@@ -57,4 +58,16 @@ public interface ModuleNode extends ModuleSupport {
      * @param task must handle its own exceptions
      */
     void runAside(Runnable task);
+
+    /**
+     * Returns a future of the same delay for the application. In virtual time, waiting for it advances that time.
+     *
+     * @param delay completes within about an hour of this node's time, unless the process ends
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    default CompletableFuture<Void> awaitable(final CompletableFuture<Void> delay) {
+        return delay;
+    }
 }

@@ -1,6 +1,7 @@
 package io.gossip.gossiper;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,12 +17,20 @@ import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.spi.service.ServiceRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Checks what only the simulated host promises: virtual time, determinism, and that it reports failed listeners. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SimulatedHostTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -69,6 +78,74 @@ class SimulatedHostTest {
         assertEquals(chooseDrainAndStop(), chooseDrainAndStop());
     }
 
+    private static CompletableFuture<Void> drain(final VirtualCluster cluster, final String id) {
+        final Services services = Services.of(cluster.node(id).gossiper()).drainTime(Duration.ofSeconds(3));
+        services.offer("billing", 80);
+        return services.drain("billing");
+    }
+
+    private static Object waitForDrains() throws Exception {
+        final VirtualCluster cluster = start(VirtualCluster.builder());
+        final CompletableFuture<Void> drained = drain(cluster, "a");
+        assertThrows(TimeoutException.class, () -> drained.get(1_234, TimeUnit.MILLISECONDS));
+        assertEquals(TIMEOUT.plusMillis(1_234), cluster.elapsed());
+        drained.get(1, TimeUnit.MINUTES);
+        drain(cluster, "b").get();
+        assertEquals("done", drain(cluster, "c").thenApplyAsync(unused -> "done").join());
+        assertEquals(9, cluster.elapsed().minus(TIMEOUT).toSeconds());
+        return List.of(cluster.elapsed(), cluster.traceHash());
+    }
+
+    @Test
+    void shouldAdvanceTimeRepeatablyWhenTheDrivingThreadWaitsForADrain() throws Exception {
+        assertEquals(waitForDrains(), waitForDrains());
+    }
+
+    @Test
+    void shouldNotAdvanceTimeWhenAnotherThreadWaitsForADrain() {
+        final VirtualCluster cluster = start(VirtualCluster.builder());
+        final CompletableFuture<Void> drained = drain(cluster, "a");
+
+        CompletableFuture.runAsync(
+                        () -> assertThrows(TimeoutException.class, () -> drained.get(10, TimeUnit.MILLISECONDS)),
+                        task -> new Thread(task).start())
+                .join();
+
+        assertEquals(TIMEOUT, cluster.elapsed());
+    }
+
+    @Test
+    void shouldEndTheWaitForADrainWhenItsNodeStaysPausedOrHasCrashed() {
+        final VirtualCluster cluster = VirtualCluster.builder().nodes("a").start();
+        final CompletableFuture<Void> drained = drain(cluster, "a");
+
+        cluster.pause("a");
+        assertThrows(SimulationException.class, drained::join);
+        cluster.crash("a");
+        assertNull(drained.join());
+    }
+
+    @Test
+    @Tag("long")
+    void shouldLogOnlyTheTasksThatAStopAbandons() {
+        final VirtualCluster cluster = start(VirtualCluster.builder());
+        final Gossiper node = cluster.node("a").gossiper();
+        node.moduleSupport().beforeLeaving(drain(cluster, "a")::join);
+        node.moduleSupport().beforeLeaving(() -> {
+            while (!Thread.currentThread().isInterrupted()) {
+                LockSupport.park();
+            }
+        });
+
+        final List<String> lines = warningsOf(() -> node.stop(TIMEOUT)).stream()
+                .map(LogRecord::getMessage)
+                .filter(line -> line.startsWith("a beforeLeaving task is abandoned, nodeId=a"))
+                .toList();
+
+        assertEquals(1, lines.size(), lines::toString);
+        assertTrue(lines.get(0).contains("Gossiper.await"), lines::toString);
+    }
+
     private static void throwInListener(final VirtualCluster cluster, final Error error) {
         cluster.node("a").messenger().subscribe(Topic.utf8("t"), message -> {
             throw error;
@@ -80,18 +157,23 @@ class SimulatedHostTest {
     @Test
     void shouldLogTheErrorOfAListener() {
         final Error error = new AssertionError("expected");
-        final List<Throwable> logged = new CopyOnWriteArrayList<>();
+        assertTrue(warningsOf(() -> throwInListener(start(VirtualCluster.builder()), error)).stream()
+                .anyMatch(line -> error.equals(line.getThrown())));
+    }
+
+    private static List<LogRecord> warningsOf(final Runnable action) {
+        final List<LogRecord> logged = new CopyOnWriteArrayList<>();
         final Logger logger = Logger.getLogger("io.gossip");
         final java.util.logging.Level level = logger.getLevel();
         logger.setLevel(java.util.logging.Level.WARNING);
-        logger.setFilter(line -> !logged.add(line.getThrown()));
+        logger.setFilter(line -> !logged.add(line));
         try {
-            throwInListener(start(VirtualCluster.builder()), error);
+            action.run();
         } finally {
             logger.setFilter(null);
             logger.setLevel(level);
         }
-        assertTrue(logged.contains(error));
+        return logged;
     }
 
     @Test

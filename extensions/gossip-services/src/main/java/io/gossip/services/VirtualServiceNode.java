@@ -50,6 +50,11 @@ record VirtualServiceNode(ModuleNode node) implements ServiceNode {
     }
 
     @Override
+    public CompletableFuture<Void> awaitable(final CompletableFuture<Void> delay) {
+        return node.awaitable(delay);
+    }
+
+    @Override
     public Changes onChange(final StoreKey<?> key, final Runnable task) {
         final PollingSubscription subscription = new PollingSubscription(node, task);
         subscription.run();

@@ -1,6 +1,8 @@
 package io.gossip.core.shell;
 
 import io.gossip.LifecycleException;
+import io.gossip.NodeId;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +25,7 @@ public final class DrivenTask extends Thread {
     private static final int TURN_SECONDS = 2;
     private static final Wait END = new Wait(() -> true, Duration.ZERO, new CompletableFuture<>());
 
+    private final NodeId node;
     private final Runnable task;
     private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
     private final BlockingQueue<Wait> waits = new LinkedBlockingQueue<>();
@@ -47,8 +50,9 @@ public final class DrivenTask extends Thread {
         }
     }
 
-    DrivenTask(final String name, final Runnable task) {
+    DrivenTask(final String name, final NodeId node, final Runnable task) {
         super(name);
+        this.node = node;
         this.task = task;
         setDaemon(true);
     }
@@ -128,6 +132,9 @@ public final class DrivenTask extends Thread {
         hasEnded = END.equals(wait);
         final Duration remaining = Duration.ofNanos(remainingNs.getAsLong());
         if (wait == null || hasEnded || remaining.isZero()) {
+            if (!hasEnded) {
+                logAbandonment();
+            }
             abandon();
         } else {
             // Each wait takes some time, so that a polling task reaches the deadline.
@@ -135,6 +142,20 @@ public final class DrivenTask extends Thread {
             remainingAtTimeoutNs = remaining
                     .minus(Collections.min(List.of(timeout, remaining)))
                     .toNanos();
+        }
+    }
+
+    private void logAbandonment() {
+        final String reason = wait == null
+                ? "it has blocked for " + TURN_SECONDS + " s of real time; wait with Gossiper.await, which lets virtual time pass"
+                : "the leave has no more time for it; raise the timeout of stop";
+        final Throwable location = new Throwable("the task was here");
+        location.setStackTrace(getStackTrace());
+        try {
+            System.getLogger("io.gossip")
+                    .log(Level.WARNING, "a beforeLeaving task is abandoned, nodeId=" + node + ": " + reason, location);
+        } catch (final Throwable e) {
+            // The application's logger must not fail a stop.
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.InvalidValueException;
+import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.Topic;
 import io.gossip.sim.VirtualNode;
@@ -14,6 +15,7 @@ import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -83,6 +85,29 @@ class SwarmSimulation {
                 assertThrows(AssertionError.class, () -> failing.run(7)).getMessage();
 
         assertTrue(message.endsWith("Replay with: ./gossip sim --scenario swarm --nodes 3 --seed 7"), message);
+    }
+
+    @Test
+    void shouldAcceptAStallWhenAWorkloadPausesANodeWithinOneStep() {
+        final AtomicLong stalls = new AtomicLong();
+        Swarm.withoutWrites()
+                .withNodes(2)
+                .with(run -> new Workload() {
+                    @Override
+                    public void onStep() {
+                        final VirtualNode node = run.cluster().node("n0");
+                        if (stalls.get() == 0 && run.phase() == Phase.FAULTS && run.isUsable(node)) {
+                            run.cluster().pause("n0");
+                            run.cluster().run(Duration.ofSeconds(1));
+                            run.cluster().resume("n0");
+                            run.cluster().run(Duration.ofMillis(10));
+                            stalls.set(node.node().counters().value(NodeCounter.STALLS));
+                        }
+                    }
+                })
+                .run(1);
+
+        assertTrue(stalls.get() > 0);
     }
 
     @Test

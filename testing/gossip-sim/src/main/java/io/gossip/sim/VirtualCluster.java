@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
@@ -62,6 +63,12 @@ public final class VirtualCluster {
     private final Map<SealKey, KeyCipher> ciphers = new HashMap<>();
     /** Duty cycles that are under way: one, or more where code of a listener's changes another node. */
     private int cycles;
+
+    /** Held while time advances, because a test may pass the cluster to another thread and at once wait for a {@link VirtualFuture}. */
+    private final ReentrantLock driving = new ReentrantLock();
+
+    /** The thread that advanced time last, or else built the cluster. */
+    private volatile Thread driver = Thread.currentThread();
 
     /** Not thrown yet, or null. */
     private SimulationException listenerFailure;
@@ -134,7 +141,17 @@ public final class VirtualCluster {
 
     /** Lets virtual time pass. */
     public void run(final Duration span) {
-        time.run(span);
+        advanceTo(time.nowNs() + VirtualTime.notNegative(span, "span"));
+    }
+
+    private void advanceTo(final long limitNs) {
+        driving.lock();
+        try {
+            driver = Thread.currentThread();
+            time.runUntil(limitNs);
+        } finally {
+            driving.unlock();
+        }
     }
 
     /** Lets gossip rounds pass. */
@@ -160,7 +177,7 @@ public final class VirtualCluster {
             if (time.nowNs() >= limitNs) {
                 return Optional.empty();
             }
-            time.runUntil(
+            advanceTo(
                     Math.min(limitNs, time.nowNs() + settings.checkInterval().toNanos()));
         }
         return Optional.of(Duration.ofNanos(time.nowNs() - beginNs));
@@ -422,6 +439,22 @@ public final class VirtualCluster {
         if (pending != null) {
             listenerFailure = null;
             throw pending;
+        }
+    }
+
+    /** Runs a wait that advances time and returns true, unless another thread runs the cluster or the caller is in a duty cycle. */
+    boolean tryDrive(final Runnable wait) {
+        if (!Thread.currentThread().equals(driver) || !driving.tryLock()) {
+            return false;
+        }
+        try {
+            if (isInCycle()) {
+                return false;
+            }
+            wait.run();
+            return true;
+        } finally {
+            driving.unlock();
         }
     }
 

@@ -4,9 +4,7 @@ import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.sim.VirtualNode;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -18,25 +16,17 @@ final class DetectionCheck implements Workload {
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
     private final SwarmRun run;
-    private final Set<NodeId> paused = new HashSet<>();
 
     DetectionCheck(final SwarmRun run) {
         this.run = run;
     }
 
     @Override
-    public void onNodeStarted(final VirtualNode node) {
-        paused.remove(node.id());
-    }
-
-    @Override
     public void onStep() {
         for (final VirtualNode node : run.members()) {
-            if (node.isPaused()) {
-                paused.add(node.id());
-            } else if (node.isRunning()
+            if (node.isRunning()
                     && node.node().counters().value(NodeCounter.STALLS) > 0
-                    && !paused.contains(node.id())) {
+                    && !node.wasPaused()) {
                 run.fail(node.id() + " reports a stall, although it was never paused");
             }
         }
