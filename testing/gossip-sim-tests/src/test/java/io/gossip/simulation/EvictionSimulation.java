@@ -103,7 +103,10 @@ class EvictionSimulation {
         isShort = true;
 
         if (areOwnersShortLived) {
-            IntStream.range(0, 9).forEach(i -> runJob("large" + i, 30, PART_LENGTH));
+            IntStream.range(0, 3).forEach(i -> {
+                runJob("large" + i, 30, PART_LENGTH);
+                cluster.run(ofSeconds(12));
+            });
         } else {
             add("large", 30, PART_LENGTH);
             cluster.run(ofSeconds(35));
