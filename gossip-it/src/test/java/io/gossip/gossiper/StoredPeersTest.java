@@ -70,8 +70,9 @@ class StoredPeersTest {
                 NodeOperations.none().withToleratedPause(Duration.ofSeconds(10)),
                 new Surroundings(clockNs::get, System::currentTimeMillis, nowNs -> 0, random::split));
         running.put(id, node);
-        node.start(GossipStartConfiguration.seeds(
-                Stream.of(seeds).map(seed -> NodeAddress.parse(addresses.get(seed))).toArray(NodeAddress[]::new)));
+        node.start(GossipStartConfiguration.seeds(Stream.of(seeds)
+                .map(seed -> NodeAddress.parse(addresses.get(seed)))
+                .toArray(NodeAddress[]::new)));
         addresses.put(id, node.address().toString());
         return node;
     }

@@ -147,7 +147,8 @@ public final class DrivenTask extends Thread {
 
     private void logAbandonment() {
         final String reason = wait == null
-                ? "it has blocked for " + TURN_SECONDS + " s of real time; wait with Gossiper.await, which lets virtual time pass"
+                ? "it has blocked for " + TURN_SECONDS
+                        + " s of real time; wait with Gossiper.await, which lets virtual time pass"
                 : "the leave has no more time for it; raise the timeout of stop";
         final Throwable location = new Throwable("the task was here");
         location.setStackTrace(getStackTrace());

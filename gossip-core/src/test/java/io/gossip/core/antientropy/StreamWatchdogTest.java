@@ -77,7 +77,8 @@ class StreamWatchdogTest {
     /** A slow link delivers short messages quickly, so they do not show that the old connection was dead. */
     @ParameterizedTest
     @CsvSource({"100, 1, 41", "60000, 5, 11", "100, 60, 11"})
-    void shouldRestoreTheFirstTimeoutWhenAReplacementHasHelpedOrIsOld(final int length, final int acks, final int seconds) {
+    void shouldRestoreTheFirstTimeoutWhenAReplacementHasHelpedOrIsOld(
+            final int length, final int acks, final int seconds) {
         assertEquals(11, secondsUntilReplacement());
         for (int i = 0; i < acks; i++) {
             run(2, length);

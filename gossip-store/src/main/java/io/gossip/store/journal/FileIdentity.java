@@ -60,7 +60,8 @@ final class FileIdentity {
             return inode != null
                     && inode.equals(inodeOrNull(path))
                     && (original.size() > 0
-                            || lastSeen.lastModifiedTime().equals(disk.attributes(path).lastModifiedTime()));
+                            || lastSeen.lastModifiedTime()
+                                    .equals(disk.attributes(path).lastModifiedTime()));
         } catch (final NoSuchFileException e) {
             return false;
         }

@@ -83,7 +83,8 @@ final class LockedDisk implements Disk {
         isLocked = true;
         warnings.add(
                 isRemounted
-                        ? "the volume of a running node was mounted again, and its lock is taken again, path=" + lockFile
+                        ? "the volume of a running node was mounted again, and its lock is taken again, path="
+                                + lockFile
                         : "the lock file of a running node was deleted, and is created again, path=" + lockFile
                                 + "; exclude the directory from cleanups");
         return true;

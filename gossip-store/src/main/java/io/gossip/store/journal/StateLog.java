@@ -62,7 +62,12 @@ final class StateLog {
     private boolean arePeersWritten;
     private long rewriteCount;
 
-    StateLog(final Recovered recovered, final boolean havePeersLeft, final Disk disk, final RandomGenerator random, final Queue<String> warnings) {
+    StateLog(
+            final Recovered recovered,
+            final boolean havePeersLeft,
+            final Disk disk,
+            final RandomGenerator random,
+            final Queue<String> warnings) {
         this.path = recovered.directory().resolve(JournalDescriptor.STATE_FILE);
         this.owner = recovered.owner();
         this.disk = disk;

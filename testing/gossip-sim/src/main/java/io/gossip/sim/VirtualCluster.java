@@ -177,8 +177,7 @@ public final class VirtualCluster {
             if (time.nowNs() >= limitNs) {
                 return Optional.empty();
             }
-            advanceTo(
-                    Math.min(limitNs, time.nowNs() + settings.checkInterval().toNanos()));
+            advanceTo(Math.min(limitNs, time.nowNs() + settings.checkInterval().toNanos()));
         }
         return Optional.of(Duration.ofNanos(time.nowNs() - beginNs));
     }

@@ -88,7 +88,8 @@ class VirtualClusterTest {
     @Test
     void shouldApplyMessageLimits() {
         final MessageLimits limits = MessageLimits.defaults().withEventSlots(1);
-        final VirtualNode node = joined(VirtualCluster.builder().messageLimits(limits)).node("n0");
+        final VirtualNode node =
+                joined(VirtualCluster.builder().messageLimits(limits)).node("n0");
         node.messenger().publish(Topic.utf8("t"), "first");
         assertThrows(BackPressureException.class, () -> node.messenger().publish(Topic.utf8("t"), "second"));
     }

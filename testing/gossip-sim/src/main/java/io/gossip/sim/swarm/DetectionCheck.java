@@ -24,9 +24,7 @@ final class DetectionCheck implements Workload {
     @Override
     public void onStep() {
         for (final VirtualNode node : run.members()) {
-            if (node.isRunning()
-                    && node.node().counters().value(NodeCounter.STALLS) > 0
-                    && !node.wasPaused()) {
+            if (node.isRunning() && node.node().counters().value(NodeCounter.STALLS) > 0 && !node.wasPaused()) {
                 run.fail(node.id() + " reports a stall, although it was never paused");
             }
         }
