@@ -129,8 +129,10 @@
     <!-- Packages of the module itself: coverage of other modules' classes would be counted, which costs time, and then not reported. -->
     <coverage.packages>io.gossip.*</coverage.packages>
 
-    <!-- JVMs that a module's test classes are dealt out to, one class after the other in each: what looks at its whole process may. -->
-    <test.jvms>2</test.jvms>
+    <!-- The number of JVMs that share a module's test classes. Each costs seconds of CPU time, so only large modules use several. -->
+    <test.jvms>1</test.jvms>
+    <!-- The same for a module whose tests mostly wait. -->
+    <waiting.jvms>2</waiting.jvms>
 
     <!-- Whether test classes of one JVM run side by side: true where they have nothing in common. -->
     <tests.parallel>false</tests.parallel>
@@ -142,6 +144,7 @@
 
     <!-- One switch for all tests: of itself, Failsafe does not listen to it. -->
     <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
 
     <!-- Of tests with real processes, which mostly wait: how many classes run side by side. -->
     <its.side.by.side>8</its.side.by.side>
@@ -157,14 +160,16 @@
     <!--
       Of the tests' JVMs, which live for a moment: without these they spend half of it on compiling themselves. No flag that
       allows code anything belongs here: what is tested needs none. Modules whose threads share memory without locks take the
-      second compiler as well, which moves reads and writes.
+      second compiler as well, at least with the long tests, because it moves reads and writes.
     -->
-    <test.flags>${one.compiler} -XX:+UseSerialGC</test.flags>
+    <test.flags>${one.compiler} -XX:+UseSerialGC -XX:MetaspaceSize=128m</test.flags>
     <one.compiler>-XX:TieredStopAtLevel=1</one.compiler>
     <!-- In its place: the second compiler for the hottest code only. -->
     <hottest.code>-XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=120000</hottest.code>
     <!-- Or the second compiler with less inlining, so that it compiles faster: for much hot code that threads do not share. -->
     <small.units>-XX:MaxInlineLevel=4 -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:LoopOptsCount=5</small.units>
+    <!-- Replaces one.compiler in the runs with long tests, where a module may choose one of those two. -->
+    <long.compiler>-XX:TieredStopAtLevel=1</long.compiler>
   </properties>
 
   <dependencyManagement>
@@ -445,6 +450,8 @@
             <compilerArgs>
               <!-- Concatenation as plain code: linked at run time, the first few cost a node's start-up 20 ms. -->
               <arg>-XDstringConcat=inline</arg>
+              <!-- Our APIs expose types of automatic modules, such as Agrona's buffers, so they must require them transitively. -->
+              <arg>-Xlint:-requires-transitive-automatic</arg>
             </compilerArgs>
           </configuration>
           <executions>
@@ -507,7 +514,6 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <skipTests>${skipTests}</skipTests>
             <argLine>@{argLine} ${test.flags} ${test.extra.flags}</argLine>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -778,8 +784,8 @@
               <configuration>
                 <failOnWarning>true</failOnWarning>
                 <compilerArgs combine.children="append">
-                  <!-- Agrona is an automatic module, and its buffers are in our API: those two lints would only repeat that. -->
-                  <arg>-Xlint:all,-requires-automatic,-requires-transitive-automatic</arg>
+                  <!-- Agrona and several other libraries are automatic modules. -->
+                  <arg>-Xlint:all,-requires-automatic</arg>
                   <!-- Error Prone requires these two. MissingSummary is off because a @return tag can be a whole description. -->
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -844,6 +850,22 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Dplatform adds only the long tests whose result depends on the JDK or the system. They also have the tag "platform". -->
+    <profile>
+      <id>platform</id>
+      <activation>
+        <property>
+          <name>platform</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>long &amp; !platform</excludedGroups>
+        <one.compiler>${long.compiler}</one.compiler>
+        <tests.totals.only>false</tests.totals.only>
+        <its.side.by.side>4</its.side.by.side>
+      </properties>
+    </profile>
     <!-- -Dlong adds the slow tests, which have the tag "long". Tests that read the property use more seeds and larger clusters. -->
     <profile>
       <id>long</id>
@@ -855,12 +877,15 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <test.jvms>2</test.jvms>
+        <waiting.jvms>4</waiting.jvms>
+        <one.compiler>${long.compiler}</one.compiler>
         <tests.totals.only>false</tests.totals.only>
         <!-- The long tests run Maven builds and Spring applications. Eight at once starve each other's nodes on two cores. -->
         <its.side.by.side>4</its.side.by.side>
       </properties>
     </profile>
-    <!-- Tests that are selected by name print to the console. -->
+    <!-- Tests that are selected by name run even if they are long, and print to the console. -->
     <profile>
       <id>selected-tests</id>
       <activation>
@@ -869,6 +894,7 @@
         </property>
       </activation>
       <properties>
+        <excludedGroups/>
         <tests.quiet>false</tests.quiet>
       </properties>
     </profile>
@@ -880,6 +906,7 @@
         </property>
       </activation>
       <properties>
+        <excludedGroups/>
         <tests.quiet>false</tests.quiet>
       </properties>
     </profile>
@@ -887,6 +914,8 @@
     <profile>
       <id>properties</id>
       <properties>
+        <excludedGroups/>
+        <one.compiler>${long.compiler}</one.compiler>
         <skipITs>true</skipITs>
         <tests.quiet>false</tests.quiet>
       </properties>

@@ -231,6 +231,8 @@
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <!-- Several libraries have this file. Each one's copy is in META-INF/licenses. -->
+                    <exclude>META-INF/NOTICE</exclude>
                   </excludes>
                 </filter>
               </filters>

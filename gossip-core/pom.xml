@@ -17,6 +17,7 @@
 
   <properties>
     <coverage.packages>io.gossip.core.*</coverage.packages>
+    <test.jvms>2</test.jvms>
     <tries.few>true</tries.few>
   </properties>
 

@@ -21,7 +21,7 @@
     <!-- Nothing of its own to cover, and the processes are children. -->
     <jacoco.skip>true</jacoco.skip>
     <!-- Many of its tests wait for real time. -->
-    <test.jvms>4</test.jvms>
+    <test.jvms>${waiting.jvms}</test.jvms>
     <!-- The release train for Spring Boot 3.5, for the consumer project with Gateway and Feign. -->
     <spring-cloud-train.version>2025.0.2</spring-cloud-train.version>
   </properties>
@@ -306,18 +306,6 @@
   </build>
 
   <profiles>
-    <!-- With -Dlong: leaves out the long tests in virtual time, which give the same results on every JVM. -->
-    <profile>
-      <id>skip-long-simulations</id>
-      <activation>
-        <property>
-          <name>skipLongSimulations</name>
-        </property>
-      </activation>
-      <properties>
-        <excludedGroups>long-simulation</excludedGroups>
-      </properties>
-    </profile>
     <profile>
       <!-- Any bytes for all that reads such: -Pfuzz -Dfuzz="packets 600s"; see CONTRIBUTING.md. -->
       <id>fuzz</id>

@@ -17,8 +17,9 @@
 
   <properties>
     <coverage.packages>io.gossip.store.*</coverage.packages>
+    <test.jvms>2</test.jvms>
     <tries.few>true</tries.few>
-    <one.compiler>${hottest.code}</one.compiler>
+    <long.compiler>${hottest.code}</long.compiler>
   </properties>
 
   <dependencies>

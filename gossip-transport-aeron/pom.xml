@@ -17,6 +17,7 @@
 
   <properties>
     <coverage.packages>io.gossip.transport.aeron.*</coverage.packages>
+    <test.jvms>2</test.jvms>
     <one.compiler>${hottest.code}</one.compiler>
     <!-- For the tests that say so themselves: they mostly wait for drivers that are gone. -->
     <tests.parallel>true</tests.parallel>

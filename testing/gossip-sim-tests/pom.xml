@@ -21,8 +21,8 @@
     <!-- Clusters in virtual time share nothing, and one JVM compiles their code once. -->
     <tests.parallel>true</tests.parallel>
     <test.jvms>1</test.jvms>
-    <!-- These tests run long enough for the second compiler to pay off, most of all in ciphers. -->
-    <one.compiler>${small.units}</one.compiler>
+    <!-- The long tests run long enough for the second compiler to pay off, most of all in ciphers. -->
+    <long.compiler>${small.units}</long.compiler>
     <tries>200</tries>
     <tries.few>true</tries.few>
   </properties>
@@ -71,18 +71,6 @@
   </dependencies>
 
   <profiles>
-    <!-- With -Dlong: leaves out the long tests in virtual time, which give the same results on every JVM. -->
-    <profile>
-      <id>skip-long-simulations</id>
-      <activation>
-        <property>
-          <name>skipLongSimulations</name>
-        </property>
-      </activation>
-      <properties>
-        <excludedGroups>long</excludedGroups>
-      </properties>
-    </profile>
     <!-- A newer schema than gossip-core's, for the tests of compatibility in both directions. -->
     <profile>
       <id>sbe-next</id>

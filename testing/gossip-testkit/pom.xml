@@ -22,7 +22,7 @@
     <tests.parallel>true</tests.parallel>
     <test.jvms>1</test.jvms>
     <!-- A minute pays for the second compiler where code is hottest, as in ciphers, which the first has no fast ones of. -->
-    <one.compiler>${hottest.code}</one.compiler>
+    <long.compiler>${hottest.code}</long.compiler>
     <!-- Laws are many, and each try runs several stores. -->
     <tries>200</tries>
   </properties>

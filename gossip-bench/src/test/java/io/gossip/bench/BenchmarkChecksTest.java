@@ -3,6 +3,7 @@ package io.gossip.bench;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class BenchmarkChecksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1_024, 8_192})
+    @Tag("long")
     void shouldFailTheReplicationCheckUntilTheWritesHaveArrived(final int owners) {
         final ReplicationBenchmark.Pair pair = new ReplicationBenchmark.Pair();
         pair.owners = owners;

@@ -13,6 +13,7 @@ import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
+@Tag("long")
 class ConvergenceBenchmarkTest {
     private static final int NODES = 16;
     private static final int ITERATIONS = 3;
@@ -21,7 +22,6 @@ class ConvergenceBenchmarkTest {
 
     /** The simulation is seeded, so every fork repeats the convergences of this JVM. */
     @Test
-    @Tag("long")
     void shouldReportTheMeanOfOneConvergenceWhenThereAreSeveralForksAndIterations() throws RunnerException {
         cluster.nodes = NODES;
         cluster.setUp();

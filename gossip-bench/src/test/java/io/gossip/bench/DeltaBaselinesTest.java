@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.bench.baseline.PlainCopy;
 import io.gossip.bench.workload.DeltaCutter;
 import io.gossip.bench.workload.PacketQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DeltaBaselinesTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 128, 5_000, 10_000})
+    @Tag("long")
     void shouldCopyAsManyBytesAsTheEncoderWrites(final int owners) {
         final DeltaBenchmark.Filled filled = new DeltaBenchmark.Filled();
         filled.owners = owners;

@@ -14,11 +14,13 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.EvaluationResult;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each rule finds every class, or every method, that was written to break it. */
+@Tag("long")
 class ArchitectureRulesTest {
     private static final String ROOT = "io.gossip.architecture.offender";
     private static final JavaClasses OFFENDERS = new ClassFileImporter().importPackages(ROOT);

@@ -18,9 +18,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Each method has a caller: the product itself, users, a library, or a test that looks at what nobody else needs. */
+@Tag("long")
 class UnusedMethodsTest {
     private static final int LEAST_METHODS = 5_000;
 

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,7 @@ class PagesTest {
     /** An example stands in a class that a test runs, or can be run as it is. */
     @ParameterizedTest
     @MethodSource("io.gossip.docs.Page#all")
+    @Tag("long")
     void shouldShowJavaThatRuns(final Page page, @TempDir final Path folder) throws Exception {
         final Snippets others = new Snippets(folder);
         boolean isComplete = true;

@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +43,7 @@ class InvoicesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldLoseNoRequestWhenAllAreRestartedInTurn() throws Exception {
         final AtomicBoolean isOver = new AtomicBoolean();
         final Map<String, Integer> answers = new ConcurrentHashMap<>();

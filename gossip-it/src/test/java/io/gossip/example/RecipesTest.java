@@ -29,11 +29,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the manual's recipes with concurrent bursts, a late joiner, a healed partition, and a rollout that replaces every process. */
+@Tag("long")
 class RecipesTest {
     private static final int BURST = 150;
     private static final String VOTERS = "shop-[0-2]";

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two processes of {@link Registry}, started as docs/getting-started.md says, see each other come and go. */
 @Timeout(600)
+@Tag("long")
 class RegistryIT {
     private static final String ORDERS = "orders=http://127.0.0.1:8001";
     private static final String BOTH = "{billing=http://127.0.0.1:8002, " + ORDERS + "}";

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -160,6 +161,7 @@ class AwaitRecordsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldHaveWhatWasWrittenMeanwhileWhenTheNodeReturnsToItsCluster() {
         final Gossiper seed = startCluster();
         final Gossiper joiner = build(node("joiner").awaitRecords(LIMIT).joinTime(LIMIT));

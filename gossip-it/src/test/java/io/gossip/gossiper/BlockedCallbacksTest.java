@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,6 +161,7 @@ class BlockedCallbacksTest {
     }
 
     @Test
+    @Tag("long")
     void shouldVoteTimeOutAndRunAllOtherCallbacksWhileOneKindBlocks() throws InterruptedException {
         final Set<Thread> ofApplication = ConcurrentHashMap.newKeySet();
         final Set<Thread> ofModules = ConcurrentHashMap.newKeySet();

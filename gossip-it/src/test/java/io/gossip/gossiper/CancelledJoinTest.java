@@ -16,6 +16,7 @@ import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,6 +47,7 @@ class CancelledJoinTest {
     }
 
     @Test
+    @Tag("long")
     void shouldContactOnlyWhomAnotherCallAskedFor() throws IOException {
         try (DatagramSocket one = socket();
                 DatagramSocket two = socket();

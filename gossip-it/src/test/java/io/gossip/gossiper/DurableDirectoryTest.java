@@ -281,10 +281,12 @@ class DurableDirectoryTest {
     @Test
     void shouldKeepValuesTokensAndReservationsWhenTheClusterIsNamed() throws InterruptedException {
         final GossiperBuilder voter = builder().dutyTime(Duration.ofSeconds(1));
+        // The locks are never released, so each close waits for this long.
+        final Duration closeTimeout = Duration.ofMillis(100);
         final long token;
         final long generation;
         try (Gossiper node = voter.build();
-                Duties duties = Duties.of(node, "a")) {
+                Duties duties = Duties.of(node, "a").handOverTimeout(closeTimeout)) {
             node.start();
             node.updateSelf(KEY, 42L);
             generation = node.metaInfo().generation().counter();
@@ -301,7 +303,7 @@ class DurableDirectoryTest {
         assertThrows(InvalidValueException.class, voter.formerClusterId("shop")::build);
 
         try (Gossiper node = voter.formerClusterId("default").build();
-                Duties duties = Duties.of(node, "a")) {
+                Duties duties = Duties.of(node, "a").handOverTimeout(closeTimeout)) {
             node.start();
             assertEquals(Optional.of(42L), node.value(node.nodeId(), KEY));
             assertEquals(generation + 1, node.metaInfo().generation().counter());

@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -175,6 +176,7 @@ class GossiperHostileUserTest {
     /** The protocol thread is in code of the user's that does not come back: those who end it do not wait for ever. */
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldNotWaitForEverForUserCodeOnTheProtocolThread(final AgentMode mode) throws Exception {
         final CountDownLatch entered = new CountDownLatch(1);
         final CountDownLatch released = new CountDownLatch(1);

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -96,6 +97,7 @@ class GossiperPhasesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldDoWhatTheTableSaysInEachPhase(final GossiperCall call) {
         for (final Column column : EnumSet.complementOf(EnumSet.of(Column.PROTOCOL_THREAD))) {
             assertEquals(call.cell(column), outcome(builder(nextId()), call, column), column::toString);
@@ -119,6 +121,7 @@ class GossiperPhasesTest {
     /** An executor that runs where it is called puts the listener on the protocol thread. */
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldDoWhatTheTableSaysOnTheProtocolThread(final GossiperCall call) throws Exception {
         try (Gossiper gossiper =
                 builder(nextId()).listenerExecutor(Runnable::run).build()) {
@@ -182,6 +185,7 @@ class GossiperPhasesTest {
     /** It does not wait, so what would have to be waited for is a typed error; the node stays as usable as before. */
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldNotWaitOnAnInterruptedThreadNorLoseTheInterrupt(final GossiperCall call) {
         for (final AgentMode mode : AgentMode.values()) {
             try (Gossiper gossiper = builder(nextId()).agentMode(mode).build()) {

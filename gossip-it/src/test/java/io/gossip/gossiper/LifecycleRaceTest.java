@@ -40,6 +40,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,6 +114,7 @@ class LifecycleRaceTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldNeitherHangNorLeakNorThrowWhatIsNotDocumented(final AgentMode mode) throws InterruptedException {
         final List<WeakReference<Gossiper>> closed = new ArrayList<>();
         try (Gossiper peer = Gossiper.node("peer")

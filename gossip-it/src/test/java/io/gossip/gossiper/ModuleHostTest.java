@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class ModuleHostTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldHandOverAndDrainBeforeLeaving(final Host host) {
         final Gossiper node = start(host);
         final Gossiper peer = nodes.get(1);
@@ -110,6 +112,7 @@ class ModuleHostTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldLeaveAlthoughTasksThrowOrBlock(final Host host) {
         final Gossiper node = start(host);
         final CompletableFuture<Void> never = new CompletableFuture<>();

@@ -20,6 +20,7 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -87,6 +88,7 @@ class QuorumWarningsTest {
 
     /** The application drives the paused node, which therefore stands still between two calls. */
     @Test
+    @Tag("long")
     void shouldNameToleratedPauseWhenTheNodeWasDownDuringAPause() {
         try (Gossiper peer = node("peer").build();
                 Gossiper paused = node("paused").agentMode(AgentMode.INVOKER).build()) {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,7 @@ class RealHostTest {
     }
 
     @Test
+    @Tag("long")
     void shouldReportALostLockAndAllowItsUnlockAfterTheNodeIsClosed() throws Exception {
         final CountDownLatch lost = new CountDownLatch(1);
         final Duties duties;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("long")
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @ExtendWith(UdpByDefault.class)
+@Tag("platform")
 class RunningStoreAllocationTest {
     private static final StoreKey<Long> COUNT = StoreKey.int64("count");
     private static final StoreKey<Double> LOAD = StoreKey.of("load", ValueCodec.float64());

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -84,6 +85,7 @@ class SeedsTest {
 
     /** Each is up, alone, before its seeds say where the other is. */
     @Test
+    @Tag("long")
     void shouldMeetLaterWhomASourceDidNotKnowAtTheStart() {
         final Set<NodeAddress> known = ConcurrentHashMap.newKeySet();
         final Gossiper a = open(node("a").seeds(() -> known));

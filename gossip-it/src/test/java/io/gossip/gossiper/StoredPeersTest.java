@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The addresses in a journal reunite a cluster, and do not lead into another one. The nodes use real sockets and one manual clock. */
 @Timeout(120)
 @ExtendWith(UdpByDefault.class)
+@Tag("long")
 class StoredPeersTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private final AtomicLong clockNs = new AtomicLong();

@@ -23,6 +23,7 @@ import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Nodes say a lot about their keys, and show none of them. */
 @Timeout(120)
 @ExtendWith(UdpByDefault.class)
+@Tag("long")
 class UntoldKeysTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     /** Characters in a row that are no accident. */

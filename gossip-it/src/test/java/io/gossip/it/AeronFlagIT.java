@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The flag that the error names is the one that is needed, and all that is needed, on this JDK; with {@code -Dlong} on the others, too. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class AeronFlagIT {
     private static final Pattern MISSING = Pattern.compile("a JVM flag is missing, flag='([^']+)'\\R");
     private static final Pattern MODULES = Pattern.compile(
@@ -72,7 +73,6 @@ class AeronFlagIT {
 
     @ParameterizedTest
     @MethodSource("jdks")
-    @Tag("long")
     void shouldNeedTheFlagThatTheErrorNamesOnTheModulePath(final JavaInstallation java) {
         assertNamesWhatIsNeeded(
                 java, List.of("-p", pathOf(true), "--add-modules", "io.gossip.transport.aeron", "-cp", pathOf(false)));

@@ -12,11 +12,13 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** On real threads: a call of the user's that does not come back holds up its own duty alone, and is reported. */
 @Timeout(60)
+@Tag("long")
 class BlockedDutyTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Replication under Epsilon, the collector that never collects, and without the escape analysis of the optimizing compiler. */
 @Tag("long")
 @Timeout(value = 1_000, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("platform")
 class EpsilonIT {
     /** A window has 12 deltas beyond a datagram, so the smallest object for each of them would take this much. */
     private static final int MAX_BYTES_PER_WINDOW = 12 * 16;

@@ -9,12 +9,14 @@ import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node that must be shown by its seeds which address of its machine to tell others. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class FoundAddressIT {
     private static final String HOST = "lone";
 

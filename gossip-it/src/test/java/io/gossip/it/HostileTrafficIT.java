@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** About UDP and the TCP beside it: strangers that send garbage to both ports, or nothing, harm nobody. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class HostileTrafficIT {
     private static final int WRITES = 10;
     private static final String LARGE = "0123456789".repeat(5_000);
@@ -25,7 +26,6 @@ class HostileTrafficIT {
     private final long seed = Long.getLong("seed", 1);
 
     @Test
-    @Tag("long")
     void shouldWorkWhileGarbageComesToBothPorts() throws Exception {
         try (RemoteCluster cluster = new RemoteCluster(TransportUnderTest.UDP)) {
             final RemoteNode a = cluster.launch("a");

@@ -12,12 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** What hinders a node itself from opening a connection says nothing of the process at the other end. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
+@Tag("platform")
 class KnockIT {
     /** Nobody listens there. */
     private static final String CLOSED = "127.0.0.1:1";

@@ -23,9 +23,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The mirror property of the swarm test on real threads: once writes stop, every listener has what a read returns. */
+@Tag("long")
 class ListenerMirrorTest {
     private static final KeyPrefix<Long> USERS = KeyPrefix.int64("user/");
     private static final int ROUNDS = Boolean.getBoolean("long") ? 60 : 9;

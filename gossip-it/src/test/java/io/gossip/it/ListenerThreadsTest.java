@@ -44,6 +44,7 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class ListenerThreadsTest {
 
     /** Both nodes share the wait, in which an idle thread would time out. */
     @Test
+    @Tag("long")
     void shouldKeepIdleThreadsOnlyWhileTheNodeIsRunningAndDriven() throws InterruptedException {
         final List<Thread> ofRunning = new CopyOnWriteArrayList<>();
         final CompletableFuture<Thread> called = new CompletableFuture<>();
@@ -228,6 +230,7 @@ class ListenerThreadsTest {
 
     /** The application's executor accepts tasks, but runs none until the end. */
     @Test
+    @Tag("long")
     void shouldRunTheWorkOfModulesButNotTheApplicationsCallbacksOffTheListenerExecutor() throws InterruptedException {
         final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
         final AtomicInteger instances = new AtomicInteger(-1);
@@ -299,6 +302,7 @@ class ListenerThreadsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunModulesOnTheListenerExecutorWhenTheFactoryMakesOnlyTheProtocolThread() throws InterruptedException {
         final ExecutorService executor = Executors.newSingleThreadExecutor();
         try (Gossiper node = builder("a")
@@ -341,6 +345,7 @@ class ListenerThreadsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepNoThreadWhenTheApplicationRunsTheNodeAndItsListeners() {
         try (Gossiper node = builder("a")
                 .agentMode(AgentMode.INVOKER)
@@ -375,6 +380,7 @@ class ListenerThreadsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldGiveItsOwnThreadsTheLoaderOfBuildAndNoThreadLocals() throws InterruptedException {
         final ClassLoader application = new ClassLoader(getClass().getClassLoader()) {};
         final CompletableFuture<Gossiper> built = new CompletableFuture<>();
@@ -426,6 +432,7 @@ class ListenerThreadsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldPassThreadLocalsToLeadershipCallbacksWithoutCallingTheFactoryForThem() throws InterruptedException {
         final CompletableFuture<String> user = new CompletableFuture<>();
         final AtomicBoolean isOfFactory = new AtomicBoolean();

@@ -10,12 +10,14 @@ import io.gossip.it.process.UserClassPath;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes where the JVM denies {@code sun.misc.Unsafe}, as JDKs after 25 will unless told otherwise. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class MemoryAccessIT {
     private static final int FIRST_WITH_FLAG = 24;
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Nodes whose machine gets another address while they run. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(2)
+@Tag("long")
 class MovedAddressIT {
     private static final Manifest MANIFEST = Manifest.ofTheDocs();
 
@@ -45,7 +46,6 @@ class MovedAddressIT {
      * A configured address is never changed, and the node reports that it is unreachable there. UDP only, because Aeron replies to
      * an advertised IP address and not to the source of the datagrams, so the refusal cannot arrive.
      */
-    @Tag("long")
     @Test
     void shouldSayThatTheAdvertisedAddressLeadsNowhere() {
         try (Pods pods = Pods.createOrSkip(TransportUnderTest.UDP, MANIFEST)) {

@@ -6,11 +6,14 @@ import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Whoever sees the network can call a node at its own port, and nowhere else. */
+@Tag("long")
+@Tag("platform")
 class OpenPortsIT {
 
     @Test

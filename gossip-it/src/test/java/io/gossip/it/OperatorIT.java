@@ -22,11 +22,14 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the operator of a managed node is told that nobody has declared anything to, by the log of the JDK and by {@code health()}. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
+@Tag("platform")
 class OperatorIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

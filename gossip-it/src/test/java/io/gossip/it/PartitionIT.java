@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(2)
+@Tag("long")
 class PartitionIT {
     @BeforeAll
     static void requireNamespaces() {
@@ -74,7 +75,6 @@ class PartitionIT {
     }
 
     /** Of two declared members neither is a majority. */
-    @Tag("long")
     @ParameterizedTest
     @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldLoseQuorumOnBothSidesOfAnEvenCut(final TransportUnderTest transport) {

@@ -23,10 +23,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Short jobs join a cluster, publish and stop at once. Both members receive every event, including one that has just started. */
+@Tag("long")
+@Tag("platform")
 class ShortJobsIT {
     private static final Topic<Long> TOPIC = Topic.int64("job");
     private static final int JOBS = 100;

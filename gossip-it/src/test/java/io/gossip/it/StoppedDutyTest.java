@@ -7,11 +7,13 @@ import io.gossip.duties.Duties;
 import io.gossip.duties.DutyLock;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node that is stopped with a good-bye and started again in the same process has duties and locks as before. */
 @Timeout(60)
+@Tag("long")
 class StoppedDutyTest {
     private static final Duration LEAVE_TIME = Duration.ofSeconds(2);
     private static final int TRIES = 10;

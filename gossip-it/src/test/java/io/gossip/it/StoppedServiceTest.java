@@ -10,11 +10,13 @@ import io.gossip.services.Services;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A node that is stopped with a good-bye and started again in the same process offers the services that it offered before. */
 @Timeout(60)
+@Tag("long")
 class StoppedServiceTest {
     private static final Duration LEAVE_TIME = Duration.ofSeconds(4);
     private static final Duration PATIENCE = Duration.ofSeconds(30);

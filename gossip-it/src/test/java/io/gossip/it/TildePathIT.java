@@ -9,10 +9,13 @@ import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A path that begins with a tilde is relative to the working directory, so the node runs in a process of its own. */
+@Tag("long")
+@Tag("platform")
 class TildePathIT {
     static final class Node {
         private Node() {}

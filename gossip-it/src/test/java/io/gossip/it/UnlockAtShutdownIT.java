@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A JVM shuts down while a job holds a reserved lock. Its peer sees a leave, whether or not the job finishes. */
 @Tag("long")
+@Tag("platform")
 class UnlockAtShutdownIT {
     @TempDir
     private Path folder;

@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What a member takes is told as soon as there is room for it, in the member's record and in memory. */
 @Timeout(60)
+@Tag("long")
 class UntoldDutyTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
     /** The whole record, and a shorter one. */

@@ -8,6 +8,7 @@ import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Timeout;
  * for a monitor on JDK 21 to 23, and one in native code on all.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class VirtualThreadsIT {
     private static final int FIRST = 21;
 

@@ -9,9 +9,12 @@ import io.gossip.it.process.UserClassPath;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many containers have no IPv6. The JDK then throws unchecked exceptions for IPv6 addresses. */
+@Tag("long")
+@Tag("platform")
 class WithoutIpv6IT {
     @Test
     void shouldRefuseABindAndLoseAPacketWhenTheAddressIsIpv6() {

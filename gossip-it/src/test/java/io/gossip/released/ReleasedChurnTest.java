@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An owner purges tombstones early, which the first three releases never do, while nodes of a release hold and relay its record. */
 @Tag("long")
-@Tag("long-simulation")
 class ReleasedChurnTest {
     private static final NodeId OWNER = NodeId.of("owner");
     private static final String JOB = "job";

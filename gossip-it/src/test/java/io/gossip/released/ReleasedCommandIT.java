@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /** The command of each release and this one on one machine: each talks to the others' agents, and all agents are one cluster. */
 @Timeout(600)
+@Tag("long")
 class ReleasedCommandIT {
     private static final ConditionFactory WAIT = Awaitility.await()
             .pollInSameThread()

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many members are gone at once. Where half of all are still of a release, the others fare no worse than among nodes of the release alone. */
+@Tag("long")
 class ReleasedDisasterTest {
     private static final int STEP_MS = 5;
     private static final int STEPS_BETWEEN_WRITES = 10;
@@ -94,7 +95,6 @@ class ReleasedDisasterTest {
         writes.assertNoWorse(shares);
     }
 
-    @Tag("long")
     @Test
     void shouldKnowNoLaterThatMostAreKilled() {
         Comparison.forEachSeed(1, (isMixed, seed) -> {
@@ -105,7 +105,6 @@ class ReleasedDisasterTest {
         assertNoWorse(0.5, 1);
     }
 
-    @Tag("long")
     @Test
     void shouldKnowNoLaterThatMostAreCutOff() {
         Comparison.forEachSeed(1, (isMixed, seed) -> {

@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Voters and holders of the releases with gossip-duties, in one virtual cluster with those of the present build. */
 @Tag("long")
-@Tag("long-simulation")
 class ReleasedDutiesTest {
     private static final List<String> VOTERS = List.of("n0", "n1", "n2");
     private static final Duration HOUR = Duration.ofHours(1);

@@ -32,12 +32,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What commands print with {@code --json} has all fields that it had in each release. */
 @Timeout(600)
+@Tag("long")
 class ReleasedJsonIT {
     private static final ConditionFactory WAIT = Awaitility.await()
             .pollInSameThread()

@@ -16,9 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes of this build and of the release that brought keys, all with the same one: the former say for whom a packet is. */
+@Tag("long")
 class ReleasedKeysTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Duration LIMIT = Duration.ofMinutes(1);

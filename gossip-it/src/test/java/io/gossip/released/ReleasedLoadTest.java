@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Much is written: where half of the members are of a release, it is no later anywhere than among nodes of the release alone. */
 @Tag("long")
-@Tag("long-simulation")
 class ReleasedLoadTest {
     private static final StoreKey<byte[]> KEY = StoreKey.bytes("load");
     private static final Topic<Long> TOPIC = Topic.int64("load");

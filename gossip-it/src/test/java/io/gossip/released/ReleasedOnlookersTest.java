@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three members, one of them of the release before onlookers, and three onlookers. */
+@Tag("long")
 class ReleasedOnlookersTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Question<String, String> QUESTION = Question.utf8("question");
@@ -110,7 +111,6 @@ class ReleasedOnlookersTest {
     }
 
     /** Wherever the network is cut, and into however many parts, whoever sees two of the members has a quorum, and nobody else. */
-    @Tag("long")
     @Test
     void shouldNeverSeeTwoQuorums() {
         final int cuts = cut(new int[NODES], 0, 0);

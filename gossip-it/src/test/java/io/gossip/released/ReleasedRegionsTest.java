@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * runs consecutive seeds, and lists those that fail.
  */
 @Tag("long")
-@Tag("long-simulation")
 class ReleasedRegionsTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Duration LIMIT = Duration.ofMinutes(1);

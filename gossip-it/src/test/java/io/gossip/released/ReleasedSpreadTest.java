@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Writes in a cluster of which a part is still of a release; the first knows no ranges. */
+@Tag("long")
 class ReleasedSpreadTest {
     private static final StoreKey<String> KEY = StoreKey.utf8("key");
     private static final Duration LIMIT = Duration.ofMinutes(1);

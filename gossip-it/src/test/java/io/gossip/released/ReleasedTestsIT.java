@@ -93,6 +93,8 @@ class ReleasedTestsIT {
                         "-Dmaven.test.failure.ignore=true",
                         "-Dtest.jvms=1",
                         "-Dtries=100",
+                        // After release 7, many tests of the public API have the tag "long".
+                        "-DexcludedGroups=" + (release.compareTo(Release.SEVENTH) > 0 ? "" : "long"),
                         "-Dsurefire.includesFile=" + Files.write(sources.resolve("included.txt"), included),
                         "-Dsurefire.excludesFile=" + Files.write(sources.resolve("excluded.txt"), excluded),
                         "compile",

@@ -17,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** After an interruption, a node of a release requests a record in one message. This build answers even if no message can hold it. */
 @Tag("long")
-@Tag("long-simulation")
 class ReleasedTransferTest {
     private static final StoreKey<Long> LAST = StoreKey.int64("last");
     private static final String READER = "10.9.9.1:7946";

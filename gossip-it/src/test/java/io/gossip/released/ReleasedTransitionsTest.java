@@ -15,10 +15,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Joins and leaves beside a member of a release, which understands neither handshake. */
+@Tag("long")
 class ReleasedTransitionsTest {
     private static final Topic<String> TOPIC = Topic.utf8("topic");
     private static final NodeId LEAVER = NodeId.of("n1");

@@ -12,12 +12,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lock-free overwrites of more than 8 bytes keep to their part of a small heap. Any {@link OutOfMemoryError} is fatal. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
+@Tag("platform")
 final class CellBudgetTest {
     @ParameterizedTest
     @ValueSource(strings = {"wide", "narrow", "shortened", "replaced", "shared"})

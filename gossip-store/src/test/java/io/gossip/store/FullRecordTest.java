@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ final class FullRecordTest {
 
     @ParameterizedTest
     @ValueSource(ints = {60_000, 30_000, 15_000, 1_000})
+    @Tag("long")
     void shouldOverwriteAndRemoveWhenTheRecordIsFull(final int length) {
         for (int round = 0; round < 2; round++) {
             final int count = fill(length, false);
@@ -170,6 +172,8 @@ final class FullRecordTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"full", "noReserve", "lengthened", "noHeap"})
+    @Tag("long")
+    @Tag("platform")
     void shouldKeepWorkingWhenTheJvmHasNoDirectMemoryLeft(final String scenario)
             throws IOException, InterruptedException {
         final boolean hasHeap = !scenario.equals("noHeap");

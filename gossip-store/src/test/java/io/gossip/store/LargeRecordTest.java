@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The bytes that the store copies and holds follow the changes and the live data, whatever the size of the record. */
@@ -133,6 +134,7 @@ final class LargeRecordTest {
     }
 
     @Test
+    @Tag("long")
     void shouldCopyInProportionToTheWritesAndHoldTwiceTheLiveDataWhenKeysAreOverwritten() {
         load();
         pull(KEYS);
@@ -179,6 +181,7 @@ final class LargeRecordTest {
 
     /** The owner is at its limit, so it purges while the peer loads. Its 1,900 tombstones last longer than the load. */
     @Test
+    @Tag("long")
     void shouldCatchUpInSmallChunksWhenTheOwnerKeepsDeleting() {
         load();
         int job = KEYS;
@@ -204,6 +207,7 @@ final class LargeRecordTest {
 
     /** Each purge outruns the load. The peer must show nothing rather than a deleted key, and finish once the owner rests. */
     @Test
+    @Tag("long")
     void shouldReviveNoKeyWhenTombstonesArePurgedFasterThanThePeerLoads() {
         load();
         int job = KEYS;

@@ -13,9 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who read, wrote or merged something holds nothing of it any more; the test's own thread lives on like one of a pool. */
+@Tag("long")
+@Tag("platform")
 final class LetGoTest {
     private static final NodeId SELF = NodeId.of("self");
     private static final NodeId OWNER = NodeId.of("o");

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keys that are due together expire in bounded steps, which never divide a batch. */
@@ -50,6 +51,7 @@ final class MassExpiryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldStartAndDeleteSingleKeysInSteps() {
         putSingly(0, KEYS);
         assertTrue(stepsAt(0).size() > 1);
@@ -70,6 +72,7 @@ final class MassExpiryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldExpireEachBatchAsAWholeWhenTimePassesAndTheGenerationChanges() {
         for (int i = 0; i < 8; i++) {
             final int first = i;
@@ -87,6 +90,7 @@ final class MassExpiryTest {
     }
 
     @Test
+    @Tag("long")
     void shouldExpireRestoredKeysAsAWholeWhenTheirTimesAreEqual() {
         for (int i = 0; i < KEYS; i++) {
             self.put(key(i), 1L);

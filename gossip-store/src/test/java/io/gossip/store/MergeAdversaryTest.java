@@ -9,9 +9,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules as they are, under everything at once. */
+@Tag("long")
 final class MergeAdversaryTest {
     private static final int RUNS = Boolean.getBoolean("long") ? 600 : 150;
 

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +116,8 @@ final class OverwriteTest {
     /** With "BB" all names have one hash code. */
     @ParameterizedTest
     @ValueSource(strings = {"Cx", "BB"})
+    @Tag("long")
+    @Tag("platform")
     void shouldReadLikeAMapWhetherOrNotOverwritesAreFolded(final String one) {
         final List<StoreKey<byte[]>> keys = IntStream.range(128, 256)
                 .mapToObj(i -> StoreKey.bytes(
@@ -270,6 +273,8 @@ final class OverwriteTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldShowNoTornValueToReadersFoldsOrTheJournal() {
         final List<StoreKey<byte[]>> keys = List.of(StoreKey.bytes("a"), StoreKey.bytes("b"));
         keys.forEach(key -> self.put(key, new byte[0]));

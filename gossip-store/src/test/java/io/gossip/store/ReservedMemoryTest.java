@@ -14,6 +14,7 @@ import io.gossip.store.memory.Memory;
 import io.gossip.store.memory.Segment;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory that a store takes from the JVM follows the size of its records. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
+@Tag("platform")
 final class ReservedMemoryTest {
     private static final NodeId OWNER = NodeId.of("owner");
     private static final KeyedHash HASH = KeyedHash.of("reserved", "1");

@@ -11,6 +11,7 @@ import io.gossip.store.memory.Memory;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * there are fewer): what it took from the system, what all direct buffers of the process take, and, where the system
  * tells, what of the process is resident.
  */
+@Tag("long")
 final class SteadyMemoryTest {
     private static final NodeId SELF = NodeId.of("self");
     private static final int OWNERS = 200;

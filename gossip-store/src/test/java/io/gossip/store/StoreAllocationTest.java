@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is done all the time costs no garbage, as measured by the JVM itself. */
@@ -159,6 +160,8 @@ final class StoreAllocationTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldAllocateNothingWhenCatchUpIsStaged() {
         final SteadyChunk part = new SteadyChunk(KEYS, 64);
         final StagedHalf half = new StagedHalf(part);
@@ -174,6 +177,8 @@ final class StoreAllocationTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldAllocateNothingWhenStagedDeltasWholeDeltasAndRoundsAlternate() {
         final SteadyChunk part = new SteadyChunk(KEYS, 64);
         final StagedHalf half = new StagedHalf(part);

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -89,6 +90,8 @@ final class ViewReaderConcurrencyTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldReadValuesOfTheVersionToldWhenViewsArePublishedMeanwhile() throws Exception {
         store.replica().hold(OWNER);
         store.replica().hold(OTHER);

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +32,7 @@ class GossipTargetsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldLoseNoCallWhenAllAreRestartedInTurn() throws Exception {
         try (Gossiper node = Gossiper.node("orders").bind("127.0.0.1:0").build()) {
             node.start();

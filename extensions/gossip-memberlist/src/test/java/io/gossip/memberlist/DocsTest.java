@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -28,6 +29,7 @@ class DocsTest {
     private static final NodeId SECOND = NodeId.of("node-2");
 
     @Test
+    @Tag("long")
     void shouldGetAnAnswerOfTheSeed() throws Exception {
         final MemberlistConfig config =
                 MemberlistConfig.builder().name("seed").bind(ANYWHERE).build();

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ class CutOffCallerTest {
 
     @ParameterizedTest
     @CsvSource({"2, n0", "3, n0", "5, n0", "5, n0 n4", "9, n0"})
+    @Tag("long")
     void shouldKeepTheLastKnownInstancesWithoutAGap(final int nodes, final String island) {
         start(nodes);
         cluster.partition(island.split(" ", -1));
@@ -47,6 +49,7 @@ class CutOffCallerTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotListAKilledInstanceThatTookTheQuorumWithIt() {
         start(2);
         cluster.crash("n1");

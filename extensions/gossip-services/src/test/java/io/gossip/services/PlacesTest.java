@@ -12,6 +12,7 @@ import io.gossip.spi.service.PlaceRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ class PlacesTest {
 
     @ParameterizedTest
     @MethodSource("names")
+    @Tag("long")
     void shouldGiveEqualSharesToFiftyMembers(final String name) {
         final Map<NodeId, PlaceRecord> members = new HashMap<>();
         for (int i = 0; i < 50; i++) {

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -162,6 +163,7 @@ class GossipAutoConfigurationTest {
     }
 
     @Test
+    @Tag("long")
     void shouldTakeTheFileOfKeysUnderEitherName(@TempDir final Path folder) throws IOException {
         final Path file = Files.writeString(folder.resolve("keys"), GossipKeys.newKey() + '\n');
         for (final String name : List.of("gossip.keys=", "gossip.key-file=")) {
@@ -176,6 +178,7 @@ class GossipAutoConfigurationTest {
     }
 
     @Test
+    @Tag("long")
     void shouldReportBlankSettingsThatCostEncryptionIsolationOrDurability() {
         for (final String blank : List.of("", " ", "${MISSING_SECRET:}")) {
             for (final String keys : List.of("gossip.keys=", "gossip.key-file=")) {
@@ -259,6 +262,7 @@ class GossipAutoConfigurationTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRefuseMissingKeysAndUnknownTransportsOrOptions() {
         Map.of(
                         "gossip.require-keys=true", "keys are required",
@@ -335,6 +339,7 @@ class GossipAutoConfigurationTest {
     }
 
     @Test
+    @Tag("long")
     void shouldShowItsHealthUnlessThatIsSwitchedOffForAllOrForIt() {
         final String allOff = "management.health.defaults.enabled=false";
         for (final String[] off : new String[][] {{allOff}, {"management.health.gossip.enabled=false"}}) {

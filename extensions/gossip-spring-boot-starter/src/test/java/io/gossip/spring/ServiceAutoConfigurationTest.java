@@ -208,6 +208,7 @@ class ServiceAutoConfigurationTest {
     }
 
     @Test
+    @Tag("long")
     void shouldListFailedInstancesOnlyWhileThisNodeIsCutOff() {
         try (ConfigurableApplicationContext context = run();
                 Gossiper billing = Gossiper.node("b").bind("127.0.0.1:0").build();
@@ -251,6 +252,7 @@ class ServiceAutoConfigurationTest {
     }
 
     @Test
+    @Tag("long")
     void shouldDrainForAsLongAsItIsSet() {
         try (ConfigurableApplicationContext context = run("gossip.drain-time=1h")) {
             final Services services = context.getBean(Services.class);
@@ -296,6 +298,7 @@ class ServiceAutoConfigurationTest {
 
     /** Of others than gossip it may ask a server each time. */
     @Test
+    @Tag("long")
     void shouldLeaveTheBalancersCacheAsItIsWithoutANode() {
         try (ConfigurableApplicationContext context = run("gossip.enabled=false")) {
             assertNull(context.getEnvironment().getProperty("spring.cloud.loadbalancer.cache.enabled"));

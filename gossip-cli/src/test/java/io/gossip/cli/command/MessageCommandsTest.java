@@ -38,6 +38,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,6 +167,7 @@ class MessageCommandsTest {
 
     /** As after Ctrl-C. */
     @Test
+    @Tag("long")
     void shouldEndTheWorkForWhoIsGone() {
         final Path file = folder.resolve("begun");
         final String line = "touch " + file + "; sleep 1000";

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
@@ -141,6 +142,7 @@ class SimCommandTest {
     }
 
     @Test
+    @Tag("long")
     void shouldShowTheKilledBesideTheFrozenAndSustainedWritesOnAPage() throws IOException {
         final Path file = folder.resolve("report.html");
         final Result result = execute(SMALL + "--scenario crash,freeze,sustained --html " + file);
@@ -173,6 +175,7 @@ class SimCommandTest {
     }
 
     @Test
+    @Tag("long")
     void shouldFailWhenNodesDoNotAgree() {
         final Result result = execute("sim --nodes 2 --scenario write --loss 1 --duration 1s --seed 5");
         assertEquals(1, result.exitCode());

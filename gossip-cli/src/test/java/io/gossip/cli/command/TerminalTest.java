@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,6 +124,8 @@ class TerminalTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldFitSimulationsIntoATerminal() {
         final String[] arguments = {"sim", "--nodes", "3,4", "--duration", "2s", "--scenario", "write,crash"};
         final String text = printed(0, USUAL, arguments);

@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -224,6 +225,8 @@ class RunDirectoryTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldNotTakeAFrozenAgentForADeadOne() throws IOException {
         final RunDirectory directory = open();
         try (ServerSocketChannel frozen = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {

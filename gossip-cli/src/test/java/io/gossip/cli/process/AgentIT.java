@@ -17,12 +17,15 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three agents as users start them, with a key: they meet, exchange values, lose one and have it back. */
 @Timeout(600)
+@Tag("long")
+@Tag("platform")
 class AgentIT {
     /** Goals in milliseconds on a quiet machine, printed beside what it took. */
     private static final long VALUES_MS = 2_000;

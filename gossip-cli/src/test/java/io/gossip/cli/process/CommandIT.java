@@ -30,6 +30,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** What commands print and with which exit code; the agents they talk to are processes. */
 @Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("long")
+@Tag("platform")
 class CommandIT {
     @TempDir
     private Path folder;
@@ -149,7 +151,6 @@ class CommandIT {
     }
 
     /** A service has no folder of a session, and whoever looks at it has one. */
-    @Tag("long")
     @Test
     void shouldFindAnAgentThatWasStartedInAnotherEnvironment() throws IOException, InterruptedException {
         final Path session = Files.createDirectory(folder.resolve("session"));
@@ -207,7 +208,6 @@ class CommandIT {
     }
 
     /** Whoever ends a process may close its input first, and the signal then comes while it leaves or has just left. */
-    @Tag("long")
     @Test
     void shouldEndWithoutAnErrorWhenTheSignalComesAfterTheEndOfItsInput() throws IOException, InterruptedException {
         try (Cli cli = new Cli(folder)) {

@@ -24,6 +24,8 @@ class DemoIT {
     private Path folder;
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldTellTheWholeStoryWithThreeNodes() throws IOException, InterruptedException {
         assertWholeStory("udp");
     }

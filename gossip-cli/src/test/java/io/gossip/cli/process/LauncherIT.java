@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The script at the top level, against a copy of the tree in which there is nothing to build. */
 @Timeout(600)
 @Tag("long")
+@Tag("platform")
 class LauncherIT {
     private static final Path SCRIPT = Path.of("../gossip").toAbsolutePath().normalize();
 

@@ -31,6 +31,7 @@ class SwarmRunnerTest {
     }
 
     @Test
+    @Tag("long")
     void shouldPrintTheTraceOfTheSeedWhenItPasses() {
         final int exitCode = RootCommand.commandLine(Map.of())
                 .setOut(new PrintWriter(out))
@@ -79,6 +80,7 @@ class SwarmRunnerTest {
     }
 
     @Test
+    @Tag("long")
     void shouldAgeTheClusterWhenAgedIsSet() {
         RootCommand.commandLine(Map.of())
                 .setOut(new PrintWriter(out))

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -227,6 +228,7 @@ class AntiEntropyTest {
 
     /** Rule L: in parts it would never be whole, so now and then it comes at once, whatever the budget has left. */
     @Test
+    @Tag("long")
     void shouldShowARecordNowAndThenThatChangesFasterThanTheBudgetAllows() {
         final Exchange exchange = new Exchange(2, 7, new SendLimits(64_000, Exchange.TICK_NS));
         final SelfWriter writer = exchange.nodes.get(0).parts.store.self();
@@ -253,6 +255,7 @@ class AntiEntropyTest {
      */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void shouldGiveEveryOwnerAShareWithinAFewTicksHoweverMuchOthersWrite(final boolean withPulls) {
         final int busy = 100;
         final int quiet = 20;

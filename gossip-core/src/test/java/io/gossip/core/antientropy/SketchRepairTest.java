@@ -16,6 +16,7 @@ import io.gossip.spi.Lane;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -140,6 +141,7 @@ class SketchRepairTest {
      * part that there no sketch does, each time again; and whoever is asked is soon content, since all others agree with it.
      */
     @Test
+    @Tag("long")
     void shouldFindAWholeRangeOfOwnersThatIsMissingAtOneOfMany() {
         final Exchange many = new Exchange(30, 3);
         for (int i = 0; i < 1_500; i++) {

@@ -13,6 +13,7 @@ import io.gossip.core.fixture.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ class CapacityCheckTest {
 
     @ParameterizedTest
     @CsvSource({"maxKeyLength, 5", "maxValueLength, 50000", "maxKeysPerOwner, 20", "maxMemory, 1048576"})
+    @Tag("long")
     void shouldSayWhoseValuesItHasNoRoomForUntilItHas(final String name, final int value) {
         final Net.Peer own = net.start(0, config(0, limits -> lowered(limits, name, value)));
         final Net.Peer other = net.start(1, config(1, limits -> limits), 0);

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,7 @@ class DeclaredNodesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldLetMembershipHaveTheNextWordOnAnAddedNode() {
         final Net.Peer a = start(0, 0);
         a.node.store().addNode(B, NodeStatus.NEVER_GOSSIPED, true, "");

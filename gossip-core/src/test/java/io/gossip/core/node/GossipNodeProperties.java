@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever happens to a few nodes: when it ends, all see each other and hold the same. */
@@ -32,11 +33,13 @@ class GossipNodeProperties {
 
     /** A node that all others had forgotten held some of them as members, got their acks, and so never joined anew. */
     @Test
+    @org.junit.jupiter.api.Tag("long")
     void shouldConvergeThoughANodeWasForgottenByThoseItProbes() {
         shouldConvergeWhenTroubleEnds(957);
     }
 
     @Property(tries = 20)
+    @Tag("long")
     void shouldConvergeWhenTroubleEnds(@ForAll final long seed) {
         final Random random = new Random(seed);
         final Net net = new Net(seed);

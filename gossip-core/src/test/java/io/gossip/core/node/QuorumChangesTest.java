@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever the quorum may depend on, its change is looked at, in every state and without an event of the reference's. */
@@ -76,6 +77,7 @@ class QuorumChangesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldSaySinceWhenAMemberIsMissingAlsoWhenItIsLongForgotten() {
         final Net.Peer a = start(0, QuorumProvider.majority(), 0, 1, 2);
         final Net.Peer b = start(1, QuorumProvider.majority(), 0, 1, 2);

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that hears nobody has no quorum, however long it takes to find out about each of the others. */
@@ -65,6 +66,7 @@ class SilenceTest {
     }
 
     @Test
+    @Tag("long")
     void shouldLoseTheQuorumBeforeItHasFoundOutAboutTheOthers() {
         for (final MembershipMode mode : MembershipMode.values()) {
             peers.clear();
@@ -84,6 +86,7 @@ class SilenceTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNotTakeWordsOfOthersThanQuorumMembers() {
         start(MembershipMode.MANAGED, NODES - 1);
         // It still hears node 11, which does not count.

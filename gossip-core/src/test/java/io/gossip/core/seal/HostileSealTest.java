@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -73,6 +74,7 @@ class HostileSealTest {
     }
 
     @Test
+    @Tag("long")
     void shouldReadAnyTextAsKeysOrSayWhatIsWrong() {
         final String[] parts = {
             KEY,

@@ -18,6 +18,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -403,6 +404,7 @@ class SealedTransportTest {
      */
     @ParameterizedTest
     @CsvSource({"10.2.0.200, 10.2.0.200", "10.1.0., 10.1.1."})
+    @Tag("long")
     void shouldLetInNewcomersDuringAFloodF8(final String first, final String second) {
         final List<Sent> recorded = new ArrayList<>();
         for (int i = 0; i < 300; i++) {
@@ -445,6 +447,7 @@ class SealedTransportTest {
     }
 
     @Test
+    @Tag("long")
     void shouldStayWithinItsBoundsWhenRunsAreInventedS6() {
         meet();
         final KeyCipher key = new KeyCipher(KeyListTest.key(1));

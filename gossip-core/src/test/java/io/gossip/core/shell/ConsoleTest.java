@@ -12,12 +12,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A durable node says nothing on the console, on the class path or the module path, without any flag of the JVM. */
+@Tag("long")
+@Tag("platform")
 final class ConsoleTest {
     @TempDir
     private Path root;

@@ -23,10 +23,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs listeners on a full heap, in a JVM of their own. */
+@Tag("long")
+@Tag("platform")
 class FullHeapTest {
     @Test
     void shouldDeliverEveryKeyOnceTheHeapHasRoomAgain(@TempDir final Path directory) throws Exception {

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
  * writing, or of its start, when the process dies. Afterwards each directory is started again, and must have a higher generation and all that
  * was acknowledged: exactly the state after the last write acknowledged, or after the one under way.
  */
+@Tag("long")
+@Tag("platform")
 final class KillTest {
     private static final int PROCESSES = 8;
     private static final int NODES = 25;

@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -481,6 +482,7 @@ class BroadcasterTest extends BroadcastFixture {
 
     /** However many shares nobody answers, and however many are to be handed on: what is kept has a bound. */
     @Test
+    @Tag("long")
     void shouldBoundWhatItKeeps() {
         begin(MEMBERS, Parts.PLENTY);
         parts.store.self().put(KEY, "v");

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 @Tag("long")
+@Tag("platform")
 class ExampleIT {
     private static final List<String> NAMES = List.of("node-1", "node-2", "node-3");
     private static final String FOUND_BY = "found by ";

@@ -13,10 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.StringJoiner;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saves the first program of a page outside the checkout, and runs it as a user does. */
+@Tag("long")
+@Tag("platform")
 class FirstProgramsIT {
     @TempDir
     Path directory;

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -47,6 +48,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @EnumSource
 @Isolated("binds ports again, and a process that another test starts holds all sockets of this JVM for a moment")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
+@Tag("platform")
 class LifecycleContractIT {
     private static final Duration LEAVE = Duration.ofSeconds(10);
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The script of the installation page links a modular application into an image that runs a cluster. */
 @Tag("long")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the script needs Bash")
+@Tag("platform")
 class LinkedImageIT {
     private static final String LIBRARIES = ".*/(gossip-(api|store|core|transport-udp)/target/classes"
             + "|(gossip-(api|store|core|transport-udp)|agrona|HdrHistogram|chronicle-(bytes|core)|slf4j-api)-[0-9.]+jar)";

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,7 @@ final class JournalAdoptionTest {
     /** The length of the name decides whether the spare counter file can be reused. */
     @ParameterizedTest
     @ValueSource(strings = {"x", "CLUSTER", "a much longer name"})
+    @Tag("long")
     void shouldKeepAllButThePeersWhereverThePowerFails(final String cluster) throws IOException {
         boolean hasCrashed = true;
         for (int call = 0; hasCrashed; call++) {

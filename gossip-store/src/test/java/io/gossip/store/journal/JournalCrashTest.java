@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -96,6 +97,7 @@ final class JournalCrashTest {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepItsPromisesWhereverACrashFalls() throws IOException {
         final ScriptedDisk whole = new ScriptedDisk();
         live(root.resolve("whole"), whole, new Promises());

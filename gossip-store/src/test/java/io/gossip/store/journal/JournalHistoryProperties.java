@@ -18,10 +18,12 @@ import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
+import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 
 /** Crashes and damage in the directories of {@linkplain RandomHistory random histories}. */
+@Tag("long")
 final class JournalHistoryProperties {
     private static final int PAGE_LENGTH = 4096;
 

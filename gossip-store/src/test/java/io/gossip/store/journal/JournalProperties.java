@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
@@ -76,6 +77,7 @@ class JournalProperties {
     }
 
     @Property
+    @Tag("long")
     void keepsItsPromisesWhenCut(@ForAll final boolean isState, @ForAll @IntRange(max = 1 << 20) final int at)
             throws IOException {
         final byte[] bytes = Files.readAllBytes(file(isState));
@@ -83,6 +85,7 @@ class JournalProperties {
     }
 
     @Property
+    @Tag("long")
     void keepsItsPromisesWhenAByteChanges(
             @ForAll final boolean isState,
             @ForAll @IntRange(max = 1 << 20) final int at,
@@ -106,6 +109,7 @@ class JournalProperties {
 
     /** Every single place once: a flipped bit of each byte of both files, and each cut. */
     @Example
+    @Tag("long")
     void keepsItsPromisesAtEveryByte() throws IOException {
         for (final boolean isState : new boolean[] {true, false}) {
             final byte[] bytes = Files.readAllBytes(file(isState));

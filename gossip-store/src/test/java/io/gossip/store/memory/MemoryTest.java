@@ -10,6 +10,7 @@ import io.gossip.spi.NioBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -228,6 +229,7 @@ final class MemoryTest {
     /** A publish needs the next block before the one before is free; segments never join. */
     @ParameterizedTest
     @CsvSource({"1, 16384, 1048576", "1, 65536, 25165824", "20, 4096, 1048576", "100, 16384, 1048576"})
+    @Tag("long")
     void shouldTakeAFewTimesWhatGrowingBlocksNeed(final int owners, final int step, final int end) {
         final Memory memory = new Memory(1L << 30, true);
         final long[] blocks = new long[owners];

@@ -24,12 +24,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole nodes over Aeron, in one JVM. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
 class AeronClusterTest {
     private static final StoreKey<String> LOAD = StoreKey.utf8("load");
     private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(60);
@@ -97,6 +99,8 @@ class AeronClusterTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldConvergeWithSixteenNodesOnOneDriver() throws IOException {
         final long threadsBefore = driverThreads();
         for (int i = 0; i < 16; i++) {

@@ -44,6 +44,8 @@ class AeronTransportContractTest {
     }
 
     @Nested
+    @Tag("long")
+    @Tag("platform")
     class MemoryTest extends TransportContract {
         @Override
         protected Transport open() {

@@ -94,6 +94,7 @@ class BlockedPortsTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNameTcpPortInEachRunOfANodeThatDoesNotListenBehindAPortMapping() {
         try (Gossiper node = node("a").advertise("127.0.0.1:1").build()) {
             for (int run = 0; run < 2; run++) {

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +91,7 @@ class EndpointTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRefuseAnAddressThatAnotherTransportOfTheSameDriverHas() {
         final TransportPeer a = open(at("127.0.0.1:0"));
         final TransportException thrown =
@@ -99,6 +101,7 @@ class EndpointTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRefuseAnAddressThatSomethingElseHas() throws IOException {
         try (DatagramSocket other = new DatagramSocket(0, InetAddress.getByName("127.0.0.1"))) {
             final TransportException thrown =

@@ -45,6 +45,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Batching, tunnels, unresponsive destinations and unusual source addresses. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Isolated("a test that retries a bind invokes every driver of this JVM, which sends the frames of a batch early")
+@Tag("long")
+@Tag("platform")
 class NetworkPathTest {
     /** The UDP payload of an IPv6 packet of 1,280 bytes. */
     private static final int TUNNEL_LENGTH = 1_232;
@@ -186,7 +188,6 @@ class NetworkPathTest {
     }
 
     @Test
-    @Tag("long")
     void shouldBackOffAndThenEndRetransmissionWhenNoFullFramePasses() throws IOException {
         options.put("stallTimeoutMs", "2000");
         connectThroughTunnel(Lane.RELIABLE, 600);
@@ -228,7 +229,6 @@ class NetworkPathTest {
     }
 
     @Test
-    @Tag("long")
     void shouldReachALiveSeedAtTheEndOfAListOfSilentOnes() throws IOException {
         options.put("maxPublications", "4");
         a = open("127.0.0.1");

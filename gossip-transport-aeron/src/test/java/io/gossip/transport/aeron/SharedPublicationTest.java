@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +76,7 @@ class SharedPublicationTest {
     }
 
     @Test
+    @Tag("long")
     void shouldNeedTwoPublicationsForEachNodeOfAFullMesh() {
         for (int i = 0; i < 16; i++) {
             open(config());
@@ -157,6 +159,7 @@ class SharedPublicationTest {
     /** The second sender keeps the shared publication alive, so that opening it again would not help. */
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void shouldReachAReceiverThatCouldNotMapTheSharedPublication(final Lane lane) throws IOException {
         final TransportPeer receiver = open(config());
         final TransportPeer sender = open(config().stallTimeout(Duration.ofMillis(500)));

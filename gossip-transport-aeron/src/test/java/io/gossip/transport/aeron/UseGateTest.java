@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -38,6 +39,7 @@ class UseGateTest {
 
     /** Whatever the interleaving: never inside after the release, and one release. */
     @Test
+    @Tag("long")
     void shouldNeverReleaseUnderTheDrivingThread() throws InterruptedException {
         for (int round = 0; round < 500; round++) {
             final AtomicBoolean isInside = new AtomicBoolean();

@@ -16,6 +16,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BindTest {
@@ -42,6 +43,8 @@ class BindTest {
 
     /** Many ports taken for TCP only: sooner or later the system offers one of them for UDP. */
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldTryAgainWhenThePortIsFreeForUdpOnly() throws IOException {
         final List<ServerSocket> taken = new ArrayList<>();
         try {

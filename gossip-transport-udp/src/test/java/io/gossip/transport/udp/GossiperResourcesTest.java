@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Timeout;
 /** A node that has stopped holds nothing: counted in threads, descriptors and direct buffers, by the JVM and the system. */
 @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
+@Tag("platform")
 class GossiperResourcesTest {
     private static final int CYCLES = 200;
     private static final Path DESCRIPTORS = Path.of("/proc/self/fd");

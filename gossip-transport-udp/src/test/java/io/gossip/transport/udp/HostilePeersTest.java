@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -74,6 +75,8 @@ class HostilePeersTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldCarryTrafficWhileGarbageComesToBothPorts() throws IOException {
         final long seed = Long.getLong("seed", 1);
         final Random random = new Random(seed);
@@ -195,6 +198,8 @@ class HostilePeersTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldNotBlameASenderForADriverThatPausesBetweenItsMessages() throws IOException {
         final Socket socket = connect();
         socket.getOutputStream().write(frame(0, 0));
@@ -230,6 +235,8 @@ class HostilePeersTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldHoldNoMoreMemoryForIncompleteMessagesThanAllowed() throws IOException {
         final int memory = 16 * 1024 * 1024;
         try (TransportPeer small = clock.open(builder().memoryLength(memory).build())) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,6 +49,8 @@ class ResourcesTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldLeaveNothingBehindWhenClosed() throws Exception {
         openUseAndClose();
         final long descriptors = descriptors();

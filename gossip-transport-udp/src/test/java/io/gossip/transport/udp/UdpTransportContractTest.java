@@ -7,6 +7,7 @@ import io.gossip.testkit.transport.TransportContract;
 import io.gossip.testkit.transport.TransportProviderContract;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 
 /** Over both families, and over one socket that serves both. */
 class UdpTransportContractTest {
@@ -23,6 +24,8 @@ class UdpTransportContractTest {
     }
 
     @Nested
+    @Tag("long")
+    @Tag("platform")
     class Ipv6Test extends TransportContract {
         @BeforeEach
         void assumeIpv6() {
@@ -41,6 +44,8 @@ class UdpTransportContractTest {
     }
 
     @Nested
+    @Tag("long")
+    @Tag("platform")
     class DualStackTest extends TransportContract {
         @BeforeEach
         void assumeIpv6() {

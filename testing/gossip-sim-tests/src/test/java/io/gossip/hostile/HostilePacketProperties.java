@@ -22,11 +22,13 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 
 /** Whatever comes in: a node does not throw, does not hang, and keeps what is its own (N5, N8, N13). */
+@Tag("long")
 class HostilePacketProperties {
     private static final String CLUSTER = "default";
     private static final String VERSION = "v1";

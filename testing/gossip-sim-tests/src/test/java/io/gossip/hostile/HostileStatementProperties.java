@@ -20,11 +20,13 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /**
  * Messages that are well-formed, in any order, about nodes that the victim knows: whatever it believes of them, its own record
  * stays as it is, the living are met again, and who dies is found dead.
  */
+@Tag("long")
 class HostileStatementProperties {
     private static final int PACKET_LENGTH = 1_400;
     /** Longer than the longest suspicion of three nodes, and than a probe of each. */

@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs consecutive seeds of the swarm test on clusters with a past. */
+@Tag("long")
 class AgedSwarmSimulation {
     private static final KnownFailures KNOWN = KnownFailures.none()
             .with(
@@ -39,7 +40,6 @@ class AgedSwarmSimulation {
         KNOWN.check(seed, Swarm.standard().aged()::run);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @MethodSource("seedsWithLocks")
     void shouldGrantLocksLikeANewCluster(final long seed) {

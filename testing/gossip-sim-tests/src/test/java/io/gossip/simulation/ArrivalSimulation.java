@@ -20,6 +20,7 @@ import io.gossip.spi.TransportLayer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nobody becomes present before it has answered where it says it is. */
@@ -62,6 +63,7 @@ class ArrivalSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldNotShowWhoAnswersNowhereAndTellBothSidesWhyWithinThreeSeconds() {
         final Stranger lost = startWithFalseAddress(cluster);
         cluster.run(Duration.ofSeconds(3));
@@ -133,6 +135,7 @@ class ArrivalSimulation {
 
     /** The others find it by a source of seeds, and ask it to let them in. Young nodes believe tables, but nobody's word of itself. */
     @Test
+    @Tag("long")
     void shouldNotShowWhoAnswersNowhereWhenItIsASeedOfYoungNodes() {
         for (int seed = 0; seed < 10; seed++) {
             final VirtualCluster young =

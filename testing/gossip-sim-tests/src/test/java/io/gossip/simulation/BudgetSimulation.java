@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No node ever sends more than its byte budget, whatever there is to say, and yet all of it is said in time. */
+@Tag("long")
 class BudgetSimulation {
     /** The default. */
     private static final long BYTES_PER_SECOND = 64_000;
@@ -29,7 +30,6 @@ class BudgetSimulation {
     private static final Duration HEALED_WITHIN = Duration.ofSeconds(30);
 
     @Test
-    @Tag("long")
     void shouldHealALongPartitionInTimeAndWithinTheBudget() {
         final int nodes = 50;
         final VirtualCluster cluster = settled(VirtualCluster.builder()
@@ -62,7 +62,6 @@ class BudgetSimulation {
 
     /** All look at all who are gone, and answer who looks at them. */
     @Test
-    @Tag("long")
     void shouldLookForHalfOfAClusterWithinTheBudget() {
         final int nodes = 100;
         // As tight for so many as the default is for 200.
@@ -78,7 +77,6 @@ class BudgetSimulation {
 
     /** Looks at a few do not wait behind writes, of which there are more than the budget pays for. */
     @Test
-    @Tag("long")
     void shouldNoticeAFrozenMemberWhileAllWrite() {
         final int nodes = 64;
         final VirtualCluster cluster =

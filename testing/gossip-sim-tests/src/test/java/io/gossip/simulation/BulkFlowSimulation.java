@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bulk transfer uses a free link, keeps a share of a full one, and crosses to a zone about once. */
+@Tag("long")
 class BulkFlowSimulation {
     private static final StoreKey<Long> DONE = StoreKey.int64("done");
     private static final StoreKey<Long> SMALL = StoreKey.int64("small");
@@ -68,7 +69,6 @@ class BulkFlowSimulation {
     }
 
     /** The limits are the mean delays of release 6, whose transfers keep no share of a full link. The downloads last for over 16 s. */
-    @Tag("long")
     @ParameterizedTest(name = "{0} owners, {1} kbit/s, latency of {2} ms")
     @CsvSource({"7, 10000, 0, 73", "15, 10000, 0, 108", "7, 10000, 20, 109", "7, 2000, 0, 164"})
     void shouldNotTakeSharesOfAQueueThatOtherDownloadsCause(

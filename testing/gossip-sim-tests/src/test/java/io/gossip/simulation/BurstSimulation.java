@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** On an idle network without loss, no write of a burst waits for a gossip round. */
+@Tag("long")
 class BurstSimulation {
     private static final Topic<byte[]> TOPIC = Topic.bytes("burst");
     private static final int BURSTS = 20;
@@ -85,7 +86,6 @@ class BurstSimulation {
     }
 
     /** The last column is the traffic of release 7, in which every pull of a steady writer waited for a timeout. */
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"0, 10, 1882", "0, 1, 3390", "10000, 10, 1340", "10000, 1, 1601", "2000, 10, 322", "2000, 1, 315"})
     void shouldSkipVersionsWhenAWriterIsSteady(final int kilobits, final int everyMillis, final int kilobytesPerSecond) {

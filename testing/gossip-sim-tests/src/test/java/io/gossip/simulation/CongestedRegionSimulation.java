@@ -43,6 +43,7 @@ class CongestedRegionSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldKeepTwoRegionsCurrentWhenTheThirdIsCongested() {
         for (final long seed : Seeds.dear(3)) {
             final VirtualCluster cluster = VirtualCluster.builder()
@@ -163,6 +164,7 @@ class CongestedRegionSimulation {
 
     @ParameterizedTest
     @CsvSource({"100, false", "200, false", "200, true"})
+    @Tag("long")
     void shouldCrossAtMostTwiceToEachZoneWhenAWriteIsLarge(final int values, final boolean hasHeartbeats) {
         for (final long seed : Seeds.dear(2)) {
             final VirtualCluster cluster = VirtualCluster.builder()
@@ -193,6 +195,7 @@ class CongestedRegionSimulation {
     /** Each member of the zone is the slow one once, so one of the runs has it as the first to fetch the write. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
+    @Tag("long")
     void shouldFetchALargeWriteItselfWhenItsNeighbourIsSlow(final int slow) {
         final VirtualCluster cluster =
                 VirtualCluster.builder().nodes(Regions.ids(6, 2)).seed(1).start();
@@ -213,6 +216,7 @@ class CongestedRegionSimulation {
     /** Each member of the zone survives once, so one of the runs has it as the last to fetch the write. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4})
+    @Tag("long")
     void shouldFetchALargeWriteWithoutWaitingForTheTurnsOfNeighboursThatHaveCrashed(final int survivor) {
         final VirtualCluster cluster =
                 VirtualCluster.builder().nodes(Regions.ids(10, 2)).seed(1).start();

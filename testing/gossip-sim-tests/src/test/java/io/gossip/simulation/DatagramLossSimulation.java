@@ -13,9 +13,11 @@ import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Datagrams get lost, as behind a filter that knows TCP only: the member is there, and everybody knows how to reach it. */
+@Tag("long")
 class DatagramLossSimulation {
     private static final int NODES = 6;
     private static final int SEEDS = 5;

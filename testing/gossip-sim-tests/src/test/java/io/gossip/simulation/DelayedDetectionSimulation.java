@@ -8,10 +8,12 @@ import io.gossip.sim.network.LatencyShape;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.swarm.KnownFailures;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Suspicions are extended while round trips are late. That must not slow down the detection of failures more than necessary. */
+@Tag("long")
 class DelayedDetectionSimulation {
     private static final LinkModel DELAYED =
             LinkModel.of(Duration.ofMillis(60), Duration.ofMillis(65), LatencyShape.UNIFORM);

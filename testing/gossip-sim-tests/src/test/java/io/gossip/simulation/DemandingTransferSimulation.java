@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -48,6 +49,7 @@ class DemandingTransferSimulation {
     /** The record needs several messages, and the owner exceeds the limit between any two. Without a limit the lag is 315 ms. */
     @ParameterizedTest
     @MethodSource("sizes")
+    @Tag("long")
     void shouldKeepADistantPeerCurrentWhenTheOwnerOutrunsTheVersionLimit(final int nodes) {
         final long lagMillis = longestLagMillis(nodes);
 

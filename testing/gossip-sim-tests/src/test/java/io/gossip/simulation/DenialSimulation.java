@@ -37,9 +37,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that is dead to most members, though all answer it, gives up its quorum; members that reach each other never do. */
+@Tag("long")
 class DenialSimulation {
     private static final int SEEDS = 3;
     private static final String ADDRESS = "10.9.9.1:7946";

@@ -78,6 +78,7 @@ class DetectionSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldShowAKilledProcessDownInHalfASecond() {
         for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(NODES), seed);
@@ -88,6 +89,7 @@ class DetectionSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldShowAFrozenProcessDownInThreeSeconds() {
         for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(NODES), seed);
@@ -125,6 +127,7 @@ class DetectionSimulation {
 
     /** As over a transport of somebody who has never heard of signs. */
     @Test
+    @Tag("long")
     void shouldTakeAsLongForTheKilledAsForTheFrozenWhenThereAreNoSigns() {
         for (final long seed : SEEDS) {
             final VirtualCluster cluster =
@@ -136,6 +139,7 @@ class DetectionSimulation {
 
     @ParameterizedTest(name = "{0} ms, rejected {1}")
     @CsvSource({"1000, false", "2000, false", "1000, true", "2000, true"})
+    @Tag("long")
     void shouldNotTakeAPauseForADeath(final long ms, final boolean isRejected) {
         for (final long seed : SEEDS) {
             final VirtualCluster cluster =
@@ -155,6 +159,7 @@ class DetectionSimulation {
 
     /** Most of what it is asked meanwhile gets lost, as it does where a thousand nodes look at one. */
     @Test
+    @Tag("long")
     void shouldNotTakeAPauseForADeathWhenTheSocketIsFull() {
         final NetworkLimits usual = NetworkLimits.defaults();
         final VirtualCluster cluster = settled(VirtualCluster.builder()
@@ -189,6 +194,7 @@ class DetectionSimulation {
     /** Its neighbours have not met it yet, or are about to; and somebody else has come just before. */
     @ParameterizedTest(name = "killed after {0} ms")
     @ValueSource(longs = {1, 20, 60, 300})
+    @Tag("long")
     void shouldFindTheEndOfOneThatHasOnlyJustJoinedAsSoonAsAnyOther(final long ms) {
         for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(
@@ -220,6 +226,7 @@ class DetectionSimulation {
     @ParameterizedTest(name = "wan {0}, tolerated pause {1} ms, still for {2} ms")
     @CsvSource({"false, 1, 3200, true", "false, 3000, 3200, false", "true, 1, 18000, true", "true, 20000, 18000, false"
     })
+    @Tag("long")
     void shouldBeAsPatientAsEarlierReleasesWhenToldSo(
             final boolean isWan, final long toleratedMs, final long stillMs, final boolean isMissed) {
         long missed = 0;
@@ -251,6 +258,7 @@ class DetectionSimulation {
     /** Its successor must neither inherit the evidence nor be missed when it dies, too. */
     @ParameterizedTest(name = "after {0} ms")
     @ValueSource(longs = {10, 60, 110, 200, 700})
+    @Tag("long")
     void shouldTellALifeFromTheOneBeforeAtTheSameAddress(final long ms) {
         for (final long seed : SEEDS) {
             final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(16), seed);
@@ -293,6 +301,7 @@ class DetectionSimulation {
 
     /** All look at a member that two accuse, and hear that it is there after all. */
     @Test
+    @Tag("long")
     void shouldCostFewPacketsWhenAMemberIsAccusedAndAnswers() {
         final int nodes = NODES;
         final VirtualCluster cluster = acquainted(VirtualCluster.builder().nodes(nodes), 1);

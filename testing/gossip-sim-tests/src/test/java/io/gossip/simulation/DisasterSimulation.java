@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Most of a cluster is gone, or out of reach: those who are left say so within seconds. */
+@Tag("long")
 class DisasterSimulation {
     private static final int SEEDS = 3;
 
@@ -42,7 +43,6 @@ class DisasterSimulation {
     }
 
     @Test
-    @Tag("long")
     void shouldGiveUpTheQuorumWhenMostAreCutOff() {
         for (final long seed : Seeds.dear(SEEDS)) {
             assertKnown(Disaster.cutOff(100, 60, MembershipMode.OPEN, seed), seed);

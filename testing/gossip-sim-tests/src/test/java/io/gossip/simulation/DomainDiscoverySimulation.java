@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +102,7 @@ class DomainDiscoverySimulation {
 
     @ParameterizedTest
     @CsvSource({"MANAGED, 3, 0", "OPEN, 3, 0", "MANAGED, 9, 0.3", "OPEN, 9, 0.3", "OPEN, 40, 0"})
+    @Tag("long")
     void shouldLearnEveryDomainWhenTheMembersMeet(final MembershipMode mode, final int size, final double loss) {
         final VirtualCluster cluster =
                 builder(mode, size).link(LinkModel.lan().withLoss(loss)).start();

@@ -62,6 +62,7 @@ class DutySimulation {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void shouldGoOnElsewhereWhenAHolderIsKilled(final long seed) {
         final DutyLab lab = running(NODES, PARTS, seed);
         lab.run(Duration.ofMillis(lab.random.nextInt(1_000)));
@@ -72,6 +73,7 @@ class DutySimulation {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void shouldHandOverWhenAllAreRestartedInTurn(final long seed) {
         final DutyLab lab = running(NODES, PARTS, seed);
         for (final VirtualNode node : lab.cluster.nodes()) {
@@ -96,6 +98,7 @@ class DutySimulation {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void shouldNeverHaveTwoHoldersWhateverHappens(final long seed) {
         new Schedule(seed).play();
     }
@@ -103,6 +106,7 @@ class DutySimulation {
     /** A holder that is cut off goes by the duty time of before, while all voters get another one by restarts in turn. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void shouldNeverHaveTwoHoldersWhileTheDutyTimeIsLoweredAndRaised(final long seed) {
         final DutyLab lab = new DutyLab(NODES, 5, Duration.ofSeconds(10), seed % 2 == 0, seed);
         lab.cluster.nodes().forEach(node -> lab.serve(node.id().value(), VOTERS));
@@ -328,6 +332,7 @@ class DutySimulation {
      */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void shouldRefuseALockUntilItsRestIsOver(final long seed) {
         final DutyLab lab = running(new DutyLab(NODES, 1, DUTY_TIME, false, seed));
         final Duration atLeast = Duration.ofSeconds(40);
@@ -360,6 +365,7 @@ class DutySimulation {
 
     /** No term is confirmed before one above it is on disk. */
     @Test
+    @Tag("long")
     void shouldBeginWhenTheDisksOfVotersWorkAgain() {
         final DutyLab lab = new DutyLab(NODES, 1, DUTY_TIME, true, 1);
         lab.isDiskFull = true;
@@ -385,6 +391,7 @@ class DutySimulation {
 
     /** However much a voter has to remember meanwhile. */
     @Test
+    @Tag("long")
     void shouldAskDisksThatAreFullAboutOnceASecond() {
         final DutyLab lab = running(NODES, 1, 1);
         lab.isDiskFull = true;

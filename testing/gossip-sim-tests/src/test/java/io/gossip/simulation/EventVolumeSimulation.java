@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -77,6 +78,7 @@ class EventVolumeSimulation {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 15})
+    @Tag("long")
     void shouldDeliverEveryEventWhenTheReceiverIsDescheduledBetweenPackets(final int pauseMillis) {
         final VirtualCluster cluster = start(3, MembershipMode.OPEN);
         final List<Long> received = listen(cluster.node("n1"));
@@ -119,6 +121,7 @@ class EventVolumeSimulation {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void shouldNameTheMemberWhenItDelaysThePublisher(final boolean refusesRecord) {
         final AtomicReference<StoreLimits> limits = new AtomicReference<>(StoreLimits.defaults());
         final VirtualCluster cluster =

@@ -22,6 +22,7 @@ import io.gossip.spi.Transport;
 import io.gossip.store.KeyedHash;
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** N7: forged packets with a valid checksum freeze nobody, and kill nobody. The forger knows the cluster id and speaks in others' names. */
@@ -106,6 +107,7 @@ class ForgerySimulation {
 
     /** A filter has rejected connections to it ever since it started, it stands still for a moment, and just then somebody says that it is dead. */
     @Test
+    @Tag("long")
     void shouldNotTakeAPauseForADeathThatIsToldWhereConnectionsAreRejected() {
         final VirtualCluster cluster =
                 settled(VirtualCluster.builder().nodes(16).seed(4));

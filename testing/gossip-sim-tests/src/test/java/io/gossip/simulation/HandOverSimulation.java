@@ -50,6 +50,7 @@ class HandOverSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldMoveAShardAfterTheHandOverTimeout() {
         final DutyLab lab = scaledUp(Duration.ofHours(1), Duration.ofSeconds(5));
         lab.run(Duration.ofMillis(5_500));

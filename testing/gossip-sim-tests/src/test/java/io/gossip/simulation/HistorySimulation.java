@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Departed members stop affecting a cluster after their documented time, also on nodes that have joined since. */
@@ -66,6 +67,7 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldCountOnlyRecentFailuresOnAJoiner() {
         start(nodes(3).forgetFailedAfter(ofMinutes(1)));
         for (int n = 3; n < 8; n++) {
@@ -82,6 +84,7 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldRemoveMembersWhenNoNodeLivesAsLongAsTheRetention() {
         start(nodes(3).configure(node -> node.retention(SHORT)));
         for (int n = 3; n <= 15; n++) {
@@ -95,11 +98,13 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldEvictMembersThatLeftWhenMemoryIsFull() {
         assertEviction(StoreLimits.defaults().withMaxMemory(1 << 20));
     }
 
     @Test
+    @Tag("long")
     void shouldEvictMembersThatLeftWhenTheTableIsFull() {
         assertEviction(StoreLimits.defaults().withMaxOwners(6));
     }
@@ -135,6 +140,7 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldConfirmAFailureAfterARollout() {
         start(nodes(5));
         for (int n = 5; n < 10; n++) {
@@ -145,6 +151,7 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldConfirmAFailureWhenEarlierOnesHaveExpired() {
         start(nodes(5).forgetFailedAfter(ofSeconds(30)));
         replaceByCrashes();
@@ -152,6 +159,7 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldConfirmAFailureWhenEarlierOnesAreNoLongerDeclared() {
         start(nodes(5).membershipMode(MembershipMode.MANAGED));
         replaceByCrashes();
@@ -190,6 +198,7 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldDiscountAFailureOnTimeWhenItWasRemovedBefore() {
         start(nodes(4).expectedMembers(2).forgetFailedAfter(ofMinutes(4)).configure(node -> node.retention(SHORT)));
         cluster.crash("n2");
@@ -215,6 +224,7 @@ class HistorySimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldBringAForgetToANodeThatWasCutOff() {
         for (final Duration ago : List.of(ofSeconds(30), ofSeconds(110), ofMinutes(3))) {
             failFourOfSeven(ago);

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ class IdentitySimulation {
 
     @ParameterizedTest(name = "loss {0}")
     @ValueSource(doubles = {0, 0.2})
+    @Tag("long")
     void shouldReportAnIdentityConflictWhenACloneIsAround(final double loss) {
         for (int seed = 0; seed < 5; seed++) {
             final VirtualCluster cluster = settled(VirtualCluster.builder()
@@ -57,6 +59,7 @@ class IdentitySimulation {
     /** Who had the name keeps it; who came with it leaves it alone, and takes it when the other is gone. */
     @ParameterizedTest(name = "loss {0}")
     @ValueSource(doubles = {0, 0.2})
+    @Tag("long")
     void shouldSettleWhoHasTheNameAndTellBothForAsLongAsThereAreTwo(final double loss) {
         for (int seed = 11; seed < 16; seed++) {
             final VirtualCluster cluster = settled(VirtualCluster.builder()

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,7 @@ class JoinEventsSimulation {
 
     @ParameterizedTest
     @CsvSource({"1, 1, 0", "4, 1, 0", "4, 40, 0", "12, 5, 0.05"})
+    @Tag("long")
     void shouldDeliverWhatEachMemberPublishesAsSoonAsItSeesTheJoiner(
             final int size, final int oneWayMs, final double loss) {
         for (final long seed : Seeds.few(5)) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All nodes of a cluster start at once: what they tell each other must not grow faster than what there is to tell. */
+@Tag("long")
 class JoinStormSimulation {
     private static final int NODES = 100;
     /** Bytes of a claim about one member in a packet, rounded up. */
@@ -31,7 +32,6 @@ class JoinStormSimulation {
 
     /** At this size, the seeds cannot afford to send the member table to every joiner. */
     @Test
-    @Tag("long")
     void shouldSendNoMorePacketsPerPairWhenTheClusterIsLarge() {
         assertPacketsPerPair(400);
     }

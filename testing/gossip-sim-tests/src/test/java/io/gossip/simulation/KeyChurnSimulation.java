@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An owner writes a key for each job and deletes it later, faster than tombstones age, so it purges them early. */
+@Tag("long")
 class KeyChurnSimulation {
     private static final NodeId OWNER = NodeId.of("owner");
     private static final int LIVE_JOBS = 100;
@@ -97,7 +98,6 @@ class KeyChurnSimulation {
     }
 
     /** The record is too large for one message, and the owner purges all the time. */
-    @Tag("long")
     @Test
     void shouldReloadALargeRecordWhenTheOwnerKeepsDeleting() {
         start(StoreLimits.defaults().withMaxKeysPerOwner(16_384), 0);

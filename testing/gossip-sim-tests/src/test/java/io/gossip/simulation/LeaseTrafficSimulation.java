@@ -17,6 +17,7 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leases and the application's messages do not delay each other. */
@@ -31,6 +32,7 @@ class LeaseTrafficSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldRenewWhileTheApplicationsOfHolderAndVotersExceedTheirSendRate() {
         final FencedLock lock = lab.acquire(lab.duties("n3").lock("job", HOUR));
         final String value = "x".repeat(60_000);
@@ -44,6 +46,7 @@ class LeaseTrafficSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldRenewWhileTheApplicationFillsTheQueuesOfTheVoters() {
         final FencedLock lock = lab.acquire(lab.duties("n3").lock("job", HOUR));
         for (final String voter : VOTERS) {
@@ -60,6 +63,7 @@ class LeaseTrafficSimulation {
 
     /** With the application's rate and its initial burst, the loop would take more than two seconds. */
     @Test
+    @Tag("long")
     void shouldLockInALoopAtTheSpeedOfTheNetworkAndLeaveTheApplicationItsBudget() {
         final DistributedLock lock = lab.duties("n3").lock("job" + "x".repeat(190), HOUR);
         final AtomicInteger told = new AtomicInteger();

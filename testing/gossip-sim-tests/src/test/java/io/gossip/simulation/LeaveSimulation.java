@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +102,7 @@ class LeaveSimulation {
 
     @ParameterizedTest
     @CsvSource({"2, 1000, 8", "2, 1000, 1000", "3, 1000, 1000", "3, 10000, 8", "3, 10000, 1000"})
+    @Tag("long")
     void shouldReplicateTheLastWrites(final int size, final int keys, final int length) {
         start(nodes(size).storeLimits(StoreLimits.defaults().withMaxKeysPerOwner(10_000)));
         final String value = "x".repeat(length);
@@ -166,6 +168,7 @@ class LeaveSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldNotWaitForTheTimeoutWhenAPeerFreezesAfterConfirmingTheWrites() {
         start(nodes(30));
         cluster.write("n0", KEY, "last");
@@ -233,6 +236,7 @@ class LeaveSimulation {
 
     @ParameterizedTest
     @ValueSource(ints = {2, 10, 40})
+    @Tag("long")
     void shouldTakeTheUsualTimeWhenAllIsWell(final int size) {
         start(nodes(size));
         cluster.write("n0", KEY, "last");
@@ -245,6 +249,7 @@ class LeaveSimulation {
 
     @ParameterizedTest
     @CsvSource({"2, false", "3, false", "20, false", "3, true", "20, true"})
+    @Tag("long")
     void shouldTakeTheUsualTimeWhenAPeerHasJustCrashed(final int size, final boolean isSilent) {
         start(nodes(size));
         if (isSilent) {

@@ -9,6 +9,7 @@ import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class LongQuerySimulation {
 
     @ParameterizedTest(name = "handler of {0} ms, latency of {1} ms, loss of {2}")
     @CsvSource({"200, 0, 0", "4000, 0, 0", "0, 40, 0.01", "200, 40, 0.01"})
+    @Tag("long")
     void shouldSendAboutOneCopyWhenTheResponseIsSlow(
             final int handlerMillis, final int latencyMillis, final double loss) {
         for (final long seed : Seeds.few(1)) {
@@ -49,6 +51,7 @@ class LongQuerySimulation {
         "streams, a, b, 0, 500", "streams, b, a, 0, 500", "datagrams, a, b, 0, 100", "datagrams, b, a, 0, 100",
         "streams, a, b, 800, 1000", "streams, b, a, 800, 1000", "both streams, a, b, 0, 200"
     })
+    @Tag("long")
     void shouldTakeARelayInTimeWhenTheDirectPathIsCut(
             final String lanes, final String from, final String to, final int handlerMillis, final int timeoutMillis) {
         for (final long seed : Seeds.few(1)) {

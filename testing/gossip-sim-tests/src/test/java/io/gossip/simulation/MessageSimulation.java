@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -95,6 +96,7 @@ class MessageSimulation {
     /** Also to the publisher itself. */
     @ParameterizedTest(name = "loss {0}")
     @ValueSource(doubles = {0, 0.2})
+    @Tag("long")
     void shouldBeHeardByAllInOrderAndOnceM1M2(final double loss) {
         final VirtualCluster cluster = cluster(12, loss);
         final List<Ear> ears = listenAll(cluster);
@@ -215,6 +217,7 @@ class MessageSimulation {
     /** The gap is told exactly, also when all is cleaned up meanwhile. */
     @ParameterizedTest(name = "{0} s later")
     @ValueSource(ints = {1, 90})
+    @Tag("long")
     void shouldTellHowManyWereMissedM2(final int seconds) {
         final VirtualCluster cluster = cluster(6, 0);
         final Ear ear = listen(cluster, "n0");
@@ -234,6 +237,7 @@ class MessageSimulation {
 
     /** Once one living member has it, all get it. */
     @Test
+    @Tag("long")
     void shouldOutliveItsPublisherM6() {
         for (int seed = 0; seed < 20; seed++) {
             final VirtualCluster cluster = cluster(6, 0.3);
@@ -269,6 +273,7 @@ class MessageSimulation {
     /** A place is free as soon as all have the event, the dead not counted. */
     @ParameterizedTest(name = "{0} frozen")
     @ValueSource(ints = {0, 1})
+    @Tag("long")
     void shouldPublishAsFastAsMembersGetIt(final int frozen) {
         final VirtualCluster cluster = cluster(5, 0);
         final Ear ear = listen(cluster, "n1");
@@ -314,6 +319,7 @@ class MessageSimulation {
 
     /** The first event is asked for alone. The pause after that, 0.4 s with 40 members, must not hold for the others. */
     @Test
+    @Tag("long")
     void shouldFreeThePlacesOfEventsThatCameWhileMembersWereAsked() {
         final VirtualCluster cluster = cluster(41, 0);
         final Messenger publisher = cluster.node("n0").messenger();
@@ -329,6 +335,7 @@ class MessageSimulation {
 
     /** For longer than the saved budget lasts. A publisher that is refused fails the test. */
     @Test
+    @Tag("long")
     void shouldCarryAThousandEventsASecondToTwentyMembers() {
         final int events = 3_000;
         for (final long seed : Seeds.dear(3)) {

@@ -15,11 +15,13 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member that can receive but not send gives up its quorum, and one whose answers are only rare or late does not. */
+@Tag("long")
 class MuteMemberSimulation {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 

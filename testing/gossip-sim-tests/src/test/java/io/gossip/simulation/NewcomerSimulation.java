@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * soon as any other, however much it wrote; a version that the owner did not reach is shown by nobody, and whoever tells of
  * one makes few packets of it.
  */
+@Tag("long")
 class NewcomerSimulation {
     private static final StoreKey<Long> COUNT = StoreKey.int64("count");
     /** As 2^20 is to a cluster of days. */
@@ -79,7 +80,6 @@ class NewcomerSimulation {
     }
 
     /** Above 100 members, sketches are compared. */
-    @Tag("long")
     @Test
     void shouldDoSoInALargeCluster() {
         assertNewcomerHasAll(130);

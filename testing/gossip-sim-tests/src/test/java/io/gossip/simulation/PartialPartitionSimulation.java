@@ -15,6 +15,7 @@ import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +67,7 @@ class PartialPartitionSimulation {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 15})
+    @Tag("long")
     void shouldStayQuietAndNameTheUnreachableMembersWhileTheCutLasts(final int side) {
         for (final long seed : Seeds.dear(3)) {
             final VirtualCluster cluster = start(side, seed);

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,6 +90,7 @@ class PathSimulation {
     /** Most tunnels carry no less than what IPv6 asks for: 1,280 bytes, headers included. */
     @ParameterizedTest(name = "N = {0}")
     @ValueSource(ints = {2, 3, 12})
+    @Tag("long")
     void shouldSendShorterPacketsWhereLongOnesGetLost(final int nodes) {
         final VirtualCluster cluster =
                 settled(VirtualCluster.builder().nodes(nodes).seed(nodes));
@@ -108,6 +110,7 @@ class PathSimulation {
     /** As a tunnel between regions. That answers to long packets stay out there is no sign of a full link. */
     @ParameterizedTest(name = "N = {0}")
     @ValueSource(ints = {2, 12})
+    @Tag("long")
     void shouldSendShorterPacketsAlsoToMembersThatAreFar(final int nodes) {
         for (int seed = 0; seed < 5; seed++) {
             final VirtualCluster cluster = settled(VirtualCluster.builder()
@@ -150,6 +153,7 @@ class PathSimulation {
 
     /** What is too long for parts is told, and does not take others along. */
     @Test
+    @Tag("long")
     void shouldTellOfValuesThatDoNotGetThrough() {
         final VirtualCluster cluster = settled(VirtualCluster.builder()
                 .nodes(3)
@@ -165,6 +169,7 @@ class PathSimulation {
 
     /** A node that is written to all the time, over links that lose a packet in five, has no reason to shorten them. */
     @Test
+    @Tag("long")
     void shouldNotTakeLossForAFilter() {
         for (int seed = 0; seed < 10; seed++) {
             final VirtualCluster cluster = settled(VirtualCluster.builder()

@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -111,6 +112,7 @@ class QuestionSimulation {
     /** Whatever is lost and repeated, and however late the answer. */
     @ParameterizedTest(name = "loss {0}")
     @ValueSource(doubles = {0.05, 0.3})
+    @Tag("long")
     void shouldCallAnAnswererOnceAtTheMostM7(final double loss) {
         final VirtualCluster cluster = cluster(8, loss);
         final Map<String, Integer> calls = new HashMap<>();
@@ -308,6 +310,7 @@ class QuestionSimulation {
     /** It is said of nobody who does not have it. */
     @ParameterizedTest(name = "loss {0}")
     @ValueSource(doubles = {0, 0.2})
+    @Tag("long")
     void shouldKnowWhenAllHaveAWriteM11(final double loss) {
         final StoreKey<Long> key = StoreKey.int64("k");
         final VirtualCluster cluster = cluster(30, loss);
@@ -344,6 +347,7 @@ class QuestionSimulation {
 
     /** No member takes more than half of the room for questions, so there is always some for the others. */
     @Test
+    @Tag("long")
     void shouldKeepNoMoreThanIsAllowedM12() {
         final VirtualCluster cluster = cluster(4, 0);
         final List<Asked<String, String>> kept = new ArrayList<>();

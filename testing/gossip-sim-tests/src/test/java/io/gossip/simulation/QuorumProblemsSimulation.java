@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,7 @@ class QuorumProblemsSimulation {
 
     @ParameterizedTest
     @CsvSource({"3, 4, false", "3, 5, true", "4, 6, false", "4, 7, true", "31, 32, false", "31, 33, true"})
+    @Tag("long")
     void shouldReportDeclarationsOnlyIfTheyAllowTwoMajorities(
             final int before, final int after, final boolean isUnsafe) {
         final VirtualCluster cluster = halfScaled(before, after);
@@ -91,6 +93,7 @@ class QuorumProblemsSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldReportDifferentDeclarationsThroughAPartitionUntilTheyAreEqual() {
         final VirtualCluster cluster = halfScaled(3, 5);
         assertTrue(Problems.text(cluster, "n0", DIFFER).contains("membersHere=3 membersThere=5"));
@@ -124,6 +127,7 @@ class QuorumProblemsSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldFindTheOneMemberThatMissedAChangeAfterALongAgreement() {
         for (final long seed : Seeds.few(1)) {
             final VirtualCluster cluster = longInAgreement(seed);
@@ -136,6 +140,7 @@ class QuorumProblemsSimulation {
 
     /** Both sides are larger than a sample, and the partition lasts until their comparisons have become rare again. */
     @Test
+    @Tag("long")
     void shouldFindAChangeDuringAPartitionSoonAfterItHasHealed() {
         for (final long seed : Seeds.few(1)) {
             final VirtualCluster cluster = longInAgreement(seed);
@@ -181,6 +186,7 @@ class QuorumProblemsSimulation {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("long")
     void shouldReportAQuorumThatForgettingRestoresForFifteenMinutes(final boolean isExplicit) {
         final VirtualCluster cluster = partitioned(5);
         if (isExplicit) {
@@ -219,6 +225,7 @@ class QuorumProblemsSimulation {
 
     @ParameterizedTest
     @CsvSource({"2, 5, false", "3, 4, false", "5, 4, false", "5, 30, false", "5, 10, true", "24, 4, false"})
+    @Tag("long")
     void shouldTellAPausedMemberThatItWasDown(final int size, final int seconds, final boolean isSuspended) {
         for (final long seed : Seeds.few(3)) {
             final VirtualCluster cluster =

@@ -8,6 +8,7 @@ import io.gossip.sim.VirtualNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * has been at rest for the healing bound, exactly those are UP whose side has a quorum of the declared members, and none is
  * still in doubt. {@code -Dseeds=2500} runs 10,000 schedules in all.
  */
+@Tag("long")
 class QuorumSimulation {
     private static final int STEPS = 12;
     /** Of a whole side, one member after the other, at the LAN preset. */

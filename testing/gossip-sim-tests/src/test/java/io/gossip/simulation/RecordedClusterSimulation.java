@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -174,6 +175,7 @@ class RecordedClusterSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldBeAsIfNothingWereRepeated() {
         liveThrough();
         assertEquals(List.of(), heardAgain());

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -86,6 +87,7 @@ class RecorderSimulation {
     /** By a datagram, and by the reliable lane; repeated to all at once, and half an hour later. */
     @ParameterizedTest
     @ValueSource(ints = {0, 5_000})
+    @Tag("long")
     void shouldHearWhatAMemberTellsOnce(final int length) {
         final VirtualCluster cluster = cluster(6, 3, SHORT);
         final List<String> heard = new ArrayList<>();
@@ -109,6 +111,7 @@ class RecorderSimulation {
 
     /** What the living said over the reliable lane tells of twelve who are gone. */
     @Test
+    @Tag("long")
     void shouldTakeNoOldMessagesOfTheLiving() {
         final VirtualCluster cluster = cluster(22, 4, SHORT);
         final Recorder recorder = new Recorder(cluster);
@@ -145,6 +148,7 @@ class RecorderSimulation {
 
     /** All that it said to some is sent to all the others, after it has crashed. */
     @Test
+    @Tag("long")
     void shouldSeeADeathThroughCopiesOfWhatTheDeadHasSaid() {
         final VirtualCluster cluster = cluster(10, 1, SHORT);
         final Recorder recorder = new Recorder(cluster);
@@ -176,6 +180,7 @@ class RecorderSimulation {
 
     /** One packet in each member's name to each other, before the key is revoked: numbers that nobody can reach. */
     @Test
+    @Tag("long")
     void shouldLoseNobodyByWhatSomebodyWroteUnderAKeyThatIsRevoked() {
         final VirtualCluster cluster = cluster(6, 3, Retention.defaults());
         final Recorder recorder = new Recorder(cluster);
@@ -214,6 +219,7 @@ class RecorderSimulation {
 
     /** Nodes take that for a hypervisor that has stopped them, and all have to prove themselves anew. */
     @Test
+    @Tag("long")
     void shouldMissNobodyWhenSomebodySetsAllWallClocks() {
         final VirtualCluster cluster = cluster(40, 6, Retention.defaults());
         final long refused = refused(cluster);

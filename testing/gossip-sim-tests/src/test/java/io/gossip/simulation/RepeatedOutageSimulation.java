@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.StoreKey;
 import io.gossip.sim.VirtualCluster;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Members that keep writing return from their third outage after the documented probation of 2 s. */
+@Tag("long")
 class RepeatedOutageSimulation {
     private static final StoreKey<Long> LOAD = StoreKey.int64("load");
 

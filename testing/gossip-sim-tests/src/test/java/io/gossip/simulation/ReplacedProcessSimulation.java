@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A process is killed and replaced again and again. Whoever reads its value beside the status UP reads the word of the process that is up. */
+@Tag("long")
 class ReplacedProcessSimulation {
     private static final int RESTARTS = 1_000;
     private static final StoreKey<String> LIFE = StoreKey.utf8("life");

@@ -6,9 +6,11 @@ import io.gossip.StoreKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One of 30 members restarts every two seconds, while each writes once a second. */
+@Tag("long")
 class RollingRestartSimulation {
     private static final StoreKey<Long> BEAT = StoreKey.int64("beat");
     private static final int MEMBERS = 30;

@@ -33,7 +33,7 @@ public final class Seeds {
 
     /** Returns whether this build runs the long simulations. */
     static boolean isLong() {
-        return Boolean.getBoolean("long") && !Boolean.getBoolean("skipLongSimulations");
+        return Boolean.getBoolean("long");
     }
 
     /** Returns the seeds, and with {@code -Dlong} also those that are known to fail, unless the command line chooses the first seed. */

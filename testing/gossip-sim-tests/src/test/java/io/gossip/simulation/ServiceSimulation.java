@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -45,6 +46,7 @@ class ServiceSimulation {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void shouldHoldItsLawsWhateverHappens(final long seed) {
         new Schedule(seed).play();
     }

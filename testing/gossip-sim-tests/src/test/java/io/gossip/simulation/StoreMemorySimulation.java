@@ -13,11 +13,13 @@ import io.gossip.store.DirectMemoryFaults;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JVM refuses direct memory to the store on the protocol thread. Replication resumes when memory is available again. */
+@Tag("long")
 class StoreMemorySimulation {
     /** A JVM that keeps refusing is asked again after 30 s at the latest. */
     private static final Duration RECOVERY = Duration.ofSeconds(32);

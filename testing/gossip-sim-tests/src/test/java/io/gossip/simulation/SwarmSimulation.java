@@ -33,7 +33,7 @@ class SwarmSimulation {
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {
-        return Seeds.withListed(Seeds.dear(3, 20), OF_DRAWN_SIZE);
+        return Seeds.withListed(Seeds.dear(20), OF_DRAWN_SIZE);
     }
 
     static LongStream seedsOf28Members() {

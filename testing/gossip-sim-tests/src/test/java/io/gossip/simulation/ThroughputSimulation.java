@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** All members overwrite 1,000 keys in turn at a fixed rate, with default settings. */
+@Tag("long")
 class ThroughputSimulation {
     private static final List<StoreKey<Long>> KEYS =
             IntStream.range(0, 1_000).mapToObj(i -> StoreKey.int64("k" + i)).toList();
@@ -35,7 +36,6 @@ class ThroughputSimulation {
         assertStaleness(3, 1_000, 2);
     }
 
-    @Tag("long")
     @ParameterizedTest
     @CsvSource({"16, 1000, 25", "64, 100, 50"})
     void shouldBatchInsteadOfQueueingWhenTheSendRateIsAtItsLimit(final int nodes, final int rate, final int millis) {

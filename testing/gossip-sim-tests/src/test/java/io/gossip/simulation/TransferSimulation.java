@@ -14,6 +14,7 @@ import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class TransferSimulation {
 
     @ParameterizedTest
     @CsvSource({"900,10,false", "1200,3,false", "1200,7,false", "2000,20,false", "1200,7,true", "2000,20,true"})
+    @Tag("long")
     void shouldResumeWhenATransferWasInterrupted(final int kilobytes, final int seconds, final boolean isOwnerPaused) {
         for (final long seed : Seeds.few(2)) {
             final VirtualCluster cluster = start(3, seed);
@@ -55,6 +57,7 @@ class TransferSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldResumeWithoutWaitingForTheTimeoutWhenALongMessageWasLost() {
         final VirtualCluster cluster = start(2, 1);
         cluster.nodes().forEach(node -> cluster.bandwidth(node.id().value(), Bandwidth.ofKilobits(100_000)));
@@ -70,6 +73,7 @@ class TransferSimulation {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("long")
     void shouldShowAVersionInTwiceTheTransferTimeWhenTheOwnerOutrunsTheLink(final boolean isChurn) {
         final VirtualCluster cluster = start(2, 1);
         load(cluster, 2_000);
@@ -90,6 +94,7 @@ class TransferSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldLoadInTwoSecondsWhenTheJoinerIsRemote() {
         for (final long seed : Seeds.few(3)) {
             final VirtualCluster cluster = start(16, seed);
@@ -119,6 +124,7 @@ class TransferSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldReportTheLagWhileAReplicaIsBehind() {
         final VirtualCluster cluster = start(3, 1);
         final Gossiper reader = cluster.node("n2").gossiper();

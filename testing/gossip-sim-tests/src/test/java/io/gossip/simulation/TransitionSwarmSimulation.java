@@ -3,10 +3,12 @@ package io.gossip.simulation;
 import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.TransitionWorkload;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the faults of the swarm test with further leaves, each right after the last writes, events and requests. */
+@Tag("long")
 class TransitionSwarmSimulation {
     static LongStream seeds() {
         return LongStream.of(Seeds.dear(4, 60));

@@ -13,6 +13,7 @@ import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -51,6 +52,7 @@ class UnequalLimitsSimulation {
 
     @ParameterizedTest
     @MethodSource("tooLow")
+    @Tag("long")
     void shouldBackOffAndLoadTheRecordWhenItHasShrunk(final StoreLimits low) {
         start(low);
         fill(owner, PARTS);
@@ -71,6 +73,7 @@ class UnequalLimitsSimulation {
 
     @ParameterizedTest
     @MethodSource("tooLow")
+    @Tag("long")
     void shouldBackOffWhileTheOwnerKeepsWriting(final StoreLimits low) {
         start(low);
         fill(owner, PARTS);
@@ -85,6 +88,7 @@ class UnequalLimitsSimulation {
     }
 
     @Test
+    @Tag("long")
     void shouldLoadTheRecordWhenAnotherHasFreedMemory() {
         start(RAISED.withMaxMemory(4 << 20));
         limits = RAISED;

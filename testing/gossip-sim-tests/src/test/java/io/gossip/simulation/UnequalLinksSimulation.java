@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A long or narrow path slows down only its own member, and a path that has become longer is not mistaken for a congested one. */
+@Tag("long")
 class UnequalLinksSimulation {
     private static final StoreKey<Long> STEP = StoreKey.int64("step");
     private static final int STEPS = 4_000;
@@ -55,7 +56,6 @@ class UnequalLinksSimulation {
     }
 
     /** The narrow member acknowledges nothing that follows a gap, so some senders see only timeouts. */
-    @Tag("long")
     @Test
     void shouldDeclareNoMemberDownWhenTheNarrowLinkSwallowsAllAcknowledgements() {
         for (final long seed : Seeds.few(7)) {

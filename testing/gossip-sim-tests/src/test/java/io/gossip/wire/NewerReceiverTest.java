@@ -7,9 +7,11 @@ import io.gossip.wire.next.MessageHeaderEncoder;
 import io.gossip.wire.next.PingDecoder;
 import io.gossip.wire.next.RumorIdsEncoder;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node of this release talks to one of a later: the decoder of that build reads our packets, and its own. */
+@Tag("long")
 class NewerReceiverTest {
     private static final int FIRST_MESSAGE = PacketDescriptor.HEADER_LENGTH + PacketDescriptor.FRAME_LENGTH_LENGTH;
     private static final int VERSION_OFFSET = MessageHeaderEncoder.versionEncodingOffset();

@@ -13,11 +13,13 @@ import java.util.EnumSet;
 import java.util.Set;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import net.jqwik.api.statistics.Statistics;
 import net.jqwik.api.statistics.StatisticsReport;
 
 /** A generator that never makes the interesting case proves nothing: how often each comes. */
+@Tag("long")
 class CoverageProperties {
     @StatisticsReport(onFailureOnly = true)
     @Property(seed = "1", tries = 1_000)

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 
 /** Schedules of faults as data, and as they befall a cluster of real nodes in virtual time. */
@@ -60,6 +61,7 @@ class FaultScheduleProperties {
     /** P13: when faults stop, all nodes reach the same state, with every owner's last write in it. */
     @Property(tries = 60)
     @Domain(GossipDomain.class)
+    @Tag("long")
     void shouldAgreeWhenFaultsStop(@ForAll final FaultSchedule schedule, @ForAll final long seed) {
         final VirtualCluster cluster = started(schedule.nodes(), seed);
         new FaultInjector(cluster, LinkModel.lan()).play(schedule);

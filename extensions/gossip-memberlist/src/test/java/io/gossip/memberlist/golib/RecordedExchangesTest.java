@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -139,6 +140,7 @@ class RecordedExchangesTest {
 
     /** 660 nodes with 100 each. */
     @Test
+    @Tag("long")
     void shouldReadMoreThan65536Values() {
         final Node node = new Node("n1", StoreLimits.defaults());
         for (int i = 0; i < 660; i++) {

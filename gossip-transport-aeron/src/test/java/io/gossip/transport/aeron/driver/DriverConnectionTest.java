@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,8 @@ class DriverConnectionTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldBeThereForAThreadThatIsInterruptedMeanwhile() {
         final Thread opener = Thread.currentThread();
         final AtomicBoolean isOpen = new AtomicBoolean();
@@ -80,6 +83,8 @@ class DriverConnectionTest {
 
     /** What the driver says, it says once, and an interrupt has closed the file that it was about. */
     @Test
+    @Tag("long")
+    @Tag("platform")
     void shouldBeLostWhenAnInterruptHasBrokenWhatTheDriverSaid() {
         try (DriverConnection receiver = open();
                 DriverConnection sender = open()) {

@@ -13,6 +13,7 @@ import io.gossip.sim.experiment.Scenario;
 import io.gossip.sim.experiment.Verdicts;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +62,7 @@ class ScenariosTest {
         "jam,        1, 0, 0",
         "quiet,      0, 0, 0"
     })
+    @Tag("long")
     void shouldDoAsItSaysAndEndWell(
             final String name, final int affected, final int faults, final int leastDetections) {
         final ExperimentResult result = run(name, affected);

@@ -78,6 +78,7 @@ class SharedValuesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldRunAsThePageShows() {
         start(3, 1, 0);
         final Gossiper node = cluster.add("new").gossiper();
@@ -101,6 +102,7 @@ class SharedValuesTest {
     /** Each process writes just before it stops, and its successor counts before it has heard from any peer. */
     @ParameterizedTest
     @MethodSource("seeds")
+    @Tag("long")
     void shouldKeepBothValuesThroughARolloutWithLoss(final long seed) {
         start(4, seed, 0.05);
         running.get("n0").set("200");
@@ -125,6 +127,7 @@ class SharedValuesTest {
     }
 
     @Test
+    @Tag("long")
     void shouldAgreeAfterConcurrentBurstsAndTellJoiners() {
         start(3, 1, 0.05);
         for (int i = 0; i < 1_000; i++) {

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A law that cannot fail says nothing: each is run, as inherited, against a subject with the mistake it is there for. */
+@Tag("long")
 class BrokenLawsTest {
     static List<Arguments> mistakes() {
         return List.of(

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.testkit.laws.LawRun;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A test of the contract that cannot fail says nothing: each is run, as inherited, against a transport with a mistake. */
+@Tag("long")
 class BrokenTransportsTest {
     static List<Arguments> mistakes() {
         return List.of(

@@ -22,8 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 
 /** With keys a transport keeps the contract, between ends that have met: what comes before that is held, and not all of it. */
+@Tag("long")
 class SealedTransportContractTest extends VirtualTransportContractTest {
     private static final KeySet KEYS = KeySet.of(KeyList.parse(GossipKeys.newKey()), KeyCipher::new);
     private static final SealSettings SETTINGS =
