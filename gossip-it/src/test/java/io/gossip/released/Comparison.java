@@ -11,7 +11,7 @@ import java.util.Locale;
  * seeds than a build has time for:
  *
  * <pre>
- * ./mvnw -pl gossip-it -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest='ReleasedDisasterTest,ReleasedLoadTest' -Dseeds=20
+ * ./mvnw -pl gossip-it -am test -Dsurefire.failIfNoSpecifiedTests=false -Dtest='ReleasedDisasterTest,ReleasedLoadTest' -Dlong -Dseeds=20
  * </pre>
  */
 final class Comparison {

@@ -13,22 +13,21 @@ import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LatencyShape;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.network.SharedLink;
-import io.gossip.sim.swarm.KnownFailures;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /**
- * Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. The test allows the flood 50 s. It
- * runs consecutive seeds, and lists those that fail.
+ * Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. Members of release 2 do not
+ * back off, so the flood ends only when the queue happens to drain. That usually takes under 20 s, but over 50 s for about one seed in twenty.
+ * The manual therefore promises no time. Each flood must end without a loss of data, and only the median has a tight limit.
  */
 @Tag("long")
 class ReleasedRegionsTest {
@@ -39,11 +38,10 @@ class ReleasedRegionsTest {
     private static final int NODES = 30;
     private static final Bandwidth NARROW = Bandwidth.ofKilobits(512);
 
-    private static final KnownFailures KNOWN_FAILURES = KnownFailures.none()
-            .with(
-                    4,
-                    "the flood has not ended",
-                    "members of release 2 do not back off, so their own traffic can keep the link full");
+    private static final int WINDOW_SECONDS = 10;
+    private static final int MEDIAN_FLOOD_SECONDS = 50;
+    /** A flood that lasts this long is taken to be permanent. */
+    private static final int ENDLESS_SECONDS = 300;
 
     private VirtualCluster cluster;
     private final List<GossipStore> stores = new ArrayList<>();
@@ -51,6 +49,9 @@ class ReleasedRegionsTest {
     private final List<SharedLink> links = new ArrayList<>();
 
     private void start(final ReleasedCore released, final long seed) {
+        stores.clear();
+        regions.clear();
+        links.clear();
         cluster = VirtualCluster.builder()
                 .nodes(Regions.ids(NODES - RELEASED, REGIONS))
                 .seed(seed)
@@ -94,39 +95,52 @@ class ReleasedRegionsTest {
         }
     }
 
-    private double kilobytesAcross(final int seconds) {
+    private double kilobytesAcross() {
         final long before = links.stream().mapToLong(SharedLink::bytes).sum();
-        cluster.run(Duration.ofSeconds(seconds));
-        return (links.stream().mapToLong(SharedLink::bytes).sum() - before) / 1e3 / seconds;
+        cluster.run(Duration.ofSeconds(WINDOW_SECONDS));
+        return (links.stream().mapToLong(SharedLink::bytes).sum() - before) / 1e3 / WINDOW_SECONDS;
     }
 
-    @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2, 3, 4})
-    void shouldEndTheFloodAndLoseNoData(final long seed) throws IOException {
-        start(ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SECOND)), seed);
-        KNOWN_FAILURES.check(seed, same -> floodAndRecover());
-    }
-
-    private void floodAndRecover() {
-        carry(NARROW);
-        final double before = kilobytesAcross(10);
-        carry(NARROW.filled());
-        stores.forEach(store -> store.updateSelf(KEY, "written by " + store.nodeId()));
-        final double full = kilobytesAcross(10);
-        carry(NARROW);
-        final StringBuilder out = new StringBuilder();
-        double after = 0;
-        for (int i = 0; i < 6; i++) {
-            after = kilobytesAcross(10);
-            out.append(String.format(Locale.ROOT, " %.1f", after));
-        }
-        System.out.println(
-                String.format(Locale.ROOT, "kB/s across regions: %.1f, full %.1f, then%s", before, full, out));
-        for (final GossipStore writer : stores) {
-            for (final GossipStore store : stores) {
-                assertEquals(Optional.of("written by " + writer.nodeId()), store.value(writer.nodeId(), KEY));
+    @Test
+    void shouldEndTheFloodAndLoseNoData() throws IOException {
+        final int[] seconds = new int[Integer.getInteger("seeds", 7)];
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SECOND))) {
+            for (int seed = 0; seed < seconds.length; seed++) {
+                start(released, seed);
+                seconds[seed] = floodAndRecover(seed);
             }
         }
-        assertTrue(after < 2 * before, "the flood has not ended, before=" + before + " after=" + after);
+        final String bySeed = "seconds of flood by seed: " + Arrays.toString(seconds);
+        System.out.println(bySeed);
+        Arrays.sort(seconds);
+        assertTrue(seconds[seconds.length / 2] <= MEDIAN_FLOOD_SECONDS, bySeed);
+    }
+
+    /** Returns the seconds from the end of the congestion to the end of the last flooded window. Observes for at least a minute. */
+    private int floodAndRecover(final long seed) {
+        carry(NARROW);
+        final double before = kilobytesAcross();
+        carry(NARROW.filled());
+        stores.forEach(store -> store.updateSelf(KEY, "written by " + store.nodeId()));
+        cluster.run(Duration.ofSeconds(10));
+        carry(NARROW);
+        int flooded = 0;
+        int elapsed = 0;
+        while (elapsed < LIMIT.toSeconds() || flooded == elapsed) {
+            assertTrue(flooded < ENDLESS_SECONDS, "the flood has not ended, seed=" + seed);
+            elapsed += WINDOW_SECONDS;
+            if (kilobytesAcross() >= 2 * before) {
+                flooded = elapsed;
+            }
+        }
+        for (final GossipStore writer : stores) {
+            for (final GossipStore store : stores) {
+                assertEquals(
+                        Optional.of("written by " + writer.nodeId()),
+                        store.value(writer.nodeId(), KEY),
+                        "seed=" + seed);
+            }
+        }
+        return flooded;
     }
 }

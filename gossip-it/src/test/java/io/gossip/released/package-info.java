@@ -11,7 +11,8 @@
  *       when it runs with the release's jars.
  *   <li>A program that uses what is new in the release goes there, too, as {@code program.jar}: compiled against the release, named by the
  *       manifest, with its source, and with the files that it is started with in {@code stored}.
- *   <li>What {@code StoredData} prints becomes the release's case in {@code StoredData.of}.
+ *   <li>What {@code StoredData} prints becomes the release's case in {@code StoredData.of}, with the remaining time to live that
+ *       {@code ReleasedDataTest} reads from the journal.
  *   <li>An empty {@code test-exceptions.txt} in that folder prepares the release for {@link io.gossip.released.ReleasedTestsIT}.
  * </ol>
  */

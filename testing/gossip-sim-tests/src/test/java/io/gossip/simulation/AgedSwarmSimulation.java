@@ -10,24 +10,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Runs consecutive seeds of the swarm test on clusters with a past. */
 @Tag("long")
 class AgedSwarmSimulation {
-    private static final KnownFailures KNOWN = KnownFailures.none()
-            .with(
-                    290,
-                    "has sent",
-                    "while a one-way cut withholds the acks, each of 100 writes a second is broadcast eleven more times");
+    private static final KnownFailures KNOWN = KnownFailures.none();
 
     private static final KnownFailures WITH_LOCKS = KnownFailures.none()
-            .with(
-                    10,
-                    "was not granted",
-                    "not traced; one of three voters competes for the lock over a link of 480 kbit/s")
-            .with(
-                    21,
-                    "has sent",
-                    "after loss and reordering, the ballots for five voters are repeated and relayed together");
+            .with(10, "was not granted", "two healthy voters keep splitting the vote while the third is slow");
 
     static LongStream seeds() {
-        return Seeds.withListed(Seeds.range(1, Boolean.getBoolean("long") ? 12 : 1), KNOWN);
+        return Seeds.withListed(Seeds.range(1, 12), KNOWN);
     }
 
     static LongStream seedsWithLocks() {

@@ -88,7 +88,8 @@ class BurstSimulation {
     /** The last column is the traffic of release 7, in which every pull of a steady writer waited for a timeout. */
     @ParameterizedTest
     @CsvSource({"0, 10, 1882", "0, 1, 3390", "10000, 10, 1340", "10000, 1, 1601", "2000, 10, 322", "2000, 1, 315"})
-    void shouldSkipVersionsWhenAWriterIsSteady(final int kilobits, final int everyMillis, final int kilobytesPerSecond) {
+    void shouldSkipVersionsWhenAWriterIsSteady(
+            final int kilobits, final int everyMillis, final int kilobytesPerSecond) {
         final VirtualCluster cluster = VirtualCluster.builder()
                 .nodes(5)
                 .keepsEvents(false)
@@ -110,7 +111,9 @@ class BurstSimulation {
     }
 
     private static long bytesSent(final VirtualCluster cluster) {
-        return cluster.totalTraffic(Lane.BEST_EFFORT).plus(cluster.totalTraffic(Lane.RELIABLE)).bytesSent();
+        return cluster.totalTraffic(Lane.BEST_EFFORT)
+                .plus(cluster.totalTraffic(Lane.RELIABLE))
+                .bytesSent();
     }
 
     /** Writes, removes or publishes, and returns a description. */

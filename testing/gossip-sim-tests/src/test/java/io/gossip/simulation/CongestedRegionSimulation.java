@@ -240,7 +240,7 @@ class CongestedRegionSimulation {
 
     /** The three copies need 4.8 s of the owner's link. */
     @Test
-    void shouldNotSlowDownANearReaderWhenFarOnesReadToo() {
+    void shouldServeANearReaderWithinTheTimeOfAllCopiesWhenFarOnesReadToo() {
         final long together = loadMillis(4);
 
         assertTrue(together <= 1.2 * 4_800, "together=" + together);

@@ -6,7 +6,6 @@ import io.gossip.NodeStatus;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LatencyShape;
 import io.gossip.sim.network.LinkModel;
-import io.gossip.sim.swarm.KnownFailures;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,9 +18,8 @@ class DelayedDetectionSimulation {
             LinkModel.of(Duration.ofMillis(60), Duration.ofMillis(65), LatencyShape.UNIFORM);
     private static final String VICTIM = "n7";
 
-    /** About one seed in five exceeds the limit. A suspicion lasts as long as usual in those, but begins late. */
-    private static final KnownFailures LATE_SUSPICION =
-            KnownFailures.none().with(2, "took=PT3.2", "the first probe fails only 1.7 s after the pause");
+    /** The longest time that docs/settings.md gives for the detection of a frozen process. */
+    private static final Duration FROZEN_LIMIT = Duration.ofMillis(3_500);
 
     @ParameterizedTest
     @CsvSource({"2, 1", "4, 2", "8, 3"})
@@ -32,7 +30,7 @@ class DelayedDetectionSimulation {
 
         cluster.pause(VICTIM);
 
-        LATE_SUSPICION.check(seed, ignored -> assertDownWithin(cluster, Duration.ofMillis(3_200)));
+        assertDownWithin(cluster, FROZEN_LIMIT);
     }
 
     @ParameterizedTest

@@ -14,22 +14,20 @@ import io.gossip.sim.swarm.Phase;
 import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
 class SwarmSimulation {
     private static final KnownFailures OF_DRAWN_SIZE = KnownFailures.none();
-    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none()
-            .with(
-                    94,
-                    "without reporting it",
-                    "an overloaded owner's write is unknown for 11 s, but the check counts stale pings as contact");
+    private static final KnownFailures OF_28_MEMBERS = KnownFailures.none();
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {
@@ -66,10 +64,13 @@ class SwarmSimulation {
     }
 
     private static Swarm ofSize(final int nodes) {
-        return Swarm.standard().withNodes(nodes).with(run -> {
-            assertEquals(nodes, run.cluster().nodes().size());
-            return new Workload() {};
-        });
+        return Swarm.standard()
+                .withNodes(nodes)
+                .with(run -> {
+                    assertEquals(nodes, run.cluster().nodes().size());
+                    return new Workload() {};
+                })
+                .withPacketBound();
     }
 
     @Test
@@ -142,17 +143,22 @@ class SwarmSimulation {
         assertTrue(message.endsWith("Replay with: replay 7"), message);
     }
 
-    @Test
-    void shouldFailWhenANodeSendsABriefStorm() {
+    /** A storm of 0.3 s recurs every 5 s, because a fault may prevent one. The last case would be within the limit if the members had a reason to retransmit. */
+    @ParameterizedTest
+    @CsvSource({"FAULTS, 0", "FAULTS, 5", "PROGRESS, 0", "PROGRESS, 20"})
+    void shouldFailWhenANodeSendsABriefStorm(final Phase stormPhase, final int operations) {
         final Swarm stormy = Swarm.withoutWrites()
                 .withNodes(3)
                 .withPacketBound()
                 .with(run -> new Workload() {
+                    private int steps;
+
                     @Override
-                    public void onPhase(final Phase phase) {
-                        if (phase == Phase.PROGRESS) {
-                            sendStorm(
-                                    run.repaired().get(0), run.repaired().get(1).id());
+                    public void onStep() {
+                        final List<VirtualNode> nodes = stormPhase == Phase.FAULTS ? run.members() : run.repaired();
+                        if (run.phase() == stormPhase && steps++ % 500 == 0 && run.isUsable(nodes.get(0))) {
+                            run.countOperations(operations);
+                            sendStorm(nodes.get(0), nodes.get(1).id());
                         }
                     }
                 });
@@ -160,7 +166,7 @@ class SwarmSimulation {
         final String message =
                 assertThrows(AssertionError.class, () -> stormy.run(1)).getMessage();
 
-        assertTrue(message.contains("n0 has sent"), message);
+        assertTrue(message.contains("in phase " + stormPhase + ": n0 has sent"), message);
     }
 
     private static void sendStorm(final VirtualNode from, final NodeId to) {

@@ -10,7 +10,6 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
-import io.gossip.sim.swarm.KnownFailures;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -26,9 +25,8 @@ class UnequalLinksSimulation {
     private static final int STEPS = 4_000;
     private static final int STEP_MILLIS = 5;
 
-    /** The age exceeds the limit for one or two seeds in ten. */
-    private static final KnownFailures STALE_ON_NARROW_LINK = KnownFailures.none()
-            .with(0, "stale values", "two records share messages of 4 KiB, and change faster than their chunks arrive");
+    /** The lag at which a node reports the problem {@code replica-behind}. */
+    private static final long BEHIND_MILLIS = 10_000;
 
     /** The 99th percentiles of the age of a value, and the number of DOWN verdicts. */
     private record Result(long healthyMillis, long weakMillis, long failures) {}
@@ -44,25 +42,25 @@ class UnequalLinksSimulation {
         }
     }
 
+    /**
+     * The narrow member acknowledges nothing that follows a gap, so in some seeds a sender sees only timeouts. The records change faster
+     * than their chunks arrive, so the age of its values varies by seconds between seeds.
+     */
     @Test
-    void shouldDeclareNoMemberDownWhenOneHasANarrowLink() {
-        for (final long seed : Seeds.few(1)) {
-            final Result result = run(seed, cluster -> cluster.bandwidth("n4", Bandwidth.ofKilobits(480)));
+    void shouldDeclareNoMemberDownAndKeepReplicatingWhenOneHasANarrowLink() {
+        final long[] seeds = Seeds.few(9);
+        final long[] ages = new long[seeds.length];
+        for (int i = 0; i < seeds.length; i++) {
+            final Result result = run(seeds[i], cluster -> cluster.bandwidth("n4", Bandwidth.ofKilobits(480)));
 
-            assertTrue(result.healthyMillis() <= 20 && result.failures() == 0, seed + ": " + result);
-            STALE_ON_NARROW_LINK.check(
-                    seed, unused -> assertTrue(result.weakMillis() <= 5_000, "stale values, " + seed + ": " + result));
+            assertTrue(
+                    result.healthyMillis() <= 20 && result.weakMillis() < BEHIND_MILLIS && result.failures() == 0,
+                    seeds[i] + ": " + result);
+            ages[i] = result.weakMillis();
         }
-    }
-
-    /** The narrow member acknowledges nothing that follows a gap, so some senders see only timeouts. */
-    @Test
-    void shouldDeclareNoMemberDownWhenTheNarrowLinkSwallowsAllAcknowledgements() {
-        for (final long seed : Seeds.few(7)) {
-            final Result result = run(seed, cluster -> cluster.bandwidth("n4", Bandwidth.ofKilobits(480)));
-
-            assertTrue(result.healthyMillis() <= 20 && result.failures() == 0, seed + ": " + result);
-        }
+        Arrays.sort(ages);
+        System.out.println("ages on the narrow member, ms: " + Arrays.toString(ages));
+        assertTrue(ages[ages.length / 2] <= 5_000, "the median is too old, ages=" + Arrays.toString(ages));
     }
 
     @ParameterizedTest

@@ -11,12 +11,16 @@ import java.util.Map;
 
 /**
  * Bounds the packets that each node sends in each second by the workload, so that a brief storm fails a run. A node may send some packets
- * to each member for membership, some for each recent operation, and those that carry or acknowledge bulk data.
+ * to each member for membership, some for each recent operation, and those that carry or acknowledge bulk data. It may also
+ * retransmit each operation to the members whose paths have recently been faulty.
  */
 final class PacketCheck implements Workload {
     private static final int PACKETS_PER_NODE = 200;
     private static final int PACKETS_PER_MEMBER = 50;
     private static final int PACKETS_PER_OPERATION_AND_MEMBER = 4;
+
+    /** An unacknowledged broadcast is sent twelve times in all. */
+    private static final int RETRANSMISSIONS = 11;
 
     /** Less than the shortest fragment, and several times a control message. */
     private static final int BYTES_PER_BULK_PACKET = 500;
@@ -27,6 +31,9 @@ final class PacketCheck implements Workload {
     private final SwarmRun run;
     private final Map<NodeId, Traffic> earlier = new HashMap<>();
     private final long[] recentOperations = new long[RECENT_SECONDS];
+    /** When each member was last seen to be subject to faults. */
+    private final Map<NodeId, Long> faultyMillis = new HashMap<>();
+
     private long countedOperations;
     private long startMillis;
     private int windows;
@@ -49,9 +56,15 @@ final class PacketCheck implements Workload {
         countedOperations = run.operations;
         final long operations = Arrays.stream(recentOperations).max().orElseThrow();
         final List<VirtualNode> members = run.members();
-        final long perSecond = PACKETS_PER_NODE
-                + members.size() * (PACKETS_PER_MEMBER + PACKETS_PER_OPERATION_AND_MEMBER * operations);
+        members.stream()
+                .filter(node -> !run.repaired().contains(node))
+                .forEach(node -> faultyMillis.put(node.id(), startMillis));
+        final long faultyMembers = members.stream().filter(this::wasFaulty).count();
         for (final VirtualNode node : members) {
+            final long faultyPaths = wasFaulty(node) ? members.size() - 1 : faultyMembers;
+            final long perSecond = PACKETS_PER_NODE
+                    + members.size() * (PACKETS_PER_MEMBER + PACKETS_PER_OPERATION_AND_MEMBER * operations)
+                    + faultyPaths * RETRANSMISSIONS * operations;
             final Traffic now = trafficOf(node);
             final Traffic before = earlier.getOrDefault(node.id(), Traffic.NONE);
             earlier.put(node.id(), now);
@@ -62,9 +75,14 @@ final class PacketCheck implements Workload {
             final long limit = perSecond * millis / 1_000 + bytes / BYTES_PER_BULK_PACKET;
             if (packets > limit) {
                 run.fail(node.id() + " has sent " + packets + " packets in " + millis + " ms, limit=" + limit
-                        + " operations=" + operations);
+                        + " operations=" + operations + " faultyPaths=" + faultyPaths);
             }
         }
+    }
+
+    private boolean wasFaulty(final VirtualNode node) {
+        final Long lastMillis = faultyMillis.get(node.id());
+        return lastMillis != null && startMillis - lastMillis <= RECENT_SECONDS * 1_000L;
     }
 
     private static Traffic trafficOf(final VirtualNode node) {

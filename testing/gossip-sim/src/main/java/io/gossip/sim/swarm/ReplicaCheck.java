@@ -1,6 +1,7 @@
 package io.gossip.sim.swarm;
 
 import io.gossip.ClusterView;
+import io.gossip.NodeCounter;
 import io.gossip.NodeValue;
 import io.gossip.Retention;
 import io.gossip.sim.VirtualNode;
@@ -84,6 +85,7 @@ final class ReplicaCheck {
         if (Math.min(stalledMillis, nowMillis - isolatedMillis) > REPORT_TIMEOUT_MILLIS
                 && nowMillis - unawareMillis > REPORT_AFTER_CONTACT_MILLIS
                 && owner.isLive()
+                && !mayHaveLearnedLate(stalledMillis)
                 && !reportsLag()
                 && reader.gossiper().health().ready()) {
             run.fail(this + " has been behind for " + stalledMillis + " ms without reporting it");
@@ -113,6 +115,18 @@ final class ReplicaCheck {
             return !hasHeard;
         }
         return false;
+    }
+
+    /**
+     * The pings of an owner with a weak link may have waited in its queue since before the write, so they prove no knowledge of it. The time
+     * then counts from the first lag that the reader knows. It must know one after a round of probes, which takes a second for each member.
+     */
+    private boolean mayHaveLearnedLate(final long stalledMillis) {
+        final long knownLagMillis = reader.node().counters().value(NodeCounter.LAG_CURRENT) / 1_000_000;
+        return !run.repaired().contains(owner)
+                && knownLagMillis <= REPORT_AFTER_CONTACT_MILLIS
+                && stalledMillis
+                        <= REPORT_TIMEOUT_MILLIS + 1_000L * run.members().size();
     }
 
     /** Reads one key, because {@code localNodeInfo} would copy a record of megabytes. */
