@@ -8,6 +8,7 @@ import io.gossip.spi.Arguments;
 import io.gossip.spi.annotation.Internal;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.agrona.collections.IntArrayList;
 
 /**
  * Assigns slots to the events in this node's record. Event n takes slot n modulo the slot count, and a slot is reused once all
@@ -20,7 +21,7 @@ public final class EventLog {
     private int slots;
     private int maxBytes;
     private Duration maxWait = Duration.ZERO;
-    /** Bytes of the value in each slot. */
+    /** Bytes of the value in each slot. A publish changes only released slots, which {@link #isCrowded} does not read. */
     private int[] lengths = new int[0];
 
     private volatile boolean isShut;
@@ -36,8 +37,12 @@ public final class EventLog {
     /** The last event that a clean-up may remove. Merging thread. */
     private long lastCleanable = Long.MAX_VALUE;
 
-    // State of the publish in progress. The lengths are copied when it first changes one.
-    private int[] nextLengths = lengths;
+    /** The sum of the lengths. */
+    private long totalLength;
+
+    /** Pairs of a slot and its former length, for the changes of the publish in progress. */
+    private final IntArrayList undo = new IntArrayList();
+
     private long nextLast;
 
     /**
@@ -64,6 +69,8 @@ public final class EventLog {
         maxBytes = eventBytes;
         maxWait = Arguments.notNull(longestWait, "longestWait");
         lengths = new int[eventSlots];
+        totalLength = 0;
+        undo.clear();
     }
 
     /** Refuses events because the node is not running, or accepts them again. Any thread. */
@@ -138,21 +145,27 @@ public final class EventLog {
 
     /** Starts a publish, and discards the changes of one that was not committed. */
     void begin() {
-        if (isChanged()) {
-            nextLengths = lengths;
+        for (int i = undo.size() - 2; i >= 0; i -= 2) {
+            replaceLength(undo.getInt(i), undo.getInt(i + 1));
         }
+        undo.clear();
         nextLast = last;
     }
 
     private void setLength(final int slot, final int length) {
-        if (!isChanged()) {
-            nextLengths = lengths.clone();
-        }
-        nextLengths[slot] = length;
+        undo.ensureCapacity(undo.size() + 2); // a full heap must not leave half a pair
+        undo.addInt(slot);
+        undo.addInt(lengths[slot]);
+        replaceLength(slot, length);
+    }
+
+    private void replaceLength(final int slot, final int length) {
+        totalLength += length - lengths[slot];
+        lengths[slot] = length;
     }
 
     private boolean isChanged() {
-        return nextLengths != lengths;
+        return !undo.isEmpty();
     }
 
     /** Gives an event its slot and adds it to the writes, under that version. */
@@ -185,16 +198,16 @@ public final class EventLog {
             return version;
         }
         long next = version;
-        for (long number = first(); number <= last && sum(nextLengths) > maxBytes; number++) {
-            if (nextLengths[slotOf(number)] > 0) {
+        for (long number = first(); number <= last && totalLength > maxBytes; number++) {
+            if (lengths[slotOf(number)] > 0) {
                 if (number > released) {
                     throw full("eventBytes=" + maxBytes);
                 }
                 next = clean(writes, next, number, 0);
             }
         }
-        if (sum(nextLengths) > maxBytes) {
-            throw new LimitExceededException("events too long, length=" + sum(nextLengths) + " eventBytes=" + maxBytes);
+        if (totalLength > maxBytes) {
+            throw new LimitExceededException("events too long, length=" + totalLength + " eventBytes=" + maxBytes);
         }
         return next;
     }
@@ -226,14 +239,6 @@ public final class EventLog {
         return (int) (number % slots);
     }
 
-    private static int sum(final int[] values) {
-        int sum = 0;
-        for (final int value : values) {
-            sum += value;
-        }
-        return sum;
-    }
-
     /** Empties all events, keeping only the number of the last. Returns the version of the last write added. */
     long cleanAll(final Writes writes, final long version) {
         if (last > lastCleanable) {
@@ -242,7 +247,7 @@ public final class EventLog {
         long next = version;
         for (long number = first(); number <= last; number++) {
             final int length = rules.keepsNumber(number, last) ? EventDescriptor.TOPIC_OFFSET : 0;
-            if (nextLengths[slotOf(number)] != length) {
+            if (lengths[slotOf(number)] != length) {
                 next = clean(writes, next, number, length);
             }
         }
@@ -252,7 +257,7 @@ public final class EventLog {
     /** Records that the publish has become visible. */
     void commit() {
         if (isChanged()) {
-            lengths = nextLengths;
+            undo.clear();
             last = nextLast;
         }
     }

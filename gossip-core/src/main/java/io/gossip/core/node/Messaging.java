@@ -9,6 +9,7 @@ import io.gossip.core.messenger.event.EventBoundaryServer;
 import io.gossip.core.messenger.event.EventRetention;
 import io.gossip.core.messenger.event.SlowReceiverCheck;
 import io.gossip.core.messenger.event.TopicDispatcher;
+import io.gossip.core.messenger.unicast.DeferredAcknowledgements;
 import io.gossip.core.messenger.unicast.UnicastProtocol;
 import io.gossip.core.probe.Pinger;
 import io.gossip.core.send.ProtocolContext;
@@ -28,6 +29,7 @@ final class Messaging {
     private final EventBoundaryServer boundaryServer;
     private final UnicastProtocol unicast;
     private final EventRetention retention;
+    private final DeferredAcknowledgements deferred;
 
     Messaging(
             final NodeMemory memory,
@@ -44,13 +46,14 @@ final class Messaging {
                 memory.config.retention().forgetAfter().toNanos(),
                 nowNs);
         unicast = memory.messenger.unicast().startProtocol(context, pinger::pingOnce, intervals.probeTimeoutNs());
+        deferred = new DeferredAcknowledgements(context.replica());
         retention = new EventRetention(
                 memory.self(),
                 unicast,
                 dispatcher,
                 new SlowReceiverCheck(memory.findings, intervals.tickNs()),
                 intervals.tickNs(),
-                memory.messageLimits().keepEvents().toNanos());
+                memory.messageLimits());
     }
 
     List<TimedTask> tasks() {
@@ -69,6 +72,19 @@ final class Messaging {
                 || letter.kind() != LetterKind.HELD
                 || !boundaryClient.isHolding(letter.way().source())) {
             unicast.onLetter(letter, neighbor, nowNs);
+        }
+    }
+
+    /** See {@link DeferredAcknowledgements#defer}. */
+    long deferIfBehind(final Letter replicationQuery) {
+        return deferred.defer(replicationQuery);
+    }
+
+    /** Answers the replication query that was waiting for a member's writes. Their events must have been read. */
+    void onMerged(final Member owner, final long nowNs) {
+        final Letter query = deferred.takeOrNull(owner.hash());
+        if (query != null) {
+            onLetter(query, owner, true, nowNs);
         }
     }
 
@@ -133,6 +149,7 @@ final class Messaging {
 
     void onRemoved(final Member member, final long nowNs) {
         unicast.onRemoved(member);
+        deferred.onRemoved(member.hash());
         dispatcher.onRemoved(member.id());
         boundaryClient.onRemoved(member);
         boundaryServer.onRemoved(member, nowNs);

@@ -413,6 +413,9 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
                 swim.handshakes().forward(letter);
             }
         } else if (neighbor.isPresent()) {
+            if (isForSelf && letter.kind() == LetterKind.HELD && letter.way().source() == neighbor.hash()) {
+                replication.onReplicationQuery(neighbor, letter);
+            }
             // Members of older releases confirm the last writes of a leave with an ordinary answer.
             if (!isForSelf || letter.kind() != LetterKind.ANSWER || !leave.tryReply(letter, nowNs)) {
                 messaging.onLetter(letter, neighbor, isForSelf, nowNs);

@@ -16,11 +16,13 @@ import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -152,6 +154,31 @@ class EventVolumeSimulation {
         final VirtualCluster cluster = start(3, MembershipMode.OPEN);
         publish(cluster.node("n0"), 1, 2_000);
         assertEquals(List.of(), Problems.codes(cluster, "n0"));
+    }
+
+    /** Another member keeps writing, so that equal root hashes cannot stand in for acknowledgements. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 8, 64})
+    void shouldDeliverTenThousandEventsASecondWithDefaultLimits(final int eventsPerStep) {
+        final VirtualCluster cluster = start(3, MembershipMode.OPEN);
+        cluster.link(LinkModel.fixed(Duration.ofNanos(100_000)));
+        final Topic<byte[]> topic = Topic.bytes("payload");
+        final AtomicInteger received = new AtomicInteger();
+        cluster.node("n2").messenger().subscribe(topic, message -> received.incrementAndGet());
+        for (long step = 0; step < 5_000; step++) {
+            try {
+                for (int i = 0; i < eventsPerStep; i++) {
+                    cluster.node("n0").messenger().publish(topic, new byte[100]);
+                }
+            } catch (final BackPressureException e) {
+                // The next step tries again.
+            }
+            if (step % 10 == 0) {
+                cluster.write("n1", StoreKey.int64("step"), step);
+            }
+            cluster.run(Duration.ofNanos(100_000));
+        }
+        assertTrue(received.get() >= 5_000, "events in half a second: " + received);
     }
 
     /** Publishes 200 events a second, and returns the messages of the exceptions. */

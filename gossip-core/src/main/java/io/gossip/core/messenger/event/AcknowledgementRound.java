@@ -9,10 +9,14 @@ import java.util.function.Consumer;
 
 /** Collects the members' acknowledgements of this node's events up to a number. Protocol thread only, except for {@link #awaited}. */
 public final class AcknowledgementRound {
+    /** Up to this number of peers, a publisher can afford to ask them more than a hundred times a second, and to serve each directly. */
+    public static final int MAX_URGENT_PEERS = 4;
+
     private static final int MAX_NAMES = 8;
 
     final long upToNumber;
     final long startNs;
+    private final boolean mayBeUrgent;
     private final Consumer<AcknowledgementRound> onEnd;
     private final Set<NodeId> awaited = new ConcurrentSkipListSet<>();
     private int memberCount;
@@ -21,9 +25,10 @@ public final class AcknowledgementRound {
     /** The member with the latest result, if that was an acknowledgement; otherwise null. */
     private NodeId lastToAcknowledge;
 
-    AcknowledgementRound(final long upToNumber, final long startNs, final Consumer<AcknowledgementRound> onEnd) {
+    AcknowledgementRound(final long upToNumber, final long startNs, final boolean mayBeUrgent, final Consumer<AcknowledgementRound> onEnd) {
         this.upToNumber = upToNumber;
         this.startNs = startNs;
+        this.mayBeUrgent = mayBeUrgent;
         this.onEnd = onEnd;
     }
 
@@ -35,6 +40,11 @@ public final class AcknowledgementRound {
         if (openCount == 0) {
             onEnd.accept(this);
         }
+    }
+
+    /** Returns whether the members are to be asked at once, because the slots are running out. Valid after {@link #begin}. */
+    public boolean isUrgent() {
+        return mayBeUrgent && memberCount <= MAX_URGENT_PEERS;
     }
 
     /** Notes that a member has the events. */

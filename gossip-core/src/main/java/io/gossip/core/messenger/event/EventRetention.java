@@ -1,5 +1,6 @@
 package io.gossip.core.messenger.event;
 
+import io.gossip.MessageLimits;
 import io.gossip.core.task.TimedTask;
 import io.gossip.store.EventLog;
 import io.gossip.store.SelfWriter;
@@ -16,6 +17,8 @@ public final class EventRetention implements TimedTask {
     private static final long RETRY_NS = 1_000_000;
     /** The pause between two checks, per member, because a check costs as much as an event. A half-full log skips the pause. */
     private static final long PAUSE_NS_EACH = 10_000_000;
+    /** The pause after an urgent round, per member. It limits these queries to a tenth of the default {@code bytesPerSecond}. */
+    private static final long URGENT_PAUSE_NS_EACH = 2_000_000;
 
     private final SelfWriter self;
     private final EventLog events;
@@ -24,6 +27,9 @@ public final class EventRetention implements TimedTask {
     private final SlowReceiverCheck slowReceivers;
     private final long heldNs;
     private final long keepNs;
+    /** False under a low send rate, of which urgent rounds would take too much from the application's requests. */
+    private final boolean mayBeUrgent;
+
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
 
     /** The latest round, until {@link #run} has handled its end; otherwise null. */
@@ -33,6 +39,8 @@ public final class EventRetention implements TimedTask {
     private long roundDueNs = NEVER;
 
     private long earliestAskNs = Long.MIN_VALUE;
+    /** Replaces that time when the log is half full. */
+    private long earliestCrowdedAskNs = Long.MIN_VALUE;
     /** The number of the last event that a check has covered or that has timed out. */
     private long asked;
 
@@ -49,21 +57,22 @@ public final class EventRetention implements TimedTask {
     /** The time by which the events up to a number had been published. */
     private record Step(long upToNumber, long atNs) {}
 
-    /** Creates a task that clears all events {@code keepNs} after the last one. */
+    /** Creates a task that clears all events {@code keepEvents} after the last one. */
     public EventRetention(
             final SelfWriter self,
             final ReplicationCheck replicationCheck,
             final TopicDispatcher dispatcher,
             final SlowReceiverCheck slowReceivers,
             final long tickNs,
-            final long keepNs) {
+            final MessageLimits limits) {
         this.self = self;
         this.events = self.events();
         this.replicationCheck = replicationCheck;
         this.dispatcher = dispatcher;
         this.slowReceivers = slowReceivers;
         this.heldNs = HELD_TICKS * tickNs;
-        this.keepNs = keepNs;
+        this.keepNs = limits.keepEvents().toNanos();
+        this.mayBeUrgent = limits.bytesPerSecond() >= MessageLimits.defaults().bytesPerSecond();
     }
 
     /** Notes that this node's latest writes are being disseminated. */
@@ -73,19 +82,29 @@ public final class EventRetention implements TimedTask {
             seen = last;
             steps.addLast(new Step(last, nowNs));
             cleanNs = nowNs + keepNs;
-            if (round == null && (nowNs >= earliestAskNs || events.isCrowded())) {
+            if (round == null) {
+                hurryIfCrowded();
+            }
+            if (nextAskNs() <= nowNs) {
                 ask(nowNs);
             }
         }
     }
 
     private void ask(final long nowNs) {
-        round = new AcknowledgementRound(seen, nowNs, this::onRoundEnded);
+        round = new AcknowledgementRound(seen, nowNs, mayBeUrgent && events.isCrowded(), this::onRoundEnded);
         roundDueNs = nowNs + heldNs;
         asked = seen;
         events.waitFor(round::awaited);
         replicationCheck.checkReplication(heldNs, round);
         earliestAskNs = nowNs + round.memberCount() * PAUSE_NS_EACH;
+        earliestCrowdedAskNs = nowNs + (round.isUrgent() ? round.memberCount() * URGENT_PAUSE_NS_EACH : 0);
+    }
+
+    private void hurryIfCrowded() {
+        if (earliestCrowdedAskNs < earliestAskNs && events.isCrowded()) {
+            earliestAskNs = earliestCrowdedAskNs;
+        }
     }
 
     private long nextAskNs() {
@@ -103,9 +122,7 @@ public final class EventRetention implements TimedTask {
         if (round.isAcknowledged()) {
             release(round.upToNumber);
         }
-        if (events.isCrowded()) {
-            earliestAskNs = nowNs;
-        }
+        hurryIfCrowded();
         slowReceivers.onRound(round, events.takeRefusal(), nowNs);
         round = null;
         roundDueNs = NEVER;

@@ -27,6 +27,9 @@
  * <tr><td>{@code AcknowledgementRound}<td>One at a time, for 15 ticks
  *     <td>Later events wait for the next round. A late result of an earlier round is ignored.
  *     <td>A query names the publisher's generation and version. A restarted receiver answers once it has the record again.
+ * <tr><td>{@code DeferredAcknowledgements}<td>One query for each member
+ *     <td>A later query replaces it, and the earlier one is answered when it is retransmitted.
+ *     <td>They start empty with each run. Only a query for the visible generation of the publisher is kept.
  * <tr><td>Release times in {@code EventRetention}<td>One for each unreleased event
  *     <td>The slots fill first.
  *     <td>They start again with each run.

@@ -54,6 +54,23 @@ final class ReplicationQuery {
         return order > 0 || (order == 0 && replica.frontier() >= buffer.getLong(VERSION_OFFSET, BYTE_ORDER));
     }
 
+    /** Returns the version of a well-formed payload if a replica of the same generation lacks it, and otherwise 0. */
+    static long missingVersion(final byte[] payload, final OwnerDigest replica) {
+        if (payload.length != LENGTH || replica.lifeTag() == KeyedHash.NO_LIFE) {
+            return 0;
+        }
+        final NioBuffer buffer = NioBuffer.wrapping(payload);
+        final long version = buffer.getLong(VERSION_OFFSET, BYTE_ORDER);
+        final boolean isSameGeneration = replica.counter() == buffer.getLong(0, BYTE_ORDER)
+                && replica.nonce() == buffer.getLong(NONCE_OFFSET, BYTE_ORDER);
+        return isSameGeneration && version > replica.frontier() ? version : 0;
+    }
+
+    /** Returns whether a request is sent at once, instead of leaving the writes time to arrive. */
+    static boolean isUrgent(final QueryClient.Request request) {
+        return request.listener instanceof RoundListener listener && listener.round().isUrgent();
+    }
+
     /** Passes the results to a round. Unlike in {@link ReplicationProgress}, a query that could not be sent counts as unanswered. */
     record RoundListener(AcknowledgementRound round) implements ResponseListener {
         @Override

@@ -2,6 +2,7 @@ package io.gossip.core.messenger.event;
 
 import io.gossip.BackPressureException;
 import io.gossip.Generation;
+import io.gossip.MessageLimits;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.Topic;
@@ -30,7 +31,7 @@ final class EventRun {
     private static final int STEPS = 400;
     private static final int SLOTS = 8;
     private static final int MAX_BYTES = 1_000;
-    private static final long TICK_NS = 1_000;
+    private static final long TICK_NS = 25_000_000;
     private static final long KEEP_NS = 40 * TICK_NS;
     private static final int MAX_AWAY = 80;
 
@@ -55,7 +56,7 @@ final class EventRun {
         final TopicDispatcher own = new TopicDispatcher(
                 publisher.self(), publisher.reader(), new ListenerScheduler(new NodeCounters()), 1, shown -> true, () -> {});
         retention = new EventRetention(
-                publisher.self(), this::count, own, new SlowReceiverCheck(new Findings(), TICK_NS), TICK_NS, KEEP_NS);
+                publisher.self(), this::count, own, new SlowReceiverCheck(new Findings(), TICK_NS), TICK_NS, MessageLimits.defaults().withKeepEvents(Duration.ofNanos(KEEP_NS)));
     }
 
     /**
