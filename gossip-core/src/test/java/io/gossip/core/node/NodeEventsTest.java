@@ -120,7 +120,8 @@ class NodeEventsTest {
         last.setLong(publisher.memory.self().events(), 0);
         net.run(Duration.ofSeconds(1));
         last.setLong(publisher.memory.self().events(), 1);
-        assertThrows(BackPressureException.class, () -> publisher.memory.messenger().publish(TOPIC, large));
+        assertThrows(
+                BackPressureException.class, () -> publisher.memory.messenger().publish(TOPIC, large));
 
         net.run(publisher.node.config().intervals().tick().multipliedBy(EventRetention.HELD_TICKS));
         assertEquals(2, publisher.memory.messenger().publish(TOPIC, large));

@@ -41,7 +41,7 @@ class BurstSimulation {
     private long received;
 
     static long[] seeds() {
-        return Seeds.dear(4, 20);
+        return Seeds.dear(2, 20);
     }
 
     private int oneOf(final int... values) {

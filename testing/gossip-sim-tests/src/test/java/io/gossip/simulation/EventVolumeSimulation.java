@@ -157,6 +157,7 @@ class EventVolumeSimulation {
     }
 
     /** Another member keeps writing, so that equal root hashes cannot stand in for acknowledgements. */
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {2, 8, 64})
     void shouldDeliverTenThousandEventsASecondWithDefaultLimits(final int eventsPerStep) {

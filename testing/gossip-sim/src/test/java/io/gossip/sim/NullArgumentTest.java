@@ -38,6 +38,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -86,6 +87,7 @@ class NullArgumentTest {
             entry(GossipIntervals.class, GossipIntervals.lan()),
             entry(StoreLimits.class, StoreLimits.defaults()),
             entry(MessageLimits.class, MessageLimits.defaults()),
+            entry(CompletableFuture.class, new CompletableFuture<Void>()),
             entry(TraceKind.class, TraceKind.SENT),
             entry(DirectBuffer.class, NioBuffer.allocate(16)),
             entry(NetworkLimits.class, NetworkLimits.defaults()),

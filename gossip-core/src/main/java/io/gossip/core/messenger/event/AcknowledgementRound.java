@@ -25,7 +25,11 @@ public final class AcknowledgementRound {
     /** The member with the latest result, if that was an acknowledgement; otherwise null. */
     private NodeId lastToAcknowledge;
 
-    AcknowledgementRound(final long upToNumber, final long startNs, final boolean mayBeUrgent, final Consumer<AcknowledgementRound> onEnd) {
+    AcknowledgementRound(
+            final long upToNumber,
+            final long startNs,
+            final boolean mayBeUrgent,
+            final Consumer<AcknowledgementRound> onEnd) {
         this.upToNumber = upToNumber;
         this.startNs = startNs;
         this.mayBeUrgent = mayBeUrgent;

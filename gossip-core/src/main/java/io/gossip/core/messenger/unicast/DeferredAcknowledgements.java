@@ -21,7 +21,8 @@ public final class DeferredAcknowledgements {
     /** Keeps a query if it names a later version of the visible generation, and returns that version; otherwise returns 0. */
     public long defer(final Letter query) {
         final long source = query.way().source();
-        final long version = replica.visible(source, visible) ? ReplicationQuery.missingVersion(query.value(), visible) : 0;
+        final long version =
+                replica.visible(source, visible) ? ReplicationQuery.missingVersion(query.value(), visible) : 0;
         if (version != 0) {
             bySource.put(source, query);
         }
@@ -31,7 +32,9 @@ public final class DeferredAcknowledgements {
     /** Removes and returns the query of a member if it can be answered now. */
     public Letter takeOrNull(final long source) {
         final Letter query = bySource.get(source);
-        return query != null && replica.visible(source, visible) && ReplicationQuery.isReplicated(query.value(), visible)
+        return query != null
+                        && replica.visible(source, visible)
+                        && ReplicationQuery.isReplicated(query.value(), visible)
                 ? bySource.remove(source)
                 : null;
     }

@@ -139,7 +139,8 @@ final class QueryClient implements TimedTask {
             // If a member of the local region does not respond, it lacks the version and may have it in a moment.
             final boolean isNear = member == null || member.link().isNear();
             query.waitNs = isNear ? MIN_WAIT_NS : context.outbox().waitNs(member, query.waitNs);
-            query.nextNs = Math.min(query.endNs, nowNs + (ReplicationQuery.isUrgent(request) ? 0 : REPLICATION_DELAY_NS));
+            query.nextNs =
+                    Math.min(query.endNs, nowNs + (ReplicationQuery.isUrgent(request) ? 0 : REPLICATION_DELAY_NS));
             byTime.add(query);
             return;
         }

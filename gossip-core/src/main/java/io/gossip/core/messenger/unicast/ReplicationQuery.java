@@ -68,7 +68,8 @@ final class ReplicationQuery {
 
     /** Returns whether a request is sent at once, instead of leaving the writes time to arrive. */
     static boolean isUrgent(final QueryClient.Request request) {
-        return request.listener instanceof RoundListener listener && listener.round().isUrgent();
+        return request.listener instanceof RoundListener listener
+                && listener.round().isUrgent();
     }
 
     /** Passes the results to a round. Unlike in {@link ReplicationProgress}, a query that could not be sent counts as unanswered. */

@@ -14,13 +14,16 @@ import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.core.callback.ListenerScheduler;
 import io.gossip.core.counters.NodeCounters;
+import io.gossip.store.ChunkBuffer;
 import io.gossip.store.KeyedHash;
+import io.gossip.store.OwnerDigest;
 import io.gossip.store.OwnerStore;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -73,6 +76,33 @@ class TopicDispatcherTest {
             fewest = Math.min(fewest, bytesForPlainWrites(100));
         }
         assertEquals(0, fewest);
+    }
+
+    @Test
+    void shouldReportUncertainEventsAsMissedWhenTheirPublisherIsDeclaredLater() {
+        final AtomicBoolean isDeclared = new AtomicBoolean();
+        final KeyedHash hash = store.hash();
+        final OwnerStore joiner =
+                OwnerStore.create(NodeId.of("b"), new Generation(1, 8), hash, StoreLimits.defaults(), 3);
+        final TopicDispatcher receiver =
+                new TopicDispatcher(joiner.self(), joiner.reader(), scheduler, 10, shown -> isDeclared.get(), () -> {});
+        final Subscription subscription = receiver.subscribe(TopicFilter.of(TOPIC), message -> {}, false);
+        publish(1);
+        publish(2);
+        final OwnerDigest digest = new OwnerDigest();
+        final ChunkBuffer delta = ChunkBuffer.unlimited();
+        joiner.replica().hold(SELF);
+        joiner.replica().digest(hash.of(SELF), digest);
+        store.replica().cut(digest, delta);
+        joiner.replica().merge(delta);
+        receiver.release(SELF, receiver.holdOrNull(SELF), OptionalLong.empty());
+        receiver.deliver();
+        assertEquals(0, subscription.droppedCount());
+
+        isDeclared.set(true);
+        receiver.read(SELF);
+        receiver.deliver();
+        assertEquals(2, subscription.droppedCount());
     }
 
     @Test

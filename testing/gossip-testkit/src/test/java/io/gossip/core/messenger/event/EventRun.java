@@ -54,9 +54,19 @@ final class EventRun {
         publisher.self().events().open(SLOTS, MAX_BYTES, Duration.ofSeconds(1));
         publisher.self().put(KEY, 0L);
         final TopicDispatcher own = new TopicDispatcher(
-                publisher.self(), publisher.reader(), new ListenerScheduler(new NodeCounters()), 1, shown -> true, () -> {});
+                publisher.self(),
+                publisher.reader(),
+                new ListenerScheduler(new NodeCounters()),
+                1,
+                shown -> true,
+                () -> {});
         retention = new EventRetention(
-                publisher.self(), this::count, own, new SlowReceiverCheck(new Findings(), TICK_NS), TICK_NS, MessageLimits.defaults().withKeepEvents(Duration.ofNanos(KEEP_NS)));
+                publisher.self(),
+                this::count,
+                own,
+                new SlowReceiverCheck(new Findings(), TICK_NS),
+                TICK_NS,
+                MessageLimits.defaults().withKeepEvents(Duration.ofNanos(KEEP_NS)));
     }
 
     /**
@@ -85,7 +95,8 @@ final class EventRun {
     }
 
     private void count(final long limitNs, final AcknowledgementRound round) {
-        round.begin(oracles.stream().map(oracle -> oracle.store().reader().selfId()).toList());
+        round.begin(
+                oracles.stream().map(oracle -> oracle.store().reader().selfId()).toList());
         for (final EventOracle oracle : oracles) {
             if (oracle.digest().frontier() == publisher.self().version()) {
                 round.onAcknowledged(oracle.store().reader().selfId());
