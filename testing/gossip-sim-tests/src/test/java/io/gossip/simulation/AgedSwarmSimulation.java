@@ -12,15 +12,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AgedSwarmSimulation {
     private static final KnownFailures KNOWN = KnownFailures.none();
 
-    private static final KnownFailures WITH_LOCKS = KnownFailures.none()
-            .with(10, "was not granted", "two healthy voters keep splitting the vote while the third is slow");
+    private static final KnownFailures WITH_LOCKS = KnownFailures.none();
 
     static LongStream seeds() {
         return Seeds.withListed(Seeds.range(1, 12), KNOWN);
     }
 
     static LongStream seedsWithLocks() {
-        return Seeds.withListed(Seeds.range(1, 4), WITH_LOCKS);
+        return Seeds.withListed(Seeds.range(1, 10), WITH_LOCKS);
     }
 
     @ParameterizedTest
