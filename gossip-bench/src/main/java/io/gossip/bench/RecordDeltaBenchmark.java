@@ -3,6 +3,8 @@ package io.gossip.bench;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
+import io.gossip.bench.baseline.OwnerMaps;
 import io.gossip.bench.baseline.PlainCopy;
 import io.gossip.bench.report.Baseline;
 import io.gossip.bench.report.GarbageFree;
@@ -25,6 +27,7 @@ import io.gossip.store.OwnerDigest;
 import io.gossip.store.OwnerStore;
 import io.gossip.store.Replica;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -39,8 +42,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
 /**
- * Merges and encodes a delta of one entry, by the size of the record. Each delta overwrites one value of 64 bytes; the keys
- * come in a random order. Merging is measured from the first byte of the packet to the publish, compactions included. As in
+ * Merges and encodes the delta of an ordinary write, by the size of the record. Each delta overwrites random keys of a random owner, and
+ * scores are per delta. Merging is measured from the first byte of the packet to the publish, compactions included. As in
  * {@link MergeBenchmark}, the packets of an invocation are made outside the measured time.
  */
 @GarbageFree
@@ -50,79 +53,107 @@ import org.openjdk.jmh.annotations.TearDown;
 public class RecordDeltaBenchmark {
     static final int DELTAS = 1 << 10;
 
-    private static final NodeId OWNER = NodeId.of("owner");
-    private static final long OWNER_HASH = Workload.HASH.of(OWNER);
     private static final NodeAddress SENDER = new NodeAddress("127.0.0.1", 7_946);
 
-    /** A replica that holds the record of one owner, and the packets that the owner sends next. */
+    /** The owners, and the packets that they send next. */
     @State(Scope.Thread)
-    public abstract static class Replicated {
+    public abstract static class Writers {
         @Param({"8", "1000", "10000", "1MB"})
         public String record;
 
+        /** The number of owners, each of which has such a record. */
+        @Param("64")
+        public int writers;
+
+        @Param("64")
+        public int valueLength;
+
+        /** The number of entries in a delta. */
+        @Param("1")
+        public int entries;
+
         final PacketQueue packets = new PacketQueue(SENDER, DELTAS * PacketQueue.PACKET_LENGTH, DELTAS);
-        final PacketReader reader = new PacketReader(new Merging());
-        Replica replica;
-        long version;
+        PacketReader reader;
+        long[] hashes;
+        long[] versions;
 
         private final PacketEncoder encoder =
                 new PacketEncoder(Workload.HASH.clusterHash(), 1, PacketQueue.PACKET_LENGTH);
-        private final NioBuffer entry = NioBuffer.allocate(Workload.KEY_LENGTH + Workload.VALUE_LENGTH);
+        private final SplittableRandom random = new SplittableRandom(42);
+        private NioBuffer entry;
         private List<StoreKey<Long>> keys;
 
-        final void load() {
+        /** Passes the whole record of each owner to the handler that will receive the deltas. */
+        final void load(final IgnoringHandler handler) {
             final RecordShape shape = RecordShape.parse(record);
             keys = shape.keys();
-            final OwnerStore owner = OwnerStore.create(OWNER, Workload.LIFE, Workload.HASH, shape.limits(), 7);
-            owner.self().batch(batch -> {
-                shape.large().forEach(key -> batch.put(key, new byte[RecordShape.LARGE_VALUE_LENGTH]));
-                for (int i = 0; i < shape.smallKeys(); i++) {
-                    batch.put(StoreKey.bytes(Workload.keyName(i)), new byte[Workload.VALUE_LENGTH]);
+            if (writers < 1 || entries < 1 || entries > keys.size()) {
+                throw new IllegalArgumentException("there are no such deltas, writers=" + writers + " entries="
+                        + entries + "; use at least one writer, and 1 to " + keys.size() + " entries");
+            }
+            entry = NioBuffer.allocate(Workload.KEY_LENGTH + valueLength);
+            reader = new PacketReader(handler);
+            hashes = Workload.hashes(Workload.owners(writers));
+            versions = new long[writers];
+            final int count = shape.largeKeys() + shape.smallKeys();
+            for (int owner = 0; owner < writers; owner++) {
+                final ChunkBuffer whole = ChunkBuffer.unlimited()
+                        .begin(hashes[owner], Workload.LIFE.counter(), Workload.LIFE.nonce(), 0, count, 0, 0);
+                for (final StoreKey<?> key : shape.large()) {
+                    whole.set(++versions[owner], key.name(), new byte[RecordShape.LARGE_VALUE_LENGTH]);
                 }
-            });
-            version = owner.self().version();
-            final ChunkBuffer whole = ChunkBuffer.unlimited();
-            owner.replica().cut(new OwnerDigest().setNothing(OWNER_HASH), whole);
-            replica = OwnerStore.create(NodeId.of("peer"), Workload.LIFE, Workload.HASH, shape.limits(), 7)
-                    .replica();
-            replica.hold(OWNER);
-            merge(whole);
+                for (final StoreKey<?> key : keys) {
+                    whole.set(++versions[owner], key.name(), new byte[valueLength]);
+                }
+                whole.end(count);
+                handler.onChunk(null, whole);
+            }
         }
 
         final void makePackets() {
             packets.clear();
             for (int i = 0; i < DELTAS; i++) {
-                keys.get((int) (version % keys.size())).putUtf8(entry, 0);
                 encoder.begin(PacketQueue.PACKET_LENGTH);
-                final ChunkSink sink = encoder.chunkSink();
-                sink.tryBegin(OWNER_HASH, Workload.LIFE.counter(), Workload.LIFE.nonce(), version, version + 1, 0, 0);
-                version++;
-                sink.tryAdd(
-                        version,
-                        EntryKind.SET,
-                        entry,
-                        0,
-                        Workload.KEY_LENGTH,
-                        entry,
-                        Workload.KEY_LENGTH,
-                        Workload.VALUE_LENGTH);
-                sink.end(version);
+                writeDelta(random.nextInt(writers), encoder.chunkSink());
                 packets.send(Lane.BEST_EFFORT, SENDER, encoder.buffer(), 0, encoder.end());
             }
         }
 
-        private void merge(final ChunkSource chunk) {
-            final MergeOutcome outcome = replica.merge(chunk);
-            if (outcome != MergeOutcome.PUBLISHED) {
-                throw new IllegalStateException("a delta was not published, outcome=" + outcome);
+        /** Each entry takes its key from another part of the list, so that no key occurs twice. */
+        private void writeDelta(final int owner, final ChunkSink sink) {
+            final long from = versions[owner];
+            final int part = keys.size() / entries;
+            sink.tryBegin(hashes[owner], Workload.LIFE.counter(), Workload.LIFE.nonce(), from, from + entries, 0, 0);
+            for (int i = 0; i < entries; i++) {
+                final StoreKey<?> key = keys.get(i * part + random.nextInt(part));
+                key.putUtf8(entry, 0);
+                if (!sink.tryAdd(++versions[owner], EntryKind.SET, entry, 0, key.length(), entry, 0, valueLength)) {
+                    throw new IllegalArgumentException("a delta does not fit into a packet, entries=" + entries
+                            + " valueLength=" + valueLength + "; lower one of them");
+                }
             }
+            sink.end(versions[owner]);
         }
+    }
 
-        private final class Merging extends IgnoringHandler {
-            @Override
-            public void onChunk(final PacketOrigin from, final ChunkSource chunk) {
-                merge(chunk);
-            }
+    /** A store that holds the records of the owners. */
+    public abstract static class Replicated extends Writers {
+        Replica replica;
+
+        final void loadStore() {
+            final StoreLimits limits = RecordShape.parse(record).limits().withMaxOwners(writers + 1);
+            replica = OwnerStore.create(NodeId.of("peer"), Workload.LIFE, Workload.HASH, limits, 7)
+                    .replica();
+            List.of(Workload.owners(writers)).forEach(replica::hold);
+            load(new IgnoringHandler() {
+                @Override
+                public void onChunk(final PacketOrigin from, final ChunkSource chunk) {
+                    final MergeOutcome outcome = replica.merge(chunk);
+                    if (outcome != MergeOutcome.PUBLISHED) {
+                        throw new IllegalStateException("a delta was not published, outcome=" + outcome);
+                    }
+                }
+            });
         }
     }
 
@@ -132,7 +163,7 @@ public class RecordDeltaBenchmark {
 
         @Setup(Level.Trial)
         public void setUp() {
-            load();
+            loadStore();
         }
 
         @Setup(Level.Invocation)
@@ -142,12 +173,33 @@ public class RecordDeltaBenchmark {
 
         @TearDown(Level.Invocation)
         public void check() {
-            replica.visible(OWNER_HASH, visible);
-            BenchmarkChecks.equal(version, visible.frontier(), "version");
+            replica.visible(hashes[0], visible);
+            BenchmarkChecks.equal(versions[0], visible.frontier(), "version");
         }
     }
 
-    /** Has merged some deltas, so that the record is not freshly compacted. */
+    /** The same for the baseline. */
+    public static class MapReceiver extends Writers {
+        private OwnerMaps maps;
+
+        @Setup(Level.Trial)
+        public void setUp() {
+            maps = new OwnerMaps(Workload.hashes(Workload.owners(writers)));
+            load(maps);
+        }
+
+        @Setup(Level.Invocation)
+        public void next() {
+            makePackets();
+        }
+
+        @TearDown(Level.Invocation)
+        public void check() {
+            BenchmarkChecks.equal(versions[0], maps.version(hashes[0]), "version");
+        }
+    }
+
+    /** Has merged some deltas, so that the records are not freshly compacted. */
     public static class Sender extends Replicated {
         DeltaCutter cutter;
         /** One packet for each delta, as they are merged. */
@@ -157,7 +209,7 @@ public class RecordDeltaBenchmark {
 
         @Setup(Level.Trial)
         public void setUp() {
-            load();
+            loadStore();
             makePackets();
             reader.read(packets);
             cutter = new DeltaCutter(replica);
@@ -170,7 +222,7 @@ public class RecordDeltaBenchmark {
         final long cutWith(final DeltaCutter deltas) {
             deltas.begin();
             for (int i = 0; i < DELTAS; i++) {
-                deltas.cut(OWNER_HASH, version - 1);
+                deltas.cut(hashes[0], versions[0] - entries);
             }
             return deltas.end();
         }
@@ -181,7 +233,13 @@ public class RecordDeltaBenchmark {
         receiver.reader.read(receiver.packets);
     }
 
-    /** Encodes the last write for a peer that has all the others. */
+    @Benchmark
+    @Baseline(value = "map for each owner", of = "merge")
+    public void map(final MapReceiver receiver) {
+        receiver.reader.read(receiver.packets);
+    }
+
+    /** Encodes the last delta of one owner for a peer that has all the others. */
     @Benchmark
     public long cut(final Sender sender) {
         return sender.cutWith(sender.cutter);

@@ -31,6 +31,9 @@ class DeltaBaselinesTest {
     void shouldChecksumThePacketsThatTheEncoderWrites() {
         final RecordDeltaBenchmark.Sender sender = new RecordDeltaBenchmark.Sender();
         sender.record = "8";
+        sender.writers = 4;
+        sender.valueLength = 64;
+        sender.entries = 1;
         sender.setUp();
         final PacketQueue packets =
                 new PacketQueue(sender.packets.localAddress(), sender.packets.capacity(), RecordDeltaBenchmark.DELTAS);

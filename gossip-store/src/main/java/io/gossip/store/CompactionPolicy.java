@@ -94,13 +94,21 @@ final class CompactionPolicy {
 
     /** Returns the length of the block that results from a change. */
     static long blockLength(final ViewChange change, final long spareLength) {
-        final long indexLength = (long) indexSlots(change.entryCount(), spareLength) * INDEX_SLOT_LENGTH;
-        return HEADER_LENGTH + contentLength(change) + spareLength + indexLength;
+        return blockLength(change.entryCount(), change.entryBytes(), spareLength);
+    }
+
+    private static long blockLength(final int entryCount, final long entryBytes, final long spareLength) {
+        final long indexLength = (long) indexSlots(entryCount, spareLength) * INDEX_SLOT_LENGTH;
+        return HEADER_LENGTH + (long) entryCount * ROW_LENGTH + entryBytes + spareLength + indexLength;
     }
 
     /** Returns whether a block would be more than twice as large as its record after the change. */
     static boolean isOversized(final int blockLength, final ViewChange change, final int minSpareLength) {
-        return blockLength > 2 * (blockLength(change, 0) + minSpareLength);
+        return isOversized(blockLength, change.entryCount(), change.entryBytes() + minSpareLength);
+    }
+
+    static boolean isOversized(final int blockLength, final int entryCount, final long entryBytes) {
+        return blockLength > 2 * blockLength(entryCount, entryBytes, 0);
     }
 
     private static long contentLength(final ViewChange change) {

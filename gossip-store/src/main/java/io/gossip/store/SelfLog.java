@@ -146,7 +146,7 @@ final class SelfLog {
      */
     void publishOverwrites(final OverwriteList overwrites) {
         overwrites.encode();
-        if (overwrites.size() == 1 && tryOverwrite(writes.base(), overwrites.entries())) {
+        if (overwrites.size() == 1 && tryOverwrite(overwrites.entries())) {
             return;
         }
         overwrites.addTo(writes);
@@ -165,7 +165,7 @@ final class SelfLog {
         final View view = writes.base();
         view.wrap(memory, record.address());
         final long version = view.version() + 1;
-        if (!tryOverwrite(view, value.encoded(version))) {
+        if (!tryOverwrite(value.encoded(version))) {
             return false;
         }
         lockedVersion = version;
@@ -173,20 +173,8 @@ final class SelfLog {
     }
 
     /** Does the same for an encoded entry. Most writes are of this kind, and they need no plan. */
-    private boolean tryOverwrite(final View view, final NioBuffer entry) {
-        final int keyLength = EntryDescriptor.keyLength(entry, 0);
-        final int valueLength = EntryDescriptor.valueLength(entry, 0, keyLength);
-        final int hash = writes.slotHash().of(entry, EntryDescriptor.KEY_OFFSET, keyLength);
-        final long slot = ViewDescriptor.slot(hash, EntryKind.SET, keyLength);
-        final int row = view.find(slot, entry, EntryDescriptor.KEY_OFFSET, 0);
-        if (row == View.ABSENT) {
-            return false;
-        }
-        final int old = view.entry(row);
-        final int length = EntryDescriptor.valueIndex(0, keyLength) + valueLength;
-        if (EntryDescriptor.kind(view.bytes(), old) != EntryKind.SET
-                || EntryDescriptor.valueLength(view.bytes(), old, keyLength) != valueLength
-                || !appender.tryOverwrite(row, hash, entry.byteArray(), length)) {
+    private boolean tryOverwrite(final NioBuffer entry) {
+        if (!appender.tryOverwrite(entry)) {
             return false;
         }
         rules.beforePublish();

@@ -34,7 +34,10 @@ public final class SlotHash {
     int of(final NioBuffer key, final int offset, final int length) {
         long hash = seed ^ length;
         final int last = length - Long.BYTES;
-        for (int i = 0; i < last; i += Long.BYTES) {
+        if (last > 0) {
+            hash = mix(hash ^ key.getLong(offset)); // keys of up to 16 bytes save the cost of entering the loop
+        }
+        for (int i = Long.BYTES; i < last; i += Long.BYTES) {
             hash = mix(hash ^ key.getLong(offset + i));
         }
         // The last eight bytes, some of them once more.

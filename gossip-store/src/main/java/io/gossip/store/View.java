@@ -327,14 +327,38 @@ final class View {
     }
 
     /**
+     * Returns the row that most likely holds the key with that hash, or {@link #ABSENT}. For the publisher only, and not after an
+     * interrupted append.
+     */
+    int findByHash(final int hash) {
+        final int indexSlots = header(INDEX_SLOTS_OFFSET);
+        if (indexSlots == 0) {
+            int row = rows - 1;
+            while (row != ABSENT && ViewDescriptor.hash(row(row)) != hash) {
+                row--;
+            }
+            return row;
+        }
+        final int index = base + length - indexSlots * INDEX_SLOT_LENGTH;
+        int slot = ViewDescriptor.firstIndexSlot(hash, indexSlots);
+        while (true) {
+            final int row = bytes.getInt(index + slot * INDEX_SLOT_LENGTH) - 1;
+            if (row == ABSENT || ViewDescriptor.hash(row(row)) == hash) {
+                return row;
+            }
+            slot = ViewDescriptor.nextIndexSlot(slot, indexSlots);
+        }
+    }
+
+    /**
      * Compares a row with an encoded entry without hashing its key. For the publisher only.
      *
      * @param from any bytes, of which at least {@link EntryDescriptor#OVERHEAD} follow {@code entry}
-     * @return the length of the key if the row is current and both are values of that key; {@link #ABSENT} if they are
+     * @return the length of the key if the row has no retirement mark and both are values of that key; {@link #ABSENT} if they are
      *     not, or if it takes {@link #find} to tell
      */
     int keyLengthIfSame(final int row, final NioBuffer from, final int entry) {
-        if (entry >= from.capacity() - EntryDescriptor.OVERHEAD || !isCurrent(row)) {
+        if (entry >= from.capacity() - EntryDescriptor.OVERHEAD || bytes.getInt(retiredIndex(row)) != 0) {
             return ABSENT;
         }
         // One word holds the kind, the length of the key and its first five bytes.
@@ -342,14 +366,15 @@ final class View {
         final long head = from.getLong(other, EntryDescriptor.ORDER);
         final int keyLength = EntryDescriptor.keyLength(head);
         final int entryOffset = ViewDescriptor.entryOffset(row(row));
+        final int last = EntryDescriptor.KEY_OFFSET - EntryDescriptor.KIND_OFFSET + keyLength - Long.BYTES;
+        final int bitsBehindKey = Byte.SIZE * Math.max(0, -last);
         if (EntryDescriptor.kind(head) != EntryKind.SET
                 || entryOffset >= length - EntryDescriptor.OVERHEAD - keyLength
                 || entry > from.capacity() - EntryDescriptor.OVERHEAD - keyLength
-                || EntryDescriptor.head(bytes, base + entryOffset) != head) {
+                || (EntryDescriptor.head(bytes, base + entryOffset) ^ head) << bitsBehindKey != 0) {
             return ABSENT;
         }
         final int held = base + entryOffset + EntryDescriptor.KIND_OFFSET;
-        final int last = EntryDescriptor.KEY_OFFSET - EntryDescriptor.KIND_OFFSET + keyLength - Long.BYTES;
         final boolean isSame = last <= 0
                 || (bytes.getLong(held + last) == from.getLong(other + last)
                         && (last <= Long.BYTES || areEqualByWords(held, from, other, last)));

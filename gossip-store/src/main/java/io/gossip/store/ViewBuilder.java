@@ -119,40 +119,30 @@ final class ViewBuilder {
         }
     }
 
-    /**
-     * Copies adjacent entries in one piece. Two consecutive rows have adjacent entries if the second lies higher, because
-     * each append goes below all earlier entries.
-     */
+    /** Copies the entries that remain, and adjacent ones in one piece. */
     private void copyBase(final ByteBuffer out) {
+        final ByteBuffer in = base.bytes();
         final int purgeRow = base.purgeRow();
-        int runOffset = 0;
-        int lastOffset = 0;
-        for (int from = 0; from < base.rows(); from++) {
-            final boolean isKept = base.isCurrent(from) && !change.isRetired(from);
-            final long word = base.row(from);
-            final int offset = ViewDescriptor.entryOffset(word);
-            if (runOffset != 0 && (!isKept || offset < lastOffset)) {
-                copyRun(out, runOffset, offset > lastOffset ? offset : endOf(lastOffset));
-                runOffset = 0;
-            }
-            if (isKept) {
-                runOffset = runOffset == 0 ? offset : runOffset;
-                lastOffset = offset;
-                addRow(out, ViewDescriptor.hash(word), entryOffset + offset - runOffset, from == purgeRow);
+        int runEnd = 0;
+        int runLength = 0;
+        for (int first = 0; first < base.rows(); first += Long.SIZE) {
+            for (long kept = change.keptRows(first); kept != 0; kept &= kept - 1) {
+                final int from = first + Long.numberOfTrailingZeros(kept);
+                final long word = base.row(from);
+                final int entry = base.base() + ViewDescriptor.entryOffset(word);
+                if (entry != runEnd && runLength > 0) {
+                    out.put(begin + entryOffset - runLength, in, runEnd - runLength, runLength);
+                    runLength = 0;
+                }
+                final int keyLength = EntryDescriptor.keyLength(in, entry);
+                runEnd = EntryDescriptor.valueIndex(entry, keyLength)
+                        + EntryDescriptor.valueLength(in, entry, keyLength);
+                addRow(out, ViewDescriptor.hash(word), entryOffset, from == purgeRow);
+                runLength += runEnd - entry;
+                entryOffset += runEnd - entry;
             }
         }
-        if (runOffset != 0) {
-            copyRun(out, runOffset, endOf(lastOffset));
-        }
-    }
-
-    private int endOf(final int offset) {
-        return base.endOf(base.base() + offset) - base.base();
-    }
-
-    private void copyRun(final ByteBuffer out, final int offset, final int endOffset) {
-        out.put(begin + entryOffset, base.bytes(), base.base() + offset, endOffset - offset);
-        entryOffset += endOffset - offset;
+        out.put(begin + entryOffset - runLength, in, runEnd - runLength, runLength);
     }
 
     private void copyWrites(final Segment segment) {

@@ -25,10 +25,9 @@ final class ViewChange {
     private int[] retired = new int[FIRST_CAPACITY];
     private int retiredCount;
 
-    // The same rows as a set: those whose element equals the stamp. A new stamp empties it in constant time.
-    private int[] stamps = {};
-    private int stamp;
-    private int stampedCount;
+    // The first so many of these rows as a set of bits, which is filled only when it is needed.
+    private long[] retiredBits = {};
+    private int markedCount;
 
     private long purgeFloor;
     private int keptCount;
@@ -53,7 +52,10 @@ final class ViewChange {
      */
     void plan(final boolean purges) {
         retiredCount = 0;
-        stampedCount = 0;
+        while (markedCount > 0) {
+            retiredBits[retired[markedCount - 1] / Long.SIZE] = 0;
+            markedCount--;
+        }
         keptCount = 0;
         keptBytes = 0;
         baseContentLength = 0;
@@ -149,23 +151,36 @@ final class ViewChange {
 
     /** Returns whether this change replaces or purges a row of the base. */
     boolean isRetired(final int row) {
-        if (stampedCount < retiredCount) {
-            stampRetired();
-        }
-        return retiredCount > 0 && stamps[row] == stamp;
+        return (retiredWord(row) & (1L << row)) != 0;
     }
 
-    private void stampRetired() {
-        if (stampedCount == 0) {
-            if (stamps.length < base.rows() || stamp == Integer.MAX_VALUE) {
-                stamps = new int[Math.max(2 * base.rows(), stamps.length)];
-                stamp = 0;
-            }
-            stamp++;
+    /**
+     * Returns one bit for each of 64 rows of the base, which is set if the row remains. It does not branch on a row's state, which the
+     * processor cannot predict.
+     *
+     * @param first a multiple of 64
+     */
+    long keptRows(final int first) {
+        final int rows = base.rows();
+        long current = 0;
+        for (int row = Math.min(first + Long.SIZE, rows) - 1; row >= first; row--) {
+            current = current << 1 | ViewDescriptor.currentBit(base.bytes().getInt(base.retiredIndex(row)), rows);
         }
-        for (; stampedCount < retiredCount; stampedCount++) {
-            stamps[retired[stampedCount]] = stamp;
+        return current & ~retiredWord(first);
+    }
+
+    private long retiredWord(final int row) {
+        if (retiredCount == 0) {
+            return 0;
         }
+        if (retiredBits.length <= base.rows() / Long.SIZE) {
+            retiredBits = Arrays.copyOf(retiredBits, 2 * base.rows() / Long.SIZE + 1);
+        }
+        while (markedCount < retiredCount) {
+            final int next = retired[markedCount++];
+            retiredBits[next / Long.SIZE] |= 1L << next;
+        }
+        return retiredBits[row / Long.SIZE];
     }
 
     /** Returns false for a tombstone that is purged by the publish that brings it. */

@@ -94,6 +94,11 @@ final class ViewDescriptor {
         return retiredAt == 0 || retiredAt > rows;
     }
 
+    /** Returns {@link #isCurrent} as 1 or 0, without a branch. */
+    static int currentBit(final int retiredAt, final int rows) {
+        return ((retiredAt - 1) | (rows - retiredAt)) >>> (Integer.SIZE - 1);
+    }
+
     /** Returns the index slot at which the search for a hash starts. The index may have any size. */
     static int firstIndexSlot(final int hash, final int indexSlots) {
         return (int) ((Integer.toUnsignedLong(hash) * indexSlots) >>> Integer.SIZE);

@@ -32,11 +32,14 @@
  * becomes visible by one store, and nothing is allocated on the heap. {@code OwnerRecord} explains why readers never wait
  * and always see one version. Entries have the same form in a block as in a packet.
  *
+ * <p>Two kinds of change need no plan: the usual one, which only replaces values ({@code ViewAppender.tryOverwrite}), and a whole record
+ * whose keys and lengths are unchanged ({@code ViewRepeater}).
+ *
  * <p>The own record's block goes on the heap if direct memory cannot hold a compaction that must not fail ({@code
  * SelfBlocks}).
  *
  * <p>A record of 8 keys of 8 bytes with values of 64 bytes takes 888 bytes without free space. On the heap an owner takes
- * about 150 bytes.
+ * about 190 bytes.
  *
  * <h2>Errors</h2>
  *
