@@ -154,7 +154,11 @@ public enum FindingCode {
     EVENTS_DELAYED(
             "events-delayed",
             "publishers on this node meet back pressure, because a member acknowledges their events late or never",
-            "resolve the problems of that member and of its link, or raise eventSlots and eventBytes");
+            "resolve the problems of that member and of its link, or raise eventSlots and eventBytes"),
+    MESSAGES_THROTTLED(
+            "messages-throttled",
+            "the requests, answers and one-way messages of this node have exceeded their send rate for five seconds",
+            "raise bytesPerSecond in messageLimits, or send fewer or smaller messages");
 
     /** Long enough that a periodically checked problem stays active between checks. */
     private static final long LASTS_NS = TimeUnit.MINUTES.toNanos(1);

@@ -16,7 +16,6 @@ import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
-import io.gossip.spi.Lane;
 import java.util.List;
 
 /**
@@ -45,7 +44,9 @@ final class Messaging {
                 handshakes,
                 memory.config.retention().forgetAfter().toNanos(),
                 nowNs);
-        unicast = memory.messenger.unicast().startProtocol(context, pinger::pingOnce, intervals.probeTimeoutNs());
+        unicast = memory.messenger
+                .unicast()
+                .startProtocol(context, memory.findings, pinger::pingOnce, intervals.probeTimeoutNs());
         deferred = new DeferredAcknowledgements(context.replica());
         retention = new EventRetention(
                 memory.self(),
@@ -88,8 +89,8 @@ final class Messaging {
         }
     }
 
-    void onAck(final long senderHash, final Lane lane, final long nowNs) {
-        unicast.onAck(senderHash, lane, nowNs);
+    void onAck(final long senderHash, final int sequence, final long nowNs) {
+        unicast.onAck(senderHash, sequence, nowNs);
     }
 
     void onBoundaryRequest(final Letter letter, final Member source, final Member neighbor, final long nowNs) {

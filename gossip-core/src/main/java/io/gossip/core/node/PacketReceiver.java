@@ -6,7 +6,6 @@ import io.gossip.core.counters.NodeCounters;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.probe.PingKind;
-import io.gossip.core.probe.Pinger;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.view.QuorumTracker;
 import io.gossip.core.wire.DeclarationMessage;
@@ -220,7 +219,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
         final boolean isReportedDown = hasNack && nackSequence == sequence;
         quorum.onAck(from.senderHash(), sequence, isReportedDown, nowNs);
         swim.onAck(from, sequence, isReportedDown);
-        messaging.onAck(from.senderHash(), Pinger.laneOfPing(sequence, from.lane()), nowNs);
+        messaging.onAck(from.senderHash(), sequence, nowNs);
         if (kind == PingKind.TRANSFER) {
             replication.onTransferAck(from.senderHash(), sequence);
         }
@@ -400,13 +399,16 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
     /** The sender of a letter is its source or a relay. Only for a handshake may it have failed or left. */
     @Override
     public void onLetter(final PacketOrigin from, final LetterDecoder message) {
-        final Member neighbor = isFirst(LetterDecoder.TEMPLATE_ID) ? sender(from) : null;
+        final Member neighbor = sender(from);
         if (neighbor == null) {
             return;
         }
         final Letter letter = Letter.read(message);
         final boolean isForSelf = letter.way().target() == context.self().hash();
         if (letter.kind().isHandshake()) {
+            if (!isFirst(LetterDecoder.TEMPLATE_ID)) {
+                return;
+            }
             if (isForSelf) {
                 onHandshake(letter, neighbor);
             } else {

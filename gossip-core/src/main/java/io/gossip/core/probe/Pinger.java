@@ -14,9 +14,6 @@ import java.util.Deque;
  * node of that id answers. Pings under way are bounded. Protocol thread only.
  */
 public final class Pinger implements TimedTask {
-    /** This kind is also acknowledged by datagram, which does not wait behind the peer's own messages. */
-    private static final int STREAM_SEQUENCE = PingKind.TRANSFER.number(-1);
-
     private static final int ATTEMPTS = 3;
     private static final int MAX_UNDER_WAY = 1_024;
 
@@ -110,16 +107,11 @@ public final class Pinger implements TimedTask {
         send(ping, nowNs);
     }
 
-    /** Pings a member once and keeps no state, for a caller that sees all acks. */
-    public void pingOnce(final Member member, final Lane lane) {
-        final int sequence = lane == Lane.RELIABLE ? STREAM_SEQUENCE : PingKind.REQUEST.number(nextSequence++);
-        parts.ownWord().tryPing(parts.outbox().begin(lane), sequence, member.hash());
-        parts.outbox().send(lane, member.address());
-    }
-
-    /** Returns the reliable lane if an ack answers a {@link #pingOnce} on that lane, and otherwise the lane of the ack. */
-    public static Lane laneOfPing(final int sequence, final Lane ackLane) {
-        return sequence == STREAM_SEQUENCE ? Lane.RELIABLE : ackLane;
+    /** Pings a member once and keeps no state, for a caller that sees all acks. Returns the bytes that the caller has to pay for. */
+    public int pingOnce(final Member member, final Lane lane, final int sequence) {
+        final PacketEncoder packet = parts.outbox().packet();
+        parts.ownWord().tryPing(packet, sequence, member.hash());
+        return parts.outbox().sendUncharged(lane, member.address(), packet.buffer(), packet.end());
     }
 
     private void send(final Ping ping, final long nowNs) {

@@ -32,7 +32,7 @@ enum Block {
     ACK(AckDecoder.BLOCK_LENGTH, 41),
     PING_REQUEST(PingRequestDecoder.BLOCK_LENGTH, 16),
     NACK(NackDecoder.BLOCK_LENGTH, 4),
-    MEMBER(MemberDecoder.BLOCK_LENGTH, 32),
+    MEMBER(MemberDecoder.BLOCK_LENGTH, 32, 32, 32, 32, 36),
     JOIN(JoinDecoder.BLOCK_LENGTH, 34),
     JOIN_REPLY(JoinReplyDecoder.BLOCK_LENGTH, 33, 35),
     SYNC(SyncDecoder.BLOCK_LENGTH, 9),

@@ -1,9 +1,26 @@
 package io.gossip.core.wire;
 
 import io.gossip.core.wire.sbe.LetterDecoder;
+import io.gossip.core.wire.sbe.MessageHeaderDecoder;
 
 /** A direct message, query or response between two members. Immutable, provided that callers do not modify its arrays. */
 public final class Letter {
+    /** The first schema version that has letters. */
+    public static final int FIRST_SCHEMA_VERSION = 1;
+
+    /** The first schema version that has sessions, receipts for all letters, and several letters in a packet. */
+    public static final int RECEIPTS_SCHEMA_VERSION = 5;
+
+    // The reason of a receipt says how the confirmed letter has arrived.
+    private static final int ARRIVED_DIRECTLY = 1;
+    private static final int ARRIVED_BY_RELAY = 2;
+
+    private static final int FIXED_LENGTH = PacketDescriptor.FRAME_LENGTH_LENGTH
+            + MessageHeaderDecoder.ENCODED_LENGTH
+            + LetterDecoder.BLOCK_LENGTH
+            + LetterDecoder.topicHeaderLength()
+            + LetterDecoder.valueHeaderLength();
+
     private static final byte[] NOTHING = new byte[0];
 
     private final LetterKind kind;
@@ -21,11 +38,18 @@ public final class Letter {
      * @param source the hash of the sender's id
      * @param target the hash of the recipient's id
      * @param life the short hash of the recipient's generation, or 0 for any
+     * @param session identifies the process that has chosen the number, or 0 if that is unknown
+     * @param answeredOffset in a query, the distance back to the number of one whose response has arrived, or 0
      */
-    public record Way(long number, long source, long target, int life) {
+    public record Way(long number, long source, long target, int life, int session, int answeredOffset) {
+        /** Creates the addressing of a letter without a session. */
+        public Way(final long number, final long source, final long target, final int life) {
+            this(number, source, target, life, 0, 0);
+        }
+
         /** Returns the addressing of a reply. */
         Way back() {
-            return new Way(number, /* source= */ target, /* target= */ source, 0);
+            return new Way(number, /* source= */ target, /* target= */ source, 0, session, 0);
         }
     }
 
@@ -72,6 +96,45 @@ public final class Letter {
         return new Letter(kind, way, 0, leftMs, spreadUs, NOTHING, NOTHING);
     }
 
+    public boolean isPoll() {
+        return kind == LetterKind.ASKED && topic.length == 0;
+    }
+
+    /** Creates the receipt for this query or response. That for a query without a session does not promise to repeat the response. */
+    public Letter receipt(final boolean hasArrivedDirectly) {
+        final int path = hasArrivedDirectly ? ARRIVED_DIRECTLY : ARRIVED_BY_RELAY;
+        return kind == LetterKind.ASKED
+                ? reply(LetterKind.AT_WORK, way.session() == 0 ? 0 : path, NOTHING)
+                : reply(LetterKind.CANCELLED, path, NOTHING);
+    }
+
+    /** Returns whether this is a receipt that says how its letter has arrived. */
+    public boolean isReceipt() {
+        return (kind == LetterKind.AT_WORK || kind == LetterKind.CANCELLED) && reason != 0;
+    }
+
+    public boolean isDirectReceipt() {
+        return isReceipt() && reason == ARRIVED_DIRECTLY;
+    }
+
+    /** Returns this response with a request for its receipt. */
+    public Letter requestingReceipt() {
+        return new Letter(kind, way, reason, 1, spreadUs, topic, value);
+    }
+
+    public boolean requestsReceipt() {
+        return (kind == LetterKind.ANSWER || kind == LetterKind.NONE) && leftMs != 0;
+    }
+
+    public boolean isRefusal(final Refusal refusal) {
+        return kind == LetterKind.NONE && reason == refusal.code();
+    }
+
+    /** Returns the bytes that this letter takes in a packet. */
+    public int encodedLength() {
+        return FIXED_LENGTH + topic.length + value.length;
+    }
+
     /** Creates the cancellation of a query. */
     public static Letter cancelling(final Way way) {
         return new Letter(LetterKind.CANCELLED, way, 0, 0, 0, NOTHING, NOTHING);
@@ -90,7 +153,14 @@ public final class Letter {
     /** Copies a validated letter out of its decoder. */
     public static Letter read(final LetterDecoder letter) {
         final LetterKind kind = LetterKind.fromCodeOrNull(letter.kind());
-        final Way way = new Way(letter.number(), letter.source(), letter.target(), (int) letter.life());
+        final boolean hasSession = letter.actingVersion() >= RECEIPTS_SCHEMA_VERSION;
+        final Way way = new Way(
+                letter.number(),
+                letter.source(),
+                letter.target(),
+                (int) letter.life(),
+                hasSession ? (int) letter.session() : 0,
+                hasSession ? (int) letter.answeredOffset() : 0);
         final byte[] topic = new byte[letter.topicLength()];
         letter.getTopic(topic, 0, topic.length);
         final byte[] value = new byte[letter.valueLength()];

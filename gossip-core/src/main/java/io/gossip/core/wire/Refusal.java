@@ -8,7 +8,8 @@ public enum Refusal {
     ANSWER_LOST(2, NoAnswer.ANSWER_LOST),
     NEW_LIFE(3, NoAnswer.NEW_LIFE),
     NO_ANSWERER(4, NoAnswer.NO_ANSWERER),
-    BUSY(5, NoAnswer.BUSY);
+    BUSY(5, NoAnswer.BUSY),
+    NUMBER_USED(6, NoAnswer.ANSWER_LOST);
 
     private final int code;
     private final NoAnswer reason;

@@ -121,6 +121,11 @@ final class EntryEncoder {
         return this;
     }
 
+    void numberBlock(final long block) {
+        begin(JournalDescriptor.NUMBER_BLOCK, 0);
+        counter(block);
+    }
+
     void peersLeft() {
         begin(JournalDescriptor.PEERS_LEFT, 0);
     }

@@ -61,6 +61,7 @@ public final class Journal implements AutoCloseable {
         recovered = new Recovered(owner, directory, counter, state.values(), state.timesLeft(), state.peers());
         warnings.addAll(DataLoss.report(disk, directory, state, newest));
         log = new StateLog(recovered, state.havePeersLeft(), disk, random, warnings);
+        log.reserveNumbers(state.numberBlock());
         counters = new CounterFile(directory, owner, disk, random);
     }
 
@@ -287,6 +288,16 @@ public final class Journal implements AutoCloseable {
     /** @return addresses to ask at the next start, each with its member if that is known; any thread */
     public Map<NodeAddress, Optional<NodeId>> peers() {
         return log.peers();
+    }
+
+    /** Returns the highest reserved block of the messenger's sequence numbers, or 0. */
+    public long numberBlock() {
+        return log.numberBlock();
+    }
+
+    /** Raises the {@link #numberBlock} with the next write. */
+    public void reserveNumbers(final long block) {
+        log.reserveNumbers(block);
     }
 
     /** Notes for the next write that all {@link #peers} have left. They are kept, because they may return. */

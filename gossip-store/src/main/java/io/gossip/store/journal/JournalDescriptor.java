@@ -31,6 +31,7 @@ import java.nio.ByteOrder;
  *   |      |        | REWRITE: 1 if the next record continues it, else 0, u8     |
  *   |      |        | PEER_IDS: for each of the PEERS: id length u8, node id     |
  *   |      |        | PEERS_LEFT: empty                                          |
+ *   |      |        | NUMBER_BLOCK: empty                                        |
  *   +------+--------+------------------------------------------------------------+
  * </pre>
  *
@@ -99,6 +100,12 @@ final class JournalDescriptor {
     static final int PEER_IDS = 129;
     /** All members of the preceding PEERS entry have left. */
     static final int PEERS_LEFT = 130;
+
+    /**
+     * The next COUNTER is no generation, but the highest reserved block of the messenger's sequence numbers. A release that skips this entry
+     * begins its generation above that block, and so does not reuse the numbers either.
+     */
+    static final int NUMBER_BLOCK = 131;
 
     private JournalDescriptor() {}
 }

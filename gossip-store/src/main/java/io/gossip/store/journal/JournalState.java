@@ -3,6 +3,7 @@ package io.gossip.store.journal;
 import static io.gossip.store.journal.JournalDescriptor.COUNTER;
 import static io.gossip.store.journal.JournalDescriptor.ENTRY_HEADER_LENGTH;
 import static io.gossip.store.journal.JournalDescriptor.FIRST_OPTIONAL_KIND;
+import static io.gossip.store.journal.JournalDescriptor.NUMBER_BLOCK;
 import static io.gossip.store.journal.JournalDescriptor.PEERS;
 import static io.gossip.store.journal.JournalDescriptor.PEERS_LEFT;
 import static io.gossip.store.journal.JournalDescriptor.PEER_IDS;
@@ -36,6 +37,8 @@ final class JournalState {
     private Map<NodeAddress, Optional<NodeId>> peers = Map.of();
     private boolean havePeersLeft;
     private long counter;
+    private long numberBlock;
+    private boolean isNumberBlockNext;
     private boolean hasRecords;
     private boolean hasRewriteEntries;
     private boolean isRewriteContinued;
@@ -82,6 +85,10 @@ final class JournalState {
 
     Map<NodeAddress, Optional<NodeId>> peers() {
         return Collections.unmodifiableMap(peers);
+    }
+
+    long numberBlock() {
+        return numberBlock;
     }
 
     boolean havePeersLeft() {
@@ -139,6 +146,10 @@ final class JournalState {
                 havePeersLeft = true;
                 yield null;
             }
+            case NUMBER_BLOCK -> {
+                isNumberBlockNext = true;
+                yield null;
+            }
             default -> kind >= FIRST_OPTIONAL_KIND ? null : "entryKind=" + kind;
         };
     }
@@ -157,7 +168,12 @@ final class JournalState {
         if (noted < 1) {
             return "counter=" + noted;
         }
-        raiseCounter(noted);
+        if (isNumberBlockNext) {
+            isNumberBlockNext = false;
+            numberBlock = Math.max(numberBlock, noted);
+        } else {
+            raiseCounter(noted);
+        }
         return null;
     }
 

@@ -58,8 +58,12 @@ final class StateLog {
     private long version;
     private volatile Map<NodeAddress, Optional<NodeId>> peers;
     private volatile boolean havePeersLeft;
-    private byte[] encodedPeers;
-    private boolean arePeersWritten;
+    private long numberBlock;
+
+    /** The entries of the peers and of the number block. */
+    private byte[] metadata;
+
+    private boolean isMetadataWritten;
     private long rewriteCount;
 
     StateLog(
@@ -74,7 +78,7 @@ final class StateLog {
         this.random = random;
         this.warnings = warnings;
         this.recovered = recovered;
-        setPeers(recovered.peers(), havePeersLeft);
+        setMetadata(recovered.peers(), havePeersLeft);
     }
 
     Map<NodeAddress, Optional<NodeId>> peers() {
@@ -85,7 +89,7 @@ final class StateLog {
     @SuppressWarnings("ReferenceEquality") // the caller repeats the same map while the members stay the same
     void peers(final Map<NodeAddress, Optional<NodeId>> known) {
         if (known != peers && !known.isEmpty()) {
-            setPeers(known, false);
+            setMetadata(known, false);
         }
     }
 
@@ -94,17 +98,31 @@ final class StateLog {
     }
 
     void markPeersLeft() {
-        setPeers(peers, !peers.isEmpty());
+        setMetadata(peers, !peers.isEmpty());
     }
 
-    private void setPeers(final Map<NodeAddress, Optional<NodeId>> next, final boolean haveLeft) {
+    long numberBlock() {
+        return numberBlock;
+    }
+
+    void reserveNumbers(final long block) {
+        if (block > numberBlock) {
+            numberBlock = block;
+            setMetadata(peers, havePeersLeft);
+        }
+    }
+
+    private void setMetadata(final Map<NodeAddress, Optional<NodeId>> next, final boolean haveLeft) {
         entries.clear().peers(next);
         if (haveLeft) {
             entries.peersLeft();
         }
+        if (numberBlock > 0) {
+            entries.numberBlock(numberBlock);
+        }
         final byte[] encoded = entries.toBody();
-        arePeersWritten &= Arrays.equals(encoded, encodedPeers);
-        encodedPeers = encoded;
+        isMetadataWritten &= Arrays.equals(encoded, metadata);
+        metadata = encoded;
         peers = next;
         havePeersLeft = haveLeft;
     }
@@ -208,8 +226,8 @@ final class StateLog {
         entries.clear();
         copy.forEachEntry(changeEncoder);
         times.update(expiringKeys, areTimesExact, entries);
-        if (!arePeersWritten) {
-            entries.entries(encodedPeers);
+        if (!isMetadataWritten) {
+            entries.entries(metadata);
         }
         return entries.length() <= MAX_APPENDED_LENGTH;
     }
@@ -219,7 +237,7 @@ final class StateLog {
         if (hasChanges) {
             append();
             endsWithChanges = true;
-            arePeersWritten = true;
+            isMetadataWritten = true;
         }
         version = copy.version();
         return hasChanges;
@@ -306,7 +324,7 @@ final class StateLog {
         private final JournalFile next;
 
         Rewrite(final long counter) throws IOException {
-            entries.clear().counter(counter).entries(encodedPeers);
+            entries.clear().counter(counter).entries(metadata);
             next = JournalFile.create(disk, path, owner, random.nextLong());
         }
 
@@ -343,7 +361,7 @@ final class StateLog {
             file = next;
             rewrittenLength = next.length();
             endsWithChanges = false;
-            arePeersWritten = true;
+            isMetadataWritten = true;
             rewriteCount++;
         }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "0ae3a558169a0b84";
+    private static final String PINNED = "e6ce703b18ef1c8b";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {

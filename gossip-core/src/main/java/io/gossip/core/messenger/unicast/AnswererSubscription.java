@@ -30,6 +30,9 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
     private final Queue<InboundQuery> queries = new ConcurrentLinkedQueue<>();
     private final AtomicLong dropped = new AtomicLong();
 
+    /** Spaces the scans of the queue, so that a query costs constant time. Protocol thread only. */
+    private int putsUntilPurge;
+
     AnswererSubscription(
             final Question<Q, A> question,
             final Answerer<Q, A> answerer,
@@ -56,7 +59,10 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
             return false;
         }
         // The server limits only the open queries, so expired ones must not pile up behind a blocked answerer.
-        queries.removeIf(InboundQuery::isCancelled);
+        if (--putsUntilPurge < 0) {
+            queries.removeIf(InboundQuery::isCancelled);
+            putsUntilPurge = queries.size() / 4;
+        }
         queries.add(query);
         signal();
         if (isClosed()) {

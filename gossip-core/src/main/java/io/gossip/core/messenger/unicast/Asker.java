@@ -2,31 +2,32 @@ package io.gossip.core.messenger.unicast;
 
 import org.agrona.collections.Long2ObjectHashMap;
 
-/** What one member has asked and told here. Protocol thread only. */
+/** Holds the queries and the sequence numbers that this node has received from one member. Protocol thread only. */
 final class Asker {
-    private static final int MAX_ASKED = 256;
-    /** A long one on the reliable lane may be overtaken by many. */
-    private static final int MAX_TOLD = 1_024;
+    private final Long2ObjectHashMap<InboundQuery> queries = new Long2ObjectHashMap<>();
+    final DeduplicationWindow asked = new DeduplicationWindow();
+    final DeduplicationWindow told = new DeduplicationWindow();
+    final NumberReuseDetector sessions = new NumberReuseDetector();
 
-    private final Long2ObjectHashMap<InboundQuery> questions = new Long2ObjectHashMap<>();
-    final DeduplicationWindow asked = new DeduplicationWindow(MAX_ASKED);
-    final DeduplicationWindow told = new DeduplicationWindow(MAX_TOLD);
-
-    /** Questions that have no reply yet, and their bytes. */
+    // The queries that have no response yet.
     int openCount;
-
     long openBytes;
 
-    /** @return what is held of that question, or null */
-    InboundQuery findOrNull(final long number) {
-        return questions.get(number);
+    /** Returns the query with that number, unless it is known to be from another session. */
+    InboundQuery findOrNull(final long number, final int session) {
+        final InboundQuery query = queries.get(number);
+        if (query == null || session == 0) {
+            return query;
+        }
+        final int own = query.letter.way().session();
+        return own == session || (own == 0 && sessions.belongsTo(session, number)) ? query : null;
     }
 
-    void add(final InboundQuery question) {
-        questions.put(question.letter.way().number(), question);
+    void add(final InboundQuery query) {
+        queries.put(query.letter.way().number(), query);
     }
 
-    void remove(final InboundQuery question) {
-        questions.remove(question.letter.way().number());
+    void remove(final InboundQuery query) {
+        queries.remove(query.letter.way().number());
     }
 }

@@ -4,17 +4,20 @@ import io.gossip.LifecycleException;
 import io.gossip.MessageLimits;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
-import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Passes commands from application threads to the protocol thread. It is open only while the protocol runs. Thread-safe. */
+/** Passes commands from application threads to the protocol thread. It is open only while the protocol runs. Thread-safe and lock-free. */
 final class CommandQueue {
     private final Runnable wake;
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
-    private volatile boolean isEmpty = true;
-    private long bytes;
+    private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger count = new AtomicInteger();
+    private final AtomicLong bytes = new AtomicLong();
+
     /** Why the queue is closed, or null while it is open. */
-    private String closedCause;
+    private volatile String closedCause;
 
     /** An action for the protocol thread. */
     interface Command {
@@ -47,13 +50,23 @@ final class CommandQueue {
 
     /** Queues a command and returns null, or returns why the queue is closed. */
     String putOrGetCause(final Command command, final int length) {
-        synchronized (waiting) {
-            if (closedCause != null) {
-                return closedCause;
-            }
-            waiting.add(new Waiting(command, length));
-            bytes += length;
-            isEmpty = false;
+        final String before = closedCause;
+        if (before != null) {
+            return before;
+        }
+        final Waiting entry = new Waiting(command, length);
+        count(entry, 1);
+        try {
+            waiting.add(entry);
+        } catch (final OutOfMemoryError e) {
+            count(entry, -1);
+            throw e;
+        }
+        // Either a concurrent close finds the command, or this thread finds the queue closed.
+        final String after = closedCause;
+        if (after != null && waiting.remove(entry)) {
+            count(entry, -1);
+            return after;
         }
         wake.run();
         return null;
@@ -67,44 +80,45 @@ final class CommandQueue {
     /** Sends a response. If the queue is closed, the requester learns that this node has stopped. */
     void reply(final InboundQuery query, final LetterKind kind, final int reason, final byte[] value) {
         final Letter reply = query.letter.reply(kind, reason, value);
-        putOrGetCause((protocol, nowNs) -> protocol.serverOf(query.letter).finish(query, reply, nowNs), 0);
+        putOrGetCause((protocol, nowNs) -> query.server.finish(query, reply, nowNs), 0);
     }
 
     boolean isEmpty() {
-        return isEmpty;
+        return waiting.isEmpty();
+    }
+
+    /** Returns the number of commands, including those that are just being added. */
+    int size() {
+        return count.get();
     }
 
     /** Returns whether a direct message fits into the queue. */
     boolean hasRoom(final MessageLimits limits) {
-        synchronized (waiting) {
-            return waiting.size() < limits.queueLength() && bytes < limits.queueBytes();
-        }
+        return count.get() < limits.queueLength() && bytes.get() < limits.queueBytes();
     }
 
     /** Returns the next command, or null. */
     Command poll() {
-        synchronized (waiting) {
-            final Waiting next = waiting.poll();
-            isEmpty = waiting.isEmpty();
-            if (next == null) {
-                return null;
-            }
-            bytes -= next.length();
-            return next.command();
+        final Waiting next = waiting.poll();
+        if (next == null) {
+            return null;
         }
+        count(next, -1);
+        return next.command();
+    }
+
+    private void count(final Waiting entry, final int sign) {
+        count.addAndGet(sign);
+        bytes.addAndGet((long) sign * entry.length());
     }
 
     void open() {
-        synchronized (waiting) {
-            closedCause = null;
-        }
+        closedCause = null;
     }
 
     /** Refuses further commands, and ends the queued ones. */
     void close(final String cause) {
-        synchronized (waiting) {
-            closedCause = cause;
-        }
+        closedCause = cause;
         for (Command left = poll(); left != null; left = poll()) {
             left.end(cause);
         }

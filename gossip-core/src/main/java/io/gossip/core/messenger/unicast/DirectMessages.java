@@ -37,7 +37,12 @@ final class DirectMessages {
     private Letter.Way wayOrNull(final NodeId node) {
         if (node.equals(context.self().id())) {
             return new Letter.Way(
-                    numbers.next(), context.self().hash(), context.self().hash(), context.generationTag());
+                    numbers.next(),
+                    context.self().hash(),
+                    context.self().hash(),
+                    context.generationTag(),
+                    numbers.session(),
+                    0);
         }
         final Member member = context.table().find(node);
         return member == null
@@ -46,19 +51,28 @@ final class DirectMessages {
                         numbers.next(),
                         context.self().hash(),
                         member.hash(),
-                        context.generationTagOf(member.incarnation()));
+                        context.generationTagOf(member.incarnation()),
+                        numbers.session(),
+                        0);
     }
 
     /** Drops duplicates, because any member forwards a replayed packet. Only the first releases send the number 0. */
     void onMessage(final Letter letter, final NodeId source) {
         final Letter.Way way = letter.way();
         senders.onGeneration(context.generationTag());
-        if (way.number() == 0
-                || (senders.isOwnGeneration(way.life())
-                        && senders.of(way.source()).told.tryAdd(way.number()))) {
+        if (way.number() == 0 || (senders.isOwnGeneration(way.life()) && isNew(letter))) {
             members.onDirectMessage(source, letter.topic(), letter.value());
         } else {
             context.outbox().counters().incrementRelease(NodeCounter.MESSAGES_DROPPED);
         }
+    }
+
+    private boolean isNew(final Letter letter) {
+        final Asker asker = senders.of(letter.way().source());
+        if (asker.sessions.isReused(letter.way())) {
+            sender.tryRepeat(asker.sessions.refusalOf(letter), TrafficClass.APPLICATION, 0);
+            return false;
+        }
+        return asker.told.tryAdd(letter.way().number());
     }
 }

@@ -1,46 +1,62 @@
 package io.gossip.core.messenger.unicast;
 
 import io.gossip.NodeId;
+import io.gossip.core.wire.Letter;
 
-/** The retransmission state of a query to one member, ordered by its next deadline. Protocol thread only. */
-final class OutboundQuery implements Comparable<OutboundQuery> {
+/** A query to one member. Protocol thread only. */
+final class OutboundQuery extends Delivery {
+    private final QueryClient client;
     final QueryClient.Request request;
     final NodeId id;
-    final long target;
-    final long number;
+
     /** The short hash of the generation to which the query is addressed. */
     final int generationTag;
 
-    final long endNs;
-    /** The time of the next transmission or of the timeout. */
-    long nextNs;
-    /** The current retransmission timeout. */
-    long waitNs;
+    /** Assigned at the first transmission, so that the numbers leave in rising order. 0 until then. */
+    long number;
 
-    /** Null if the query fits a datagram. */
-    LongLetterSender.Delivery delivery;
+    /** The number of queries that entered the peer's {@link RequestWindow} before this one. */
+    long position;
 
-    int sentCount;
+    boolean isOverdue;
+
+    /** Whether the member has confirmed that it has the query. */
     boolean isInProgress;
-    boolean isOver;
+
+    /** Whether the member repeats its response until that is confirmed. */
+    boolean isResponseReliable;
 
     OutboundQuery(
+            final QueryClient client,
             final QueryClient.Request request,
             final NodeId id,
-            final long target,
-            final long number,
+            final Peer peer,
             final int generationTag,
             final long endNs) {
+        super(peer, endNs);
+        this.client = client;
         this.request = request;
         this.id = id;
-        this.target = target;
-        this.number = number;
         this.generationTag = generationTag;
-        this.endNs = endNs;
     }
 
     @Override
-    public int compareTo(final OutboundQuery other) {
-        return Long.compare(nextNs, other.nextNs);
+    Letter toLetter(final long nowNs) {
+        return client.letter(this, 0, nowNs);
+    }
+
+    @Override
+    boolean maySend() {
+        return client.maySend(this);
+    }
+
+    @Override
+    void send(final long nowNs) {
+        client.send(this, nowNs);
+    }
+
+    @Override
+    void onTimer(final long nowNs) {
+        client.onTimer(this, nowNs);
     }
 }

@@ -3,7 +3,7 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.NoAnswer;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
-import io.gossip.core.counters.NodeCounters;
+import io.gossip.core.join.Handshakes;
 import io.gossip.core.membership.Member;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
@@ -12,24 +12,26 @@ import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.Refusal;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.PriorityQueue;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Tracks this node's queries until each is answered, refused or timed out. It retransmits with exponential backoff, both directly
- * and through another member. A long query is left to the {@link LongLetterSender} until its receipt is confirmed, and then only polled.
- * Protocol thread only.
+ * Tracks this node's queries until each is answered, refused or timed out. The {@link Retransmitter} repeats a query of the application
+ * until the member has it, and from then on it is only polled. Lease requests and replication queries have no receipts, and are repeated
+ * with exponential backoff, both directly and through a relay. Protocol thread only.
  */
-final class QueryClient implements TimedTask {
-    /** The first wire version that has letters. */
-    private static final int SCHEMA_VERSION = 1;
+final class QueryClient {
+    /** If the member repeats its response by itself, polls only reveal that it has restarted or lost the response. */
+    private static final long SLOW_POLL_NS = 250_000_000;
 
-    private static final long MIN_WAIT_NS = 5_000_000;
-    private static final long MAX_WAIT_NS = 1_000_000_000;
+    // A query that cannot get through for its length must not hold back the others.
+    private static final int MAX_LOSSES_IN_WINDOW = 3;
+    private static final long MAX_SILENCE_IN_WINDOW_NS = 2_000_000_000;
+
     private static final long NS_PER_MS = 1_000_000;
     /** About the time in which a write reaches all members. A replication query waits that long first. */
     private static final long REPLICATION_DELAY_NS = 10_000_000;
@@ -40,13 +42,11 @@ final class QueryClient implements TimedTask {
 
     private final SequenceNumbers numbers;
     private final UnicastSender sender;
-    private final LongLetterSender longLetters;
+    private final UnicastContext unicast;
     private final ProtocolContext context;
-    private final long maxFirstWaitNs;
-    private final NodeCounters counters;
     private final Long2ObjectHashMap<OutboundQuery> byNumber = new Long2ObjectHashMap<>();
-    private final PriorityQueue<OutboundQuery> byTime = new PriorityQueue<>();
-    private int replicationQueryCount;
+    private final Set<OutboundQuery> queries = new LinkedHashSet<>();
+    private final Set<OutboundQuery> replicationQueries = new LinkedHashSet<>();
 
     /** A query to one or more members. */
     static final class Request implements CommandQueue.Command {
@@ -85,18 +85,11 @@ final class QueryClient implements TimedTask {
         }
     }
 
-    QueryClient(
-            final SequenceNumbers numbers,
-            final UnicastSender sender,
-            final LongLetterSender longLetters,
-            final ProtocolContext context,
-            final long maxFirstWaitNs) {
-        this.maxFirstWaitNs = maxFirstWaitNs;
+    QueryClient(final SequenceNumbers numbers, final UnicastContext unicast) {
         this.numbers = numbers;
-        this.sender = sender;
-        this.longLetters = longLetters;
-        this.context = context;
-        this.counters = context.outbox().counters();
+        this.unicast = unicast;
+        this.sender = unicast.sender;
+        this.context = unicast.protocol;
     }
 
     void ask(final Request request, final long nowNs) {
@@ -123,157 +116,230 @@ final class QueryClient implements TimedTask {
         if (!member.isPresent()) {
             return member.state() == MemberState.LEFT ? NoAnswer.LEFT : NoAnswer.FAILED;
         }
-        return request.kind == LetterKind.HELD || member.knowsSchema(SCHEMA_VERSION) ? null : NoAnswer.OLDER_RELEASE;
+        return request.kind == LetterKind.HELD || UnicastSender.supportsLetters(member) ? null : NoAnswer.OLDER_RELEASE;
     }
 
     private void open(
             final Request request, final NodeId id, final long target, final int generationTag, final long nowNs) {
-        final OutboundQuery query =
-                new OutboundQuery(request, id, target, numbers.next(), generationTag, nowNs + request.limitNs);
-        byNumber.put(query.number, query);
         count(request, NodeCounter.QUESTIONS_ASKED);
-        final Member member = context.table().find(target);
-        query.waitNs = member == null ? MAX_WAIT_NS : member.link().timeoutNs(MIN_WAIT_NS, maxFirstWaitNs);
-        if (request.kind == LetterKind.HELD) {
-            replicationQueryCount++;
-            // If a member of the local region does not respond, it lacks the version and may have it in a moment.
-            final boolean isNear = member == null || member.link().isNear();
-            query.waitNs = isNear ? MIN_WAIT_NS : context.outbox().waitNs(member, query.waitNs);
-            query.nextNs =
-                    Math.min(query.endNs, nowNs + (ReplicationQuery.isUrgent(request) ? 0 : REPLICATION_DELAY_NS));
-            byTime.add(query);
+        start(
+                new OutboundQuery(this, request, id, unicast.peer(target), generationTag, nowNs + request.limitNs),
+                nowNs);
+    }
+
+    private void start(final OutboundQuery query, final long nowNs) {
+        if (query.request.kind == LetterKind.ASKED) {
+            unicast.schedule(query, TimedTask.NEVER);
+            queries.add(query);
+            unicast.queue.submit(
+                    query.request.traffic == TrafficClass.LEASE ? query.peer.leases : query.peer.queries, query, nowNs);
             return;
         }
-        send(query, nowNs);
+        // If a member of the local region does not respond, it lacks the version and may have it in a moment.
+        final Member member = memberOf(query);
+        query.waitNs = member == null || member.link().isNear()
+                ? Retransmitter.MIN_WAIT_NS
+                : context.outbox().waitNs(member, unicast.retransmitter.probeTimeoutNs(member));
+        unicast.schedule(query, nowNs + (ReplicationQuery.isUrgent(query.request) ? 0 : REPLICATION_DELAY_NS));
+        replicationQueries.add(query);
+        assignNumber(query);
+    }
+
+    private void assignNumber(final OutboundQuery query) {
+        query.number = numbers.next();
+        byNumber.put(query.number, query);
+    }
+
+    private Member memberOf(final OutboundQuery query) {
+        return context.table().find(query.peer.hash);
+    }
+
+    /** Leases are excluded, because a poll has no topic that would lead it to their server. */
+    private boolean hasReceipts(final OutboundQuery query) {
+        return query.request.kind == LetterKind.ASKED
+                && query.request.traffic == TrafficClass.APPLICATION
+                && !sender.isSelf(query.peer);
     }
 
     /** Counts only the application's queries, because a replication query often has no response. */
     private void count(final Request request, final NodeCounter counter) {
         if (request.kind != LetterKind.HELD) {
-            counters.incrementRelease(counter);
+            unicast.count(counter);
         }
     }
 
-    /** Attempts a transmission, and schedules the next one even if that throws. */
-    private void send(final OutboundQuery query, final long nowNs) {
-        try {
-            trySend(query, nowNs);
-        } finally {
-            byTime.add(query);
+    boolean maySend(final OutboundQuery query) {
+        final Member member = memberOf(query);
+        return !hasReceipts(query) || member == null || query.peer.window.admits(numbers.peek(), member);
+    }
+
+    /** Makes the first transmission of a query that has left the send queue. */
+    void send(final OutboundQuery query, final long nowNs) {
+        assignNumber(query);
+        query.isSent = true;
+        if (hasReceipts(query)) {
+            unicast.retransmitter.send(query, letter(query, query.peer.takeAnsweredOffset(query.number), nowNs), nowNs);
+            query.peer.window.add(query, memberOf(query));
+        } else {
+            query.waitNs = unicast.retransmitter.probeTimeoutNs(memberOf(query));
+            backOff(query, nowNs);
+            sender.send(query.toLetter(nowNs), query.request.traffic);
         }
     }
 
-    private void trySend(final OutboundQuery query, final long nowNs) {
-        final boolean isKnown = query.target == context.self().hash() || supportsLetters(query.target);
-        if (isKnown && !tryTransmit(query, nowNs)) {
-            query.nextNs = Math.min(query.endNs, nowNs + UnicastSender.RETRY_NS);
-            return;
+    void onTimer(final OutboundQuery query, final long nowNs) {
+        if (query.endNs <= nowNs) {
+            fail(query, timeoutReason(query), "");
+        } else if (!sender.isSelf(query.peer) && !UnicastSender.supportsLetters(memberOf(query))) {
+            backOff(query, nowNs);
+        } else if (hasReceipts(query) && !query.isInProgress) {
+            retransmit(query, nowNs);
+        } else if (tryRepeat(query, nowNs) || query.isResponseReliable) {
+            backOff(query, nowNs);
+        } else {
+            unicast.schedule(query, nowNs + UnicastSender.RETRY_NS);
         }
-        query.nextNs = Math.min(query.endNs, nowNs + query.waitNs);
-        if (isKnown && query.delivery != null && !query.isInProgress) {
-            query.nextNs = Math.min(query.nextNs, query.delivery.deadlineNs(nowNs));
-        }
-        query.waitNs = Math.min(MAX_WAIT_NS, 2 * query.waitNs);
     }
 
-    /** Returns false if the budget is used up. */
-    private boolean tryTransmit(final OutboundQuery query, final long nowNs) {
-        final Letter letter = letter(query, nowNs);
-        if (query.delivery == null && longLetters.isLong(letter, query.request.traffic)) {
-            query.delivery = new LongLetterSender.Delivery(query.request.limitNs);
-        }
-        if (query.delivery == null || query.isInProgress) {
-            return tryTransmitShort(query, query.delivery == null ? letter : letter.toPoll());
-        }
-        final int copies = query.delivery.copies();
-        final boolean hasRoom =
-                longLetters.trySendIfDue(letter, query.delivery, copies == 0 ? 0 : relayForLongCopy(query), nowNs);
-        if (query.delivery.copies() > copies) {
-            onTransmitted(query);
-        }
-        return hasRoom;
+    private void backOff(final OutboundQuery query, final long nowNs) {
+        unicast.schedule(query, nowNs + query.waitNs);
+        query.waitNs = Math.min(Retransmitter.MAX_WAIT_NS, 2 * query.waitNs);
     }
 
-    private boolean tryTransmitShort(final OutboundQuery query, final Letter letter) {
-        if (!sender.trySend(letter, query.request.traffic)) {
+    private void retransmit(final OutboundQuery query, final long nowNs) {
+        final int copies = query.copies;
+        unicast.schedule(query, unicast.retransmitter.check(query, nowNs));
+        // A single loss on a long path must not stop the queries behind it.
+        query.isOverdue = query.lane().provenNs() <= query.firstSentNs;
+        if (query.copies > copies) {
+            count(query.request, NodeCounter.QUESTIONS_REPEATED);
+        }
+        if (query.losses > MAX_LOSSES_IN_WINDOW
+                || (query.isLong && query.lane().silentForNs(nowNs) > MAX_SILENCE_IN_WINDOW_NS)) {
+            leaveWindow(query);
+        }
+    }
+
+    /** Sends a poll, or the whole query if it has no receipts. Returns false if the budget is used up. */
+    private boolean tryRepeat(final OutboundQuery query, final long nowNs) {
+        final Letter letter = hasReceipts(query) ? query.toLetter(nowNs).toPoll() : query.toLetter(nowNs);
+        if (!query.isSent) {
+            query.isSent = sender.trySendUrgent(letter, query.request.traffic);
+            return query.isSent;
+        }
+        if (!sender.tryRepeat(letter, query.request.traffic, 0)) {
             return false;
         }
-        onTransmitted(query);
+        if (query.isResponseReliable && query.copies == 0) {
+            return true;
+        }
+        query.copies++;
+        count(query.request, NodeCounter.QUESTIONS_REPEATED);
         // The direct link may have failed in one direction while another member still reaches the target.
-        final long relay = query.sentCount > 1 ? drawRelay(query) : 0;
-        if (relay != 0) {
-            sender.trySend(letter, query.request.traffic, relay);
+        final Member relay = sender.relayOrNull(query.peer.hash, 0);
+        if (relay != null) {
+            query.hasTakenOlderRelay |= !Peer.isCurrent(relay);
+            sender.tryRepeatTo(relay.hash(), letter, query.request.traffic);
         }
         return true;
     }
 
-    private void onTransmitted(final OutboundQuery query) {
-        if (++query.sentCount > 1) {
-            count(query.request, NodeCounter.QUESTIONS_REPEATED);
-        }
-    }
-
-    private boolean supportsLetters(final long hash) {
-        final Member member = context.table().find(hash);
-        return member != null && member.knowsSchema(SCHEMA_VERSION);
-    }
-
-    /** Long copies are few, so the first that takes a relay prefers the one through which probes reach the target. */
-    private long relayForLongCopy(final OutboundQuery query) {
-        final long proven = context.table().find(query.target).link().relay();
-        return query.delivery.copies() == 1 && supportsLetters(proven) ? proven : drawRelay(query);
-    }
-
-    /** Returns the hash of a random member that can forward the query, or 0. */
-    private long drawRelay(final OutboundQuery query) {
-        final List<Member> others = context.sampler().draw(1, query.target);
-        return query.target != context.self().hash()
-                        && !others.isEmpty()
-                        && supportsLetters(others.get(0).hash())
-                ? others.get(0).hash()
-                : 0;
-    }
-
-    private Letter letter(final OutboundQuery query, final long nowNs) {
+    Letter letter(final OutboundQuery query, final int answeredOffset, final long nowNs) {
         final Request request = query.request;
-        final Letter.Way way = new Letter.Way(query.number, context.self().hash(), query.target, query.generationTag);
         final long leftMs = (query.endNs - nowNs + NS_PER_MS - 1) / NS_PER_MS;
         final int count = request.nodes.size();
-        return Letter.asking(
-                request.kind,
-                way,
-                leftMs,
-                count > MAX_MEMBERS_WITHOUT_JITTER ? count * JITTER_US_PER_MEMBER : 0,
-                request.topic,
-                request.value);
+        final long spreadUs = count > MAX_MEMBERS_WITHOUT_JITTER ? count * JITTER_US_PER_MEMBER : 0;
+        return Letter.asking(request.kind, way(query, answeredOffset), leftMs, spreadUs, request.topic, request.value);
     }
 
-    /** Handles an answer, a refusal, or the notice that the query is in progress. */
-    void onReply(final Letter letter) {
-        final OutboundQuery query = byNumber.get(letter.way().number());
-        if (query == null || query.target != letter.way().source()) {
+    private Letter.Way way(final OutboundQuery query, final int answeredOffset) {
+        return new Letter.Way(
+                query.number,
+                context.self().hash(),
+                query.peer.hash,
+                query.generationTag,
+                numbers.session(),
+                answeredOffset);
+    }
+
+    /**
+     * Handles an answer, a refusal or a receipt.
+     *
+     * @param via the hash of the member that relayed it, or 0
+     */
+    void onReply(final Letter letter, final long via, final long nowNs) {
+        final Letter.Way way = letter.way();
+        if (way.session() == 0 || way.session() == numbers.session()) {
+            final OutboundQuery query = byNumber.get(way.number());
+            final boolean isOpen = query != null && query.peer.hash == way.source();
+            if (letter.isRefusal(Refusal.NUMBER_USED)) {
+                onNumberUsed(isOpen ? query : null, letter, nowNs);
+            } else if (isOpen) {
+                onReply(query, letter, nowNs);
+            }
+        }
+        if (letter.requestsReceipt() && sender.isLong(letter)) {
+            sender.confirmLong(letter.receipt(via == 0), via);
+        } else if (letter.requestsReceipt()) {
+            sender.tryRepeat(letter.receipt(via == 0), TrafficClass.APPLICATION, via);
+        }
+    }
+
+    private void onReply(final OutboundQuery query, final Letter letter, final long nowNs) {
+        final boolean isFirst = hasReceipts(query) && !query.isInProgress;
+        if (isFirst && !letter.requestsReceipt()) {
+            unicast.retransmitter.onConfirmed(query, letter, nowNs);
+        }
+        if (letter.kind() == LetterKind.AT_WORK) {
+            query.isInProgress = true;
+            if (isFirst) {
+                query.isResponseReliable = letter.isReceipt();
+                query.waitNs = Math.max(query.waitNs, query.isResponseReliable ? SLOW_POLL_NS : 0);
+                backOff(query, query.isResponseReliable ? nowNs : query.lastSentNs);
+                leaveWindow(query);
+            }
             return;
         }
-        switch (letter.kind()) {
-            case AT_WORK -> query.isInProgress = true;
-            case ANSWER -> {
-                query.request.listener.onResponse(query.id, letter.value());
-                close(query);
-            }
-            default ->
-                fail(query, Refusal.reasonOf(letter.reason()), new String(letter.value(), StandardCharsets.UTF_8));
+        if (hasReceipts(query)) {
+            query.peer.onAnswered(query.number);
         }
+        if (letter.kind() == LetterKind.ANSWER) {
+            query.request.listener.onResponse(query.id, letter.value());
+            close(query);
+            return;
+        }
+        if (letter.isRefusal(Refusal.ANSWER_LOST) && query.copies == 0 && !query.isInProgress && !query.isLong) {
+            numbers.onRejected(query.number);
+        }
+        fail(query, Refusal.reasonOf(letter.reason()), new String(letter.value(), StandardCharsets.UTF_8));
+    }
+
+    /** Starts a refused query again under a new number, unless the member may have accepted a copy that had lost its session. */
+    private void onNumberUsed(final OutboundQuery query, final Letter refusal, final long nowNs) {
+        final long[] used = Handshakes.decodeOrNull(refusal, 1);
+        if (used == null || refusal.way().session() == 0) {
+            return;
+        }
+        numbers.skipPast(used[0]);
+        if (query != null && !query.hasTakenOlderRelay && !query.isInProgress) {
+            start(
+                    new OutboundQuery(this, query.request, query.id, query.peer, query.generationTag, query.endNs),
+                    nowNs);
+            close(query);
+        }
+    }
+
+    private void leaveWindow(final OutboundQuery query) {
+        query.peer.window.remove(query);
+        unicast.queue.resume(query.peer.queries, context.outbox().nowNs());
     }
 
     /** Callers notify the listener first where a notification that fails for lack of memory must be repeated. */
     private void close(final OutboundQuery query) {
-        query.isOver = true;
+        unicast.cancel(query);
         byNumber.remove(query.number);
-        replicationQueryCount -= query.request.kind == LetterKind.HELD ? 1 : 0;
-        // Finished queries must not wake the protocol thread.
-        while (!byTime.isEmpty() && byTime.peek().isOver) {
-            byTime.poll();
-        }
+        (query.request.kind == LetterKind.HELD ? replicationQueries : queries).remove(query);
+        leaveWindow(query);
     }
 
     private void fail(final OutboundQuery query, final NoAnswer reason, final String detail) {
@@ -284,83 +350,53 @@ final class QueryClient implements TimedTask {
 
     /** Fails the queries to a member that has failed or left. */
     void onGone(final Member member, final NoAnswer reason) {
-        forEach(query -> {
-            if (query.target == member.hash()) {
-                // A node that is cut off sees all members fail, which must not pass for a successful replication.
-                final boolean isInDoubt = query.request.kind == LetterKind.HELD
-                        && member.snapshot().isFailureUnconfirmed();
-                fail(query, isInDoubt ? NoAnswer.SILENT : reason, "");
-            }
-        });
+        for (final OutboundQuery query : select(open -> open.peer.hash == member.hash())) {
+            // A node that is cut off sees all members fail, which must not pass for a successful replication.
+            final boolean isInDoubt =
+                    query.request.kind == LetterKind.HELD && member.snapshot().isFailureUnconfirmed();
+            fail(query, isInDoubt ? NoAnswer.SILENT : reason, "");
+        }
     }
 
     /** Completes the replication queries to a member that holds this node's writes up to a version. */
     void onAgreement(final Member member, final long version) {
-        if (replicationQueryCount > 0) {
-            forEach(query -> {
-                if (query.target == member.hash()
-                        && query.request.kind == LetterKind.HELD
-                        && ReplicationQuery.version(query.request) <= version) {
-                    close(query);
-                    query.request.listener.onResponse(query.id, query.request.value);
-                }
-            });
+        if (replicationQueries.isEmpty()) {
+            return;
+        }
+        for (final OutboundQuery query : List.copyOf(replicationQueries)) {
+            if (query.peer.hash == member.hash() && ReplicationQuery.version(query.request) <= version) {
+                close(query);
+                query.request.listener.onResponse(query.id, query.request.value);
+            }
         }
     }
 
     void cancel(final ResponseListener listener) {
-        forEach(query -> {
-            if (query.request.listener == listener) {
-                close(query);
-                if (query.request.kind == LetterKind.ASKED && query.sentCount > 0) {
-                    sender.trySend(
-                            Letter.cancelling(new Letter.Way(
-                                    query.number, context.self().hash(), query.target, query.generationTag)),
-                            query.request.traffic);
-                }
+        for (final OutboundQuery query : select(open -> open.request.listener == listener)) {
+            close(query);
+            if (query.request.kind == LetterKind.ASKED && query.isSent) {
+                sender.trySendUrgent(Letter.cancelling(way(query, 0)), query.request.traffic);
             }
-        });
-    }
-
-    /** Visits the open queries by sequence number, so that no result depends on the order of a hash map. */
-    private void forEach(final Consumer<OutboundQuery> action) {
-        if (byNumber.isEmpty()) {
-            return;
         }
-        final List<OutboundQuery> all = new ArrayList<>(byNumber.values());
-        all.sort(Comparator.comparingLong(query -> query.number));
-        all.forEach(action);
     }
 
     void abortAll(final String cause) {
-        forEach(query -> {
+        for (final OutboundQuery query : select(open -> true)) {
             close(query);
             query.request.listener.onAbort(cause);
-        });
-    }
-
-    @Override
-    public long deadlineNs() {
-        return byTime.isEmpty() ? NEVER : byTime.peek().nextNs;
-    }
-
-    @Override
-    public void run(final long nowNs) {
-        while (!byTime.isEmpty() && byTime.peek().nextNs <= nowNs) {
-            final OutboundQuery query = byTime.peek();
-            if (query.isOver) {
-                byTime.poll();
-            } else if (query.endNs <= nowNs) {
-                fail(query, timeoutReason(query), "");
-            } else {
-                byTime.poll();
-                send(query, nowNs);
-            }
         }
     }
 
+    private List<OutboundQuery> select(final Predicate<OutboundQuery> filter) {
+        return queries.isEmpty() && replicationQueries.isEmpty()
+                ? List.of()
+                : Stream.concat(queries.stream(), replicationQueries.stream())
+                        .filter(filter)
+                        .toList();
+    }
+
     private static NoAnswer timeoutReason(final OutboundQuery query) {
-        if (query.sentCount == 0 && query.request.kind == LetterKind.ASKED) {
+        if (!query.isSent && query.request.kind == LetterKind.ASKED) {
             return NoAnswer.NOT_SENT;
         }
         return query.isInProgress ? NoAnswer.AT_WORK : NoAnswer.SILENT;

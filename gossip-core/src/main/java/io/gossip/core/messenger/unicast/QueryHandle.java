@@ -56,7 +56,10 @@ final class QueryHandle<Q, A> implements Asked<Q, A> {
     @Override
     public boolean answer(final A answer) {
         final byte[] bytes = Encoding.encode(
-                question.answers(), Arguments.notNull(answer, "answer"), query.maxAnswerLength, "question=" + question);
+                question.answers(),
+                Arguments.notNull(answer, "answer"),
+                query.server.limits.maxLength(),
+                "question=" + question);
         return reply(LetterKind.ANSWER, 0, bytes);
     }
 

@@ -3,52 +3,50 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.MessageLimits;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
-import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.Refusal;
-import java.util.ArrayDeque;
-import java.util.PriorityQueue;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import org.agrona.concurrent.EpochClock;
 
 /**
- * Passes each incoming query to its answerer at most once, and repeats the response when the query is retransmitted. A response is
- * cached until its query times out or the cache is full. Each {@link TrafficClass} has its own server, so that it cannot fill the
- * queue, the cache or the deduplication window of the other. Protocol thread only.
+ * Passes each incoming query to its answerer at most once, and delivers the response. A prompt, short response is also the receipt of
+ * its query, so the requester repairs its loss by repeating the query. Any other response follows a separate receipt, and this node
+ * repeats it until the requester confirms it.
+ *
+ * <p>Each {@link TrafficClass} has its own server, so that it cannot fill the queue, the cache or the deduplication window of the other.
+ * Protocol thread only.
  */
-final class QueryServer implements TimedTask {
+final class QueryServer {
     private static final byte[] EMPTY = new byte[0];
     private static final long NS_PER_MS = 1_000_000;
     private static final long NS_PER_US = 1_000;
     private static final long MAX_LEFT_MS = 3_600_000;
     private static final long MAX_JITTER_US = 1_000_000;
+
     /** The size of the response cache, as a multiple of {@code queueLength}. */
     private static final int CACHED_REPLIES_PER_SLOT = 4;
+
     /** One member may use the queue's limits divided by this number. */
     private static final int MEMBER_SHARE = 2;
 
+    final MessageLimits limits;
     private final TrafficClass traffic;
     private final SenderTable senders;
     private final AnswererRegistry answerers;
-    private final MessageLimits limits;
     private final EpochClock clock;
+    private final UnicastContext context;
     private final UnicastSender sender;
-    private final LongLetterSender longLetters;
-    private final ProtocolContext context;
-    private final PriorityQueue<Deadline> deadlines = new PriorityQueue<>();
-    private final ArrayDeque<InboundQuery> replied = new ArrayDeque<>();
-    private long repliedBytes;
-    private int openCount;
-    private long openBytes;
 
-    /** The time at which a query expires or its response is to be sent. */
-    private record Deadline(long atNs, InboundQuery query) implements Comparable<Deadline> {
-        @Override
-        public int compareTo(final Deadline other) {
-            return Long.compare(atNs, other.atNs);
-        }
-    }
+    // Each query is in one of these sets, according to the state of its response.
+    private final Set<InboundQuery> open = new LinkedHashSet<>();
+    private final Set<InboundQuery> unsent = new LinkedHashSet<>();
+    private final Set<InboundQuery> sent = new LinkedHashSet<>();
+    private long openBytes;
+    private long repliedBytes;
 
     QueryServer(
             final TrafficClass traffic,
@@ -56,102 +54,139 @@ final class QueryServer implements TimedTask {
             final AnswererRegistry answerers,
             final MessageLimits limits,
             final EpochClock clock,
-            final UnicastSender sender,
-            final LongLetterSender longLetters,
-            final ProtocolContext context) {
+            final UnicastContext context) {
         this.traffic = traffic;
         this.senders = senders;
         this.answerers = answerers;
         this.limits = limits;
         this.clock = clock;
-        this.sender = sender;
-        this.longLetters = longLetters;
         this.context = context;
+        this.sender = context.sender;
     }
 
     /**
-     * Handles a new or retransmitted query.
+     * Handles a query, a copy of one, or a poll.
      *
      * @param via the hash of the member that relayed it, or 0
      */
     void onQuery(final Letter letter, final NodeId from, final long via, final long nowNs) {
         final Letter.Way way = letter.way();
         final Asker asker = senders.of(way.source());
-        final InboundQuery known = asker.findOrNull(way.number());
+        final InboundQuery known = asker.findOrNull(way.number(), way.session());
         if (known != null) {
-            onRetransmission(known, letter, via, nowNs);
+            onRepetition(known, letter, via, nowNs);
             return;
         }
-        senders.onGeneration(context.generationTag());
+        senders.onGeneration(context.protocol.generationTag());
         if (!senders.isOwnGeneration(way.life())) {
-            refuse(letter, Refusal.NEW_LIFE);
-            return;
+            context.count(NodeCounter.QUESTIONS_REFUSED);
+            refuse(letter.reply(LetterKind.NONE, Refusal.NEW_LIFE.code(), EMPTY), via);
+        } else if (asker.sessions.isReused(way)) {
+            refuse(asker.sessions.refusalOf(letter), via);
+        } else if (!asker.asked.tryAdd(way.number()) || letter.isPoll()) {
+            // A requester with a session has usually confirmed the response, and this is only a late copy.
+            if (way.session() == 0) {
+                context.count(NodeCounter.QUESTIONS_REFUSED);
+            }
+            sender.tryRepeat(letter.reply(LetterKind.NONE, Refusal.ANSWER_LOST.code(), EMPTY), traffic, via);
+        } else {
+            final InboundQuery answered = asker.findOrNull(way.number() - way.answeredOffset(), way.session());
+            if (answered != null && answered.isSent) {
+                forget(answered);
+            }
+            accept(letter, asker, from, via, nowNs);
         }
-        if (!asker.asked.tryAdd(way.number())) {
-            refuse(letter, Refusal.ANSWER_LOST);
-            return;
+    }
+
+    private void refuse(final Letter refusal, final long via) {
+        if (sender.trySendUrgent(refusal, traffic) && via != 0) {
+            sender.tryRepeatTo(via, refusal, traffic);
         }
+    }
+
+    private void accept(final Letter letter, final Asker asker, final NodeId from, final long via, final long nowNs) {
         final long leftMs = Math.min(MAX_LEFT_MS, letter.leftMs());
         final InboundQuery query = new InboundQuery(
-                asker, letter, from, nowNs + leftMs * NS_PER_MS, clock.time() + leftMs, limits.maxLength());
+                this,
+                context.peer(letter.way().source()),
+                asker,
+                letter,
+                from,
+                nowNs + leftMs * NS_PER_MS,
+                clock.time() + leftMs);
         query.via = via;
-        open(query);
+        if (hasReceipts(query) && sender.isLong(letter)) {
+            sendReceipt(query, letter, via);
+        } else if (hasReceipts(query) && query.isConfirmable()) {
+            query.receiptAtNs = nowNs + Retransmitter.RECEIPT_DELAY_NS + jitterNs(query);
+        }
+        context.schedule(query, query.receiptAtNs);
+        asker.add(query);
+        open.add(query);
+        asker.openCount++;
+        asker.openBytes += query.length();
+        openBytes += query.length();
         final Refusal failure =
                 isOverLimit(asker) ? Refusal.BUSY : answerers.tryDispatch(query) ? null : Refusal.NO_ANSWERER;
-        if (failure == null) {
-            context.outbox().counters().incrementRelease(NodeCounter.QUESTIONS_HEARD);
-            confirmIfLong(letter, via);
-        } else {
-            context.outbox().counters().incrementRelease(NodeCounter.QUESTIONS_REFUSED);
+        context.count(failure == null ? NodeCounter.QUESTIONS_HEARD : NodeCounter.QUESTIONS_REFUSED);
+        if (failure != null) {
             finish(query, letter.reply(LetterKind.NONE, failure.code(), EMPTY), nowNs);
         }
     }
 
-    private void onRetransmission(final InboundQuery query, final Letter letter, final long via, final long nowNs) {
-        // A direct copy does not prove that the way back works.
-        query.via = via == 0 ? query.via : via;
-        if (query.delivery != null) {
-            confirmIfLong(letter, via);
-            longLetters.trySendIfDue(query.reply, query.delivery, query.via, nowNs);
-        } else {
-            send(query, query.reply == null ? letter.reply(LetterKind.AT_WORK, 0, EMPTY) : query.reply);
-        }
+    private boolean hasReceipts(final InboundQuery query) {
+        return traffic == TrafficClass.APPLICATION && !sender.isSelf(query.peer);
     }
 
-    /** The receipt lets the requester replace further copies with polls. */
-    private void confirmIfLong(final Letter letter, final long via) {
-        if (longLetters.isLong(letter, traffic)) {
-            sender.sendReceipt(letter.reply(LetterKind.AT_WORK, 0, EMPTY), via);
-        }
-    }
-
-    private void open(final InboundQuery query) {
-        query.asker.add(query);
-        query.asker.openCount++;
-        query.asker.openBytes += query.length();
-        openCount++;
-        openBytes += query.length();
-        deadlines.add(new Deadline(query.endNs, query));
+    /** Returns a random delay within the period over which the requester wants the replies of all members to be spread. */
+    private long jitterNs(final InboundQuery query) {
+        final long spreadUs = Math.min(MAX_JITTER_US, query.letter.spreadUs());
+        return spreadUs == 0 ? 0 : context.protocol.random().nextLong(spreadUs * NS_PER_US);
     }
 
     private boolean isOverLimit(final Asker asker) {
-
-        return openCount > limits.queueLength()
+        return open.size() > limits.queueLength()
                 || openBytes > limits.queueBytes()
                 || asker.openCount > Math.max(1, limits.queueLength() / MEMBER_SHARE)
                 || asker.openBytes > Math.max(limits.maxLength(), limits.queueBytes() / MEMBER_SHARE);
     }
 
-    private void refuse(final Letter letter, final Refusal refusal) {
-        context.outbox().counters().incrementRelease(NodeCounter.QUESTIONS_REFUSED);
-        sender.trySend(letter.reply(LetterKind.NONE, refusal.code(), EMPTY), traffic);
+    private void onRepetition(final InboundQuery query, final Letter letter, final long via, final long nowNs) {
+        // A direct copy does not prove that the way back works.
+        query.via = via == 0 ? query.via : via;
+        query.polledNs = nowNs;
+        if (query.isSent && !query.isLong) {
+            query.copies += sender.tryRepeat(query.toLetter(nowNs), traffic, query.via) ? 1 : 0;
+        } else if (!letter.isPoll()) {
+            sendReceipt(query, letter, via);
+        }
     }
 
-    void onCancelled(final Letter letter) {
-        final InboundQuery query =
-                senders.of(letter.way().source()).findOrNull(letter.way().number());
-        if (query != null) {
-            query.cancel();
+    /** Confirms the query. {@code copy} is the transmission that prompts the receipt, and {@code via} its relay. */
+    private void sendReceipt(final InboundQuery query, final Letter copy, final long via) {
+        final Letter receipt = query.letter.receipt(query.via == 0);
+        query.receiptAtNs = TimedTask.NEVER;
+        if (hasReceipts(query) && sender.isLong(copy)) {
+            query.hasReceipt = true;
+            sender.confirmLong(receipt, via);
+        } else {
+            query.hasReceipt |= sender.tryRepeat(receipt, traffic, query.via);
+        }
+    }
+
+    /** Handles the notice that the requester has the response, or no longer waits for it. */
+    void onCancelled(final Letter letter, final long nowNs) {
+        final Letter.Way way = letter.way();
+        final InboundQuery query = senders.of(way.source()).findOrNull(way.number(), way.session());
+        if (query == null) {
+            return;
+        }
+        if (query.isRetransmitted && letter.isReceipt()) {
+            context.retransmitter.onConfirmed(query, letter, nowNs);
+        }
+        query.cancel();
+        if (query.reply != null) {
+            forget(query);
         }
     }
 
@@ -164,97 +199,97 @@ final class QueryServer implements TimedTask {
         if (query.isOver || query.reply != null) {
             return;
         }
-        if (longLetters.isLong(reply, traffic)) {
-            query.delivery = new LongLetterSender.Delivery(query.endNs - nowNs);
-        }
-        query.reply = reply;
+        unsent.add(query);
         closeOpen(query);
-        replied.addLast(query);
+        query.reply = reply;
         repliedBytes += reply.value().length;
-        final long spreadUs = Math.min(MAX_JITTER_US, query.letter.spreadUs());
-        if (spreadUs == 0) {
-            send(query, nowNs);
+        if (query.letter.spreadUs() == 0) {
+            submit(query, nowNs);
         } else {
-            deadlines.add(new Deadline(nowNs + context.random().nextLong(spreadUs * NS_PER_US), query));
+            // A response that is ready in time takes the place of the receipt, which has its jitter already.
+            query.replyAtNs = query.receiptAtNs == TimedTask.NEVER
+                    ? nowNs + jitterNs(query)
+                    : query.receiptAtNs - Retransmitter.RECEIPT_DELAY_NS;
+            context.schedule(query, query.replyAtNs);
         }
-        while (replied.size() > CACHED_REPLIES_PER_SLOT * limits.queueLength()
-                || (repliedBytes > limits.queueBytes() && replied.size() > 1)) {
-            forget(replied.peekFirst());
-        }
-    }
-
-    private void closeOpen(final InboundQuery query) {
-        query.asker.openCount--;
-        query.asker.openBytes -= query.length();
-        openCount--;
-        openBytes -= query.length();
-    }
-
-    private void send(final InboundQuery query, final long nowNs) {
-        if (!(query.delivery == null ? send(query, query.reply) : trySendLong(query, nowNs))) {
-            deadlines.add(new Deadline(nowNs + UnicastSender.RETRY_NS, query));
+        while (isCacheFull()) {
+            forget((sent.isEmpty() ? unsent : sent).iterator().next());
         }
     }
 
-    private boolean trySendLong(final InboundQuery query, final long nowNs) {
-        final boolean isFirst = query.delivery.copies() == 0;
-        if (!isFirst && (query.via == 0 || !longLetters.mayNeedDetour(query.reply, query.delivery))) {
-            return true;
-        }
-        final boolean hasRoom = longLetters.trySendIfDue(query.reply, query.delivery, query.via, nowNs);
-        if (hasRoom && isFirst) {
-            // The next poll may come too late to prompt the detour.
-            deadlines.add(new Deadline(Math.min(query.endNs, query.delivery.deadlineNs(nowNs)), query));
-            deadlines.add(new Deadline(Math.min(query.endNs, query.delivery.detourAtNs()), query));
-        }
-        return hasRoom;
+    private boolean isCacheFull() {
+        final int count = sent.size() + unsent.size();
+        return count > CACHED_REPLIES_PER_SLOT * limits.queueLength()
+                || (repliedBytes > limits.queueBytes() && count > 1);
     }
 
-    /** Sends a response directly, and also through the query's relay if it had one. */
-    private boolean send(final InboundQuery query, final Letter reply) {
-        final boolean isSent = sender.trySend(reply, traffic);
-        if (isSent && query.via != 0) {
-            sender.trySend(reply, traffic, query.via);
-        }
-        return isSent;
+    private void submit(final InboundQuery query, final long nowNs) {
+        context.queue.submit(traffic == TrafficClass.LEASE ? query.peer.leases : query.peer.responses, query, nowNs);
     }
 
-    private void forget(final InboundQuery query) {
-        if (query.isOver) {
-            return;
+    /** Makes the first transmission of a response. */
+    void send(final InboundQuery query, final long nowNs) {
+        query.isSent = true;
+        sent.add(query);
+        unsent.remove(query);
+        final boolean isLong = hasReceipts(query) && sender.isLong(query.reply);
+        query.isRetransmitted = isLong || (hasReceipts(query) && query.hasReceipt && query.isConfirmable());
+        if (isLong && !query.hasReceipt) {
+            sendReceipt(query, query.letter, query.via);
         }
-        query.isOver = true;
-        query.asker.remove(query);
-        if (query.reply == null) {
-            query.cancel();
-            closeOpen(query);
+        query.receiptAtNs = TimedTask.NEVER;
+        final Letter letter = query.toLetter(nowNs);
+        if (query.isRetransmitted) {
+            context.retransmitter.send(query, letter, nowNs);
         } else {
-            replied.remove(query);
-            repliedBytes -= query.reply.value().length;
+            context.schedule(query, TimedTask.NEVER);
+            sender.send(letter, traffic);
+        }
+        if (query.via != 0 && !isLong && sender.tryRepeatTo(query.via, letter, traffic)) {
+            query.copies++;
         }
     }
 
-    @Override
-    public long deadlineNs() {
-        return deadlines.isEmpty() ? NEVER : deadlines.peek().atNs();
-    }
-
-    @Override
-    public void run(final long nowNs) {
-        while (!deadlines.isEmpty() && deadlines.peek().atNs() <= nowNs) {
-            final InboundQuery query = deadlines.poll().query();
-            if (query.endNs <= nowNs) {
-                forget(query);
-            } else if (!query.isOver && query.reply != null) {
-                send(query, nowNs);
+    void onTimer(final InboundQuery query, final long nowNs) {
+        if (query.endNs <= nowNs) {
+            forget(query);
+        } else if (query.isRetransmitted) {
+            context.schedule(query, context.retransmitter.check(query, nowNs));
+        } else if (query.replyAtNs <= nowNs) {
+            query.replyAtNs = TimedTask.NEVER;
+            context.schedule(query, query.receiptAtNs);
+            submit(query, nowNs);
+        } else {
+            context.schedule(query, query.replyAtNs);
+            if (query.receiptAtNs <= nowNs) {
+                sendReceipt(query, query.letter, query.via);
             }
         }
     }
 
-    void abortAll() {
-        for (final Deadline deadline : deadlines) {
-            forget(deadline.query());
+    private void closeOpen(final InboundQuery query) {
+        if (open.remove(query)) {
+            query.asker.openCount--;
+            query.asker.openBytes -= query.length();
+            openBytes -= query.length();
         }
-        deadlines.clear();
+    }
+
+    private void forget(final InboundQuery query) {
+        query.isOver = true;
+        context.cancel(query);
+        query.asker.remove(query);
+        if (query.reply == null) {
+            query.cancel();
+            closeOpen(query);
+        } else if (sent.remove(query) || unsent.remove(query)) {
+            repliedBytes -= query.reply.value().length;
+        }
+    }
+
+    void abortAll() {
+        for (final Set<InboundQuery> queries : List.of(open, unsent, sent)) {
+            List.copyOf(queries).forEach(this::forget);
+        }
     }
 }

@@ -9,6 +9,10 @@ import io.gossip.core.flow.TokenBucket;
  * <p>By default each {@link TrafficClass} has its own token bucket. If the application has set a rate, both classes are charged to one bucket.
  * Leases may then overdraw it at a fraction of that rate, and the application's messages wait until the debt is paid. The total rate thus
  * holds, and neither class can starve the other.
+ *
+ * <p>The application's copies, polls, receipts and pings are its <i>repetitions</i>. They may use half of the rate. While the bucket is
+ * nearly empty they get a sixteenth, ahead of the waiting letters. A loss is thus repaired during an overload, and the repetitions cannot
+ * keep an overload going.
  */
 final class UnicastBudget {
     /** Enough for about 8,000 locks and unlocks per second with three voters. */
@@ -17,6 +21,14 @@ final class UnicastBudget {
     private static final int OVERDRAFT_RATE_DIVISOR = 4;
     private static final int OVERDRAFT_BURST_DIVISOR = 16;
 
+    private static final int REPETITION_DIVISOR = 2;
+    private static final int SCARCE_REPETITION_DIVISOR = 16;
+    private static final int SCARCE_BURST_DIVISOR = 64;
+    private static final int SCARCE_LEVEL_DIVISOR = 8;
+
+    private final TokenBucket repetitions;
+    private final TokenBucket scarceRepetitions;
+    private final long scarceLevel;
     private final boolean isShared;
     private final TokenBucket messages;
     /** Limits all lease traffic, or only its overdraft if the rate is shared. */
@@ -26,6 +38,9 @@ final class UnicastBudget {
         final long rate = limits.bytesPerSecond();
         this.isShared = limits.isRateSharedWithLeases();
         this.messages = new TokenBucket(rate, rate);
+        this.repetitions = new TokenBucket(rate / REPETITION_DIVISOR, rate / REPETITION_DIVISOR);
+        this.scarceRepetitions = new TokenBucket(rate / SCARCE_REPETITION_DIVISOR, rate / SCARCE_BURST_DIVISOR);
+        this.scarceLevel = rate / SCARCE_LEVEL_DIVISOR;
         this.leases = isShared
                 ? new TokenBucket(rate / OVERDRAFT_RATE_DIVISOR, rate / OVERDRAFT_BURST_DIVISOR)
                 : new TokenBucket(LEASE_BYTES_PER_SECOND, LEASE_BYTES_PER_SECOND);
@@ -49,5 +64,27 @@ final class UnicastBudget {
         if (traffic == TrafficClass.APPLICATION || isShared) {
             messages.charge(length);
         }
+    }
+
+    /** Returns whether {@code bytesPerSecond} is what limits the class. */
+    boolean isLimitedBySetting(final TrafficClass traffic) {
+        return isShared || traffic == TrafficClass.APPLICATION;
+    }
+
+    /** Returns whether a repetition may be sent now. */
+    boolean mayRepeat(final long nowNs) {
+        messages.refill(nowNs);
+        repetitions.refill(nowNs);
+        scarceRepetitions.refill(nowNs);
+        return repetitions.tokens() > 0 && (messages.tokens() > scarceLevel || scarceRepetitions.tokens() > 0);
+    }
+
+    /** Charges a repetition after a call of {@link #mayRepeat}. */
+    void chargeRepetition(final int length) {
+        if (messages.tokens() <= scarceLevel) {
+            scarceRepetitions.charge(length);
+        }
+        repetitions.charge(length);
+        messages.charge(length);
     }
 }

@@ -13,6 +13,7 @@ import io.gossip.core.callback.CompletionQueue;
 import io.gossip.core.callback.DirectExecutor;
 import io.gossip.core.callback.Encoding;
 import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Member;
 import io.gossip.core.messenger.unicast.QueryClient.Request;
 import io.gossip.core.send.ProtocolContext;
@@ -27,7 +28,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.agrona.concurrent.EpochClock;
 
 /**
@@ -50,6 +51,12 @@ public final class UnicastMessenger {
     private volatile MessageLimits limits = MessageLimits.defaults();
     private volatile Executor futures;
     private volatile Executor leaseFutures;
+
+    /** Sends pings without charging them. */
+    public interface PingSender {
+        /** Pings a member once, and returns the bytes that were sent. */
+        int ping(Member member, Lane lane, int sequence);
+    }
 
     /** The view of the cluster that this messenger needs. */
     public interface Members {
@@ -86,6 +93,11 @@ public final class UnicastMessenger {
         this.numbers = new SequenceNumbers(record);
     }
 
+    /** Continues the sequence numbers of an earlier process, before the first run. See {@link SequenceNumbers#resume}. */
+    public void resumeNumbers(final long firstBlock, final LongConsumer reserver) {
+        numbers.resume(firstBlock, reserver);
+    }
+
     /** Sets the limits, before the first run. */
     public void limits(final MessageLimits next) {
         limits = next;
@@ -98,21 +110,18 @@ public final class UnicastMessenger {
      * @param maxFirstWaitNs the upper bound of the first retransmission timeout
      */
     public UnicastProtocol startProtocol(
-            final ProtocolContext context, final BiConsumer<Member, Lane> pinger, final long maxFirstWaitNs) {
-        final UnicastSender sender =
-                new UnicastSender(context.self().hash(), context.table(), context.outbox(), new UnicastBudget(limits));
-        final LongLetterSender longLetters = new LongLetterSender(sender, context.table(), pinger);
+            final ProtocolContext context,
+            final Findings findings,
+            final PingSender pinger,
+            final long maxFirstWaitNs) {
+        final UnicastContext unicast = new UnicastContext(context, limits, findings, pinger, maxFirstWaitNs);
         final UnicastProtocol protocol = new UnicastProtocol(
-                context,
+                unicast,
                 commands,
-                sender,
-                longLetters,
-                new DirectMessages(context, sender, numbers, senders, members),
-                new QueryClient(numbers, sender, longLetters, context, maxFirstWaitNs),
-                new QueryServer(
-                        TrafficClass.APPLICATION, senders, answerers, limits, clock, sender, longLetters, context),
-                new QueryServer(
-                        TrafficClass.LEASE, leaseSenders, answerers, limits, clock, sender, longLetters, context));
+                new DirectMessages(context, unicast.sender, numbers, senders, members),
+                new QueryClient(numbers, unicast),
+                new QueryServer(TrafficClass.APPLICATION, senders, answerers, limits, clock, unicast),
+                new QueryServer(TrafficClass.LEASE, leaseSenders, answerers, limits, clock, unicast));
         senders.onGeneration(context.generationTag());
         leaseSenders.onGeneration(context.generationTag());
         commands.open();

@@ -6,11 +6,11 @@ import io.gossip.core.membership.LocalIdentity;
 import io.gossip.core.membership.Member;
 import io.gossip.core.messenger.event.AcknowledgementRound;
 import io.gossip.core.messenger.event.EventRetention;
+import io.gossip.core.probe.TimedPing;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.Letter;
 import io.gossip.core.wire.LetterKind;
-import io.gossip.spi.Lane;
 import io.gossip.store.OwnerDigest;
 import java.util.List;
 
@@ -21,7 +21,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private final CommandQueue commands;
     private final ProtocolContext context;
     private final UnicastSender sender;
-    private final LongLetterSender longLetters;
+    private final UnicastContext unicast;
     final DirectMessages messages;
     final QueryClient client;
     private final QueryServer server;
@@ -29,25 +29,23 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private final OwnerDigest visible = new OwnerDigest();
 
     UnicastProtocol(
-            final ProtocolContext context,
+            final UnicastContext unicast,
             final CommandQueue commands,
-            final UnicastSender sender,
-            final LongLetterSender longLetters,
             final DirectMessages messages,
             final QueryClient client,
             final QueryServer server,
             final QueryServer leaseServer) {
-        this.context = context;
+        this.context = unicast.protocol;
         this.commands = commands;
-        this.sender = sender;
-        this.longLetters = longLetters;
+        this.sender = unicast.sender;
+        this.unicast = unicast;
         this.messages = messages;
         this.client = client;
         this.server = server;
         this.leaseServer = leaseServer;
     }
 
-    QueryServer serverOf(final Letter query) {
+    private QueryServer serverOf(final Letter query) {
         return TrafficClass.of(query.topic()) == TrafficClass.LEASE ? leaseServer : server;
     }
 
@@ -65,6 +63,10 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         final Member source =
                 way.source() == neighbor.hash() ? neighbor : context.table().find(way.source());
         if (source != null && source.isPresent()) {
+            final Peer peer = unicast.peers.get(source.hash());
+            if (peer != null) {
+                peer.heardNs = nowNs;
+            }
             read(letter, source.id(), source == neighbor ? 0 : neighbor.hash(), nowNs);
         }
     }
@@ -76,10 +78,10 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
             case HELD -> onReplicationQuery(letter);
             case CANCELLED -> {
                 // A cancellation has no topic.
-                server.onCancelled(letter);
-                leaseServer.onCancelled(letter);
+                server.onCancelled(letter, nowNs);
+                leaseServer.onCancelled(letter, nowNs);
             }
-            default -> client.onReply(letter);
+            default -> client.onReply(letter, via, nowNs);
         }
     }
 
@@ -87,7 +89,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private void onReplicationQuery(final Letter letter) {
         if (context.replica().visible(letter.way().source(), visible)
                 && ReplicationQuery.isReplicated(letter.value(), visible)) {
-            sender.trySend(letter.reply(LetterKind.ANSWER, 0, EMPTY), TrafficClass.APPLICATION);
+            sender.trySendUrgent(letter.reply(LetterKind.ANSWER, 0, EMPTY), TrafficClass.APPLICATION);
         }
     }
 
@@ -115,12 +117,15 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         client.onGone(member, NoAnswer.LEFT);
         server.onRemoved(member.hash());
         leaseServer.onRemoved(member.hash());
-        longLetters.onRemoved(member.hash());
+        unicast.peers.remove(member.hash());
     }
 
     /** Notes that a member has answered a ping. */
-    public void onAck(final long memberHash, final Lane lane, final long nowNs) {
-        longLetters.onAck(memberHash, lane, nowNs);
+    public void onAck(final long memberHash, final int sequence, final long nowNs) {
+        final Peer peer = TimedPing.isTimed(sequence) ? unicast.peers.get(memberHash) : null;
+        if (peer != null) {
+            unicast.retransmitter.onAck(peer, sequence, nowNs);
+        }
     }
 
     /** Notes that a member has the same state as this node, which includes this node's writes up to a version. */
@@ -138,14 +143,19 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
 
     @Override
     public long deadlineNs() {
-        return commands.isEmpty() && !sender.hasLoopback()
-                ? Math.min(client.deadlineNs(), Math.min(server.deadlineNs(), leaseServer.deadlineNs()))
+        return commands.isEmpty() && !sender.hasPending()
+                ? Math.min(unicast.timers.deadlineNs(), unicast.queue.deadlineNs())
                 : context.outbox().nowNs();
     }
 
     @Override
     public void run(final long nowNs) {
-        for (CommandQueue.Command command = commands.poll(); command != null; command = commands.poll()) {
+        // Later commands wait for the next cycle, so that fast callers cannot keep this thread here.
+        for (int left = commands.size(); left > 0; left--) {
+            final CommandQueue.Command command = commands.poll();
+            if (command == null) {
+                break;
+            }
             try {
                 command.run(this, nowNs);
             } catch (final Throwable e) {
@@ -153,9 +163,9 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
                 throw e;
             }
         }
-        leaseServer.run(nowNs);
-        client.run(nowNs);
-        server.run(nowNs);
+        unicast.timers.run(nowNs);
+        unicast.queue.run(nowNs);
+        sender.flush();
         for (Letter letter = sender.pollLoopback(); letter != null; letter = sender.pollLoopback()) {
             read(letter, context.self().id(), 0, nowNs);
         }

@@ -3,11 +3,36 @@
  * {@link io.gossip.core.messenger.unicast.UnicastMessenger} accepts them on any thread, and {@link
  * io.gossip.core.messenger.unicast.UnicastProtocol} handles them on the protocol thread.
  *
- * <p>A query goes directly to its member, and is retransmitted with backoff. Retransmissions also go through a relay, and so do their
- * responses. The receiver detects duplicates from the last 256 sequence numbers and the highest one that it has forgotten. A query to
- * many members does not use a forwarding tree, where one lost packet would lose a whole subtree.
+ * <p>The {@code QueryClient} puts a query into the {@code SendQueue}. It leaves through the {@code UnicastSender}, and the
+ * {@code Retransmitter} repeats it until the member confirms it. The member's {@code QueryServer} sends the response the same way. A query
+ * to many members does not use a forwarding tree, where one lost packet would lose a whole subtree.
  *
  * <p>A direct message is sent once. Its sequence number and the receiver's generation prevent a replay from being delivered. Nodes of
  * the first releases send neither.
+ *
+ * <table>
+ *   <caption>The counters, windows and queues</caption>
+ *   <tr><th>State<th>When it fills or wraps<th>When a process restarts
+ *   <tr><td>{@code SequenceNumbers}<td>They have 63 bits, and do not wrap.
+ *       <td>They continue above the generation and the reserved blocks, or skip ahead after a refusal.
+ *   <tr><td>{@code DeduplicationWindow}, 512 words<td>The lowest word is dropped, and its numbers count as duplicates.
+ *       <td>It outlasts the sender's restart. A restarted receiver refuses letters to its earlier generation.
+ *   <tr><td>{@code NumberReuseDetector}, 4 sessions<td>The oldest is dropped, and its late letters are refused.
+ *       <td>The sender's new session begins above all earlier numbers.
+ *   <tr><td>{@code SenderTable}, 64 own generations<td>Queries to the oldest fail with {@code NEW_LIFE}.<td>It begins empty.
+ *   <tr><td>{@code CommandQueue}<td>{@code tell} returns false. Queries are bounded by their callers.<td>A stop ends the commands.
+ *   <tr><td>{@code SendQueue}<td>Letters leave it at their deadline, and a query then fails with {@code NOT_SENT}.
+ *       <td>Queries to the earlier generation fail with {@code NEW_LIFE}.
+ *   <tr><td>{@code RequestWindow}, 256 queries<td>Further queries wait in the send queue.<td>The refusals empty it.
+ *   <tr><td>Open queries of a server<td>Further queries fail with {@code BUSY}.
+ *       <td>A new requester ignores their responses, which have another session.
+ *   <tr><td>Cache of unconfirmed responses<td>The oldest is dropped, a sent one first. A repetition gets {@code ANSWER_LOST}.
+ *       <td>An entry serves only its own session.
+ *   <tr><td>Confirmations of a {@code Peer}, 1,024<td>The oldest is dropped, and its response stays cached until it expires.
+ *       <td>They are ignored.
+ *   <tr><td>{@code UnicastBudget}<td>Queries and responses wait, and direct messages are dropped.<td>It begins full.
+ *   <tr><td>{@code RetryCredit}<td>Without credit, a copy waits for evidence of a loss.<td>It begins with its allowance.
+ *   <tr><td>The time in a ping<td>An ack that is over four minutes late can cause needless copies.<td>So can a stale ack.
+ * </table>
  */
 package io.gossip.core.messenger.unicast;

@@ -94,6 +94,10 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
                     random,
                     surroundings.wallClock(),
                     agent);
+            if (configuration.generation().isEmpty()) {
+                // An older release takes a reserved block for a generation, and would refuse an explicit one below it.
+                memory.resumeNumbers(journal.numberBlock(), agent::reserveNumbers);
+            }
             journal.recovered().restoreTimes(memory.self());
             sayZone(memory, operations);
             isLaid = true;

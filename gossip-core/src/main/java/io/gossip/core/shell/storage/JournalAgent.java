@@ -54,6 +54,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
     private final AtomicBoolean isDirty = new AtomicBoolean();
     private final AtomicLong wanted;
     private volatile long reserved;
+    private volatile long numberBlock;
     private volatile boolean isClosing;
     private volatile boolean isOver;
 
@@ -136,6 +137,12 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
                             "a write after close() is neither stored nor replicated: write before the node is closed, nodeId="
                                     + node);
         }
+    }
+
+    /** Stores the highest block of sequence numbers that the messenger may use, without waiting for the disk. */
+    void reserveNumbers(final long block) {
+        numberBlock = block;
+        tryMarkDirty();
     }
 
     /** Notes that the known peers may have changed. */
@@ -324,6 +331,7 @@ public final class JournalAgent implements Durability, Runnable, UserCode.Steps,
         journal.reserve(wanted.get());
         // A life may begin though the values have to wait.
         reserved = journal.counter();
+        journal.reserveNumbers(numberBlock);
         if (journal.write(memory.self(), clock.nanoTime(), updatePeers())) {
             memory.counters().increment(NodeCounter.JOURNAL_WRITES);
         }

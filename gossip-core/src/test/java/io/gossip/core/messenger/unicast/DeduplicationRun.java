@@ -3,6 +3,7 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.NodeId;
 import io.gossip.Question;
 import io.gossip.core.callback.ListenerScheduler;
+import io.gossip.core.finding.Findings;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.send.ProtocolContext;
@@ -28,6 +29,9 @@ final class DeduplicationRun {
     private static final int LATE = 6_000;
     private static final long FIRST = Cluster.FIRST_COUNTER << 15;
 
+    /** The numbers are so sparse that the window evicts them, as if the sender had many other peers. */
+    private static final long STRIDE = 100;
+
     private final SplittableRandom random;
     private final LetterKind kind;
     private final boolean forgetsLargest;
@@ -48,7 +52,7 @@ final class DeduplicationRun {
         unicast = new UnicastMessenger(
                 parts.store.self(), new ListenerScheduler(parts.counters), () -> 0, new OneMember(), () -> {});
         final ProtocolContext context = parts.context();
-        protocol = unicast.startProtocol(context, (member, lane) -> {}, Cluster.MS);
+        protocol = unicast.startProtocol(context, new Findings(), (member, lane, sequence) -> 0, Cluster.MS);
         generationTag = context.generationTag();
         unicast.answer(ECHO, asked -> {
             calls.merge(asked.value(), 1, Integer::sum);
@@ -90,7 +94,7 @@ final class DeduplicationRun {
             protocol.run(nowNs);
         }
         for (int i = 0; i < QUESTIONS; i++) {
-            final String value = Long.toString(FIRST + i);
+            final String value = Long.toString(FIRST + i * STRIDE);
             if (calls.getOrDefault(value, 0) != 1) {
                 return kind + " " + i + " came " + calls.getOrDefault(value, 0) + " times";
             }
@@ -100,7 +104,7 @@ final class DeduplicationRun {
 
     /** One copy arrives soon, as retransmission ensures. Others may follow at any time. */
     private void send(final int step) {
-        final long number = FIRST + step;
+        final long number = FIRST + step * STRIDE;
         put(step + random.nextInt(SOON), number);
         for (int copies = random.nextInt(3); copies > 0; copies--) {
             put(step + random.nextInt(random.nextInt(10) == 0 ? LATE : SOON), number);

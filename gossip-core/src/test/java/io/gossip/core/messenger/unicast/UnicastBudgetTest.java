@@ -68,4 +68,21 @@ class UnicastBudgetTest {
     void shouldClassifyAQueryByItsTopic(final String topic, final TrafficClass expected) {
         assertEquals(expected, TrafficClass.of(topic.getBytes(StandardCharsets.UTF_8)));
     }
+
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 16"})
+    void shouldLimitRepetitionsToTheirShare(final boolean hasBacklog, final int divisor) {
+        final UnicastBudget budget = new UnicastBudget(MessageLimits.defaults());
+        long repeated = 0;
+        for (long ms = 0; ms <= SECONDS * 1_000; ms++) {
+            while (hasBacklog && budget.hasRoom(APPLICATION, ms * NS_PER_MS)) {
+                budget.charge(APPLICATION, LENGTH);
+            }
+            while (budget.mayRepeat(ms * NS_PER_MS)) {
+                budget.chargeRepetition(LENGTH);
+                repeated += ms == 0 ? 0 : LENGTH;
+            }
+        }
+        assertEquals(SECONDS * 512_000L / divisor, repeated);
+    }
 }

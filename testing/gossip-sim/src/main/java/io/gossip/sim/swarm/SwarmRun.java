@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** The state of one swarm run, as its workloads see it. Not thread-safe. */
@@ -47,6 +48,9 @@ public final class SwarmRun {
     final Set<NodeId> retired = new HashSet<>();
     /** The store limits of the processes that start from now on. */
     StoreLimits nextLimits;
+    /** Notifies all workloads of a process that one of them has started. */
+    Consumer<VirtualNode> onNodeStarted = node -> {};
+
     /** See {@link #countOperations}. */
     long operations;
 

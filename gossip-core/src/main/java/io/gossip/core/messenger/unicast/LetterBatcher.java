@@ -1,0 +1,83 @@
+package io.gossip.core.messenger.unicast;
+
+import io.gossip.core.membership.Member;
+import io.gossip.core.send.Outbox;
+import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.PacketDescriptor;
+import io.gossip.core.wire.PacketEncoder;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import org.agrona.collections.Long2ObjectHashMap;
+
+/** Collects the short letters of one duty cycle, so that those for the same member share a datagram. Protocol thread only. */
+final class LetterBatcher {
+    private static final class Batch {
+        final Member member;
+        final List<Letter> letters = new ArrayList<>();
+        int length = PacketDescriptor.HEADER_LENGTH;
+
+        Batch(final Member member) {
+            this.member = member;
+        }
+    }
+
+    private final Outbox outbox;
+    private final Long2ObjectHashMap<Batch> byMember = new Long2ObjectHashMap<>();
+    private final Queue<Batch> batches = new ArrayDeque<>();
+
+    LetterBatcher(final Outbox outbox) {
+        this.outbox = outbox;
+    }
+
+    /** Adds a letter that fits a datagram, and returns the bytes that it adds to the traffic. */
+    int add(final Letter letter, final Member member) {
+        Batch batch = byMember.get(member.hash());
+        if (batch == null) {
+            batch = new Batch(member);
+            batches.add(batch);
+            byMember.put(member.hash(), batch);
+        }
+        final int length = letter.encodedLength();
+        // Letters that would each cross a path with a small MTU must also cross it together.
+        if (batch.length + length > outbox.shortPacketLength()) {
+            send(batch);
+        }
+        batch.letters.add(letter);
+        batch.length += length;
+        return batch.letters.size() == 1 ? batch.length + outbox.envelopeLength() : length;
+    }
+
+    boolean isEmpty() {
+        return batches.isEmpty();
+    }
+
+    /** Sends the letters for one member, so that a letter that is not batched does not overtake them. */
+    void flush(final Member member) {
+        final Batch batch = byMember.get(member.hash());
+        if (batch != null) {
+            send(batch);
+        }
+    }
+
+    void flush() {
+        for (Batch batch = batches.poll(); batch != null; batch = batches.poll()) {
+            byMember.remove(batch.member.hash());
+            send(batch);
+        }
+    }
+
+    private void send(final Batch batch) {
+        if (batch.letters.isEmpty()) {
+            return;
+        }
+        final PacketEncoder packet = outbox.longPacket();
+        for (final Letter letter : batch.letters) {
+            packet.tryLetter(letter);
+        }
+        batch.letters.clear();
+        batch.length = PacketDescriptor.HEADER_LENGTH;
+        outbox.sendUncharged(batch.member.lane(), batch.member.address(), packet.buffer(), packet.end());
+    }
+}

@@ -1,0 +1,82 @@
+package io.gossip.core.messenger.unicast;
+
+import io.gossip.core.task.TimedTask;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A binary heap whose timers can be moved and cancelled in logarithmic time, so that a finished query leaves nothing behind. Not thread-safe. */
+final class TimerQueue implements TimedTask {
+    private static final int UNSCHEDULED = -1;
+
+    /** A timer whose action has thrown runs again after this delay. */
+    private static final long RETRY_NS = 5_000_000;
+
+    /** An action with at most one deadline. */
+    abstract static class Entry {
+        private long atNs;
+        private int index = UNSCHEDULED;
+
+        /** Runs the action, which must either schedule this entry for a later time or cancel it. */
+        abstract void onTimer(long nowNs);
+    }
+
+    private final List<Entry> heap = new ArrayList<>();
+
+    /** Sets or replaces the deadline of an entry. */
+    void schedule(final Entry entry, final long atNs) {
+        if (entry.index == UNSCHEDULED) {
+            heap.add(entry);
+            entry.index = heap.size() - 1;
+        }
+        entry.atNs = atNs;
+        sift(entry, entry.index);
+    }
+
+    void cancel(final Entry entry) {
+        if (entry.index != UNSCHEDULED) {
+            final Entry last = heap.remove(heap.size() - 1);
+            if (entry.index < heap.size()) {
+                sift(last, entry.index);
+            }
+            entry.index = UNSCHEDULED;
+        }
+    }
+
+    private void sift(final Entry entry, final int from) {
+        int index = from;
+        while (index > 0 && heap.get((index - 1) / 2).atNs > entry.atNs) {
+            place(heap.get((index - 1) / 2), index);
+            index = (index - 1) / 2;
+        }
+        for (int child = 2 * index + 1; child < heap.size(); child = 2 * index + 1) {
+            if (child + 1 < heap.size() && heap.get(child + 1).atNs < heap.get(child).atNs) {
+                child++;
+            }
+            if (heap.get(child).atNs >= entry.atNs) {
+                break;
+            }
+            place(heap.get(child), index);
+            index = child;
+        }
+        place(entry, index);
+    }
+
+    private void place(final Entry entry, final int index) {
+        heap.set(index, entry);
+        entry.index = index;
+    }
+
+    @Override
+    public long deadlineNs() {
+        return heap.isEmpty() ? NEVER : heap.get(0).atNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        while (deadlineNs() <= nowNs) {
+            final Entry entry = heap.get(0);
+            schedule(entry, nowNs + RETRY_NS);
+            entry.onTimer(nowNs);
+        }
+    }
+}

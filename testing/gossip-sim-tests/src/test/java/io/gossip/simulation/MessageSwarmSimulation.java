@@ -1,0 +1,24 @@
+package io.gossip.simulation;
+
+import io.gossip.sim.swarm.MessageWorkload;
+import io.gossip.sim.swarm.Swarm;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Runs the {@link MessageWorkload} under the swarm test's random settings, links and faults. */
+@Tag("long")
+class MessageSwarmSimulation {
+    static long[] seeds() {
+        return Seeds.few(12);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldDeliverAtMostOnceAndLoseNothingAfterTheFaults(final long seed) {
+        Swarm.withoutWrites()
+                .with(MessageWorkload::new)
+                .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
+                .run(seed);
+    }
+}
