@@ -2,6 +2,7 @@ package io.gossip.bench.command;
 
 import io.gossip.bench.links.LinksCommand;
 import io.gossip.bench.locks.LocksCommand;
+import io.gossip.bench.messages.MessagesCommand;
 import io.gossip.bench.peers.PeersCommand;
 import io.gossip.bench.ping.PingPongCommand;
 import io.gossip.bench.sustained.SustainedCommand;
@@ -43,6 +44,7 @@ import picocli.CommandLine.Spec;
             PeersCommand.class,
             SustainedCommand.class,
             LocksCommand.class,
+            MessagesCommand.class,
             LinksCommand.class
         },
         footer = {

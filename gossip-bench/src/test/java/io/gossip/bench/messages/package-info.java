@@ -1,0 +1,2 @@
+/** Tests of the comparison of events and requests. */
+package io.gossip.bench.messages;
