@@ -3,6 +3,7 @@ package io.gossip.spi;
 import io.gossip.spi.annotation.Internal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BooleanSupplier;
 
 /**
  * The threads that a node in a real process offers to modules. Thread-safe.
@@ -17,4 +18,7 @@ public interface ModuleThreads {
 
     /** Does the same as {@link ModuleSupport#daemonThreads}, but the threads inherit thread-locals if the node has a thread factory. */
     ThreadFactory withApplicationContext(String name);
+
+    /** Runs a check on the protocol thread at intervals of at least a second while the node runs, until it returns false. It must not block. */
+    default void checkEverySecond(final BooleanSupplier check) {}
 }

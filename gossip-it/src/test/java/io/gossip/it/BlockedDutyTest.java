@@ -5,12 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
 import io.gossip.NodeId;
+import io.gossip.duties.DistributedLock;
 import io.gossip.duties.Duties;
 import io.gossip.duties.Duty;
+import io.gossip.duties.FencedLock;
 import io.gossip.duties.Term;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,5 +97,70 @@ class BlockedDutyTest {
             voting.offer("report", DutyNodes.IDLE);
             assertTrue(voter.await(seen -> voting.holder("report").equals(Optional.of(NodeId.of("a"))), PATIENCE));
         }
+    }
+
+    @Test
+    void shouldReportABlockedLeaseThreadAndItsShardsUntilItResumes() throws InterruptedException {
+        try (Gossiper voter = DutyNodes.node("a", 2);
+                Gossiper node = DutyNodes.node("b", 2);
+                Duties voting = Duties.of(voter, "a");
+                Duties duties = Duties.of(node, "a")) {
+            voter.start();
+            node.start(voter.address());
+            duties.offer("report", DutyNodes.IDLE);
+            assertTrue(voter.await(seen -> voting.holder("report").isPresent(), PATIENCE));
+            // The lock is taken, so that the action is added before the future completes.
+            final FencedLock taken =
+                    voting.lock("job", PATIENCE).tryAcquire(PATIENCE).lock().orElseThrow();
+            final CompletableFuture<String> thread = duties.lock("job", PATIENCE)
+                    .acquireAsync(PATIENCE)
+                    .thenApply(attempt -> {
+                        block();
+                        attempt.lock().ifPresent(FencedLock::close);
+                        return Thread.currentThread().getName();
+                    });
+            taken.close();
+            try {
+                assertTrue(node.await(
+                        seen -> reports(node, "duty-blocks") && node.health().ready(), PATIENCE));
+                assertTrue(voter.await(
+                        seen -> reports(voter, "duty-without-holder")
+                                && voter.health().ready(),
+                        PATIENCE));
+            } finally {
+                never.countDown();
+            }
+            assertTrue(thread.join().startsWith("gossip-b-duties"), thread.join());
+            assertTrue(node.await(
+                    seen -> !reports(node, "duty-blocks") && !reports(voter, "duty-without-holder"), PATIENCE));
+        }
+    }
+
+    @Test
+    @SuppressWarnings("FutureReturnValueIgnored") // as in the guide
+    void shouldAcquireLeasesWhileAJobBlocksOnAnExecutor() throws InterruptedException {
+        final Executor executor = task -> new Thread(task).start();
+        final Duration timeout = PATIENCE;
+        final CountDownLatch started = new CountDownLatch(1);
+        final Consumer<FencedLock> job = held -> {
+            started.countDown();
+            block();
+            held.close();
+        };
+        try (Gossiper node = DutyNodes.node("a", 1);
+                Duties duties = Duties.of(node, "a")) {
+            final DistributedLock lock = duties.lock("job", PATIENCE);
+            lock.acquireAsync(timeout).thenAcceptAsync(attempt -> attempt.lock().ifPresent(job), executor);
+            node.start();
+            started.await();
+            duties.offer("report", DutyNodes.IDLE);
+            assertTrue(node.await(seen -> duties.holder("report").isPresent(), PATIENCE));
+            never.countDown();
+        }
+    }
+
+    private static boolean reports(final Gossiper node, final String code) {
+        return node.health().problems().stream()
+                .anyMatch(problem -> problem.code().equals(code));
     }
 }

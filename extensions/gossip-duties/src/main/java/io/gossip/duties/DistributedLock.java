@@ -102,7 +102,7 @@ public final class DistributedLock {
     /**
      * Does the same as {@link #tryAcquire} without blocking. Cancelling the returned future, or completing it as {@code orTimeout} does,
      * withdraws the request and releases the lock if it was being granted. Actions that depend on the future must not block, because they run on
-     * the thread that renews the leases.
+     * the thread that renews the leases. Run a job with {@code thenAcceptAsync} and an executor.
      *
      * @param timeout see {@link #tryAcquire}
      * @return the result of {@link #tryAcquire}

@@ -295,7 +295,8 @@ final class DutyAgent {
         voter.ifPresent(one -> one.maintain(records, publisher, problems));
         publisher.retry();
         problems.removeUpgraded(records::isUpgraded);
-        problems.onAssignment(records.assignment().keySet(), records.up().values(), nowNs);
+        problems.onAssignment(records.assignment().keySet(), records.held(), nowNs);
+        problems.onOffers(holder.shards().hasSuspendedOffers());
         final List<Problem> current = problems.current(nowNs);
         if (!current.equals(reported)) {
             reported = current;

@@ -11,11 +11,9 @@ import io.gossip.duties.vote.Reply.Verdict;
 import io.gossip.duties.vote.ReservationTable;
 import io.gossip.duties.vote.Voter;
 import io.gossip.spi.duty.DutyPart;
-import io.gossip.spi.duty.DutyRecord;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +34,7 @@ final class DutyProblems {
     static final String DUTY_TIMES_DIFFER = "duty-times-differ";
     static final String DUTY_FAILS = "duty-fails";
     static final String DUTY_BLOCKS = "duty-blocks";
+    static final String OFFERS_SUSPENDED = "duty-offers-suspended";
     static final String TOO_MANY = "duty-parts-too-many";
     static final String NO_HOLDER = "duty-without-holder";
     static final String TOKENS_AHEAD = "tokens-ahead-of-clock";
@@ -66,6 +65,7 @@ final class DutyProblems {
     private long formerTimeMs;
     private boolean isVoterFull;
     private boolean isVoterAlone;
+    private boolean hasSuspendedOffers;
     /** The wall-clock time that this voter's bound on tokens corresponds to, if that is far in the future. */
     private Optional<Instant> tokensAheadUntil = Optional.empty();
 
@@ -149,11 +149,15 @@ final class DutyProblems {
                 : Optional.empty();
     }
 
+    void onOffers(final boolean areSuspended) {
+        hasSuspendedOffers = areSuspended;
+    }
+
     /** Compares the shards that are offered in the cluster with those that are held. */
-    void onAssignment(final Set<DutyPart> offered, final Collection<DutyRecord> up, final long nowNs) {
+    void onAssignment(final Set<DutyPart> offered, final Set<DutyPart> held, final long nowNs) {
         shardCount = offered.size();
         final Set<DutyPart> unheld = new HashSet<>(offered);
-        up.forEach(record -> record.held().keySet().forEach(unheld::remove));
+        unheld.removeAll(held);
         unheldSinceNs.keySet().retainAll(unheld);
         unheld.forEach(part -> unheldSinceNs.putIfAbsent(part, nowNs));
     }
@@ -176,6 +180,13 @@ final class DutyProblems {
         addMisconfigured(problems);
         addLimits(problems);
         addCallbacks(problems, nowNs);
+        if (hasSuspendedOffers) {
+            problems.add(
+                    new Problem(
+                            OFFERS_SUSPENDED,
+                            "this member has lost its leases repeatedly, and leaves shards and leaderships to other members",
+                            "check its pauses and its latency to the voters; it takes part again within a minute after it has recovered"));
+        }
         addUnheld(problems, nowNs);
         tokensAheadUntil.ifPresent(
                 until -> problems.add(

@@ -96,6 +96,29 @@ final class MemberRecords implements NodeValueVisitor {
         return up;
     }
 
+    /** Returns the shards that the members that are up list as held, without those that a {@link LeaseThreadWatchdog} has declared expired. */
+    Set<DutyPart> held() {
+        final Set<DutyPart> held = new HashSet<>();
+        up.forEach((member, record) -> {
+            final long expiredToken = record.held().isEmpty() ? 0 : expiredToken(member);
+            record.held().forEach((part, lease) -> {
+                if (lease.term() > expiredToken) {
+                    held.add(part);
+                }
+            });
+        });
+        return held;
+    }
+
+    private long expiredToken(final NodeId member) {
+        try {
+            return store.value(member, LeaseThreadWatchdog.EXPIRED_TOKEN).orElse(0L);
+        } catch (final GossipException e) {
+            // The member has just been removed, or the value cannot be decoded.
+            return 0;
+        }
+    }
+
     /** Returns the assignee of each shard. */
     Map<DutyPart, NodeId> assignment() {
         return assignment;

@@ -35,6 +35,9 @@ final class ThreadedModuleNode extends ForwardingModuleSupport implements Module
     /** Seeded from the entropy of the system, so that no other process draws the same id. */
     private final RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
 
+    private long taskCount;
+    private volatile long runningTask;
+
     ThreadedModuleNode(final Gossiper node) {
         this(node, threads(node, "-duty"));
     }
@@ -96,10 +99,29 @@ final class ThreadedModuleNode extends ForwardingModuleSupport implements Module
     @Override
     public void runAfter(final Duration delay, final Runnable task) {
         try {
-            final Object unused = protocol.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+            final Object unused = protocol.schedule(() -> runNumbered(task), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (final RejectedExecutionException e) {
             throw new LifecycleException("this Duties instance is closed, nodeId=" + node.nodeId());
         }
+    }
+
+    private void runNumbered(final Runnable task) {
+        runningTask = ++taskCount;
+        try {
+            task.run();
+        } finally {
+            runningTask = 0;
+        }
+    }
+
+    /** Returns the number of the task that the thread of the lease protocol is running, or 0 if it is idle. */
+    long runningTask() {
+        return runningTask;
+    }
+
+    /** Returns whether this instance is closed and its last task has returned. */
+    boolean hasEnded() {
+        return protocol.isTerminated();
     }
 
     @Override

@@ -91,6 +91,14 @@ final class Corrections {
     }
 
     /**
+     * Sends a member that has restarted unnoticed its previous claim. It answers with the current one, which may have a new address. Many members
+     * notice a restart at the same time, so an exchange of tables would flood it.
+     */
+    void onRestarted(final Member member, final NodeAddress source) {
+        send(member.toClaim(true), source);
+    }
+
+    /**
      * Answers a claim about a generation that has been removed. A peer that considers it dead may remove it too. If the claim says that it
      * is alive, the member itself must learn of its removal. A known member is addressed at its known address, because the claimed one could
      * be this node's, or that of a third node that would pass the correction to itself forever.

@@ -322,7 +322,7 @@ final class PacketReceiver implements PacketHandler, MessageHandler {
             replication.releaseEarlierRecords();
             swim.joinProgress().onTable();
         }
-        if ((sync.flags() & SYNC_REQUEST_FLAG) != 0 && swim.onSyncRequest(member)) {
+        if ((sync.flags() & SYNC_REQUEST_FLAG) != 0 && swim.onSyncRequest(member, sync.membersHash())) {
             replication.compareWith(member);
         }
     }

@@ -434,8 +434,10 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
             // This comes second, because a member that returns loses its reported status.
             table.report(member, ReportedStatus.fromCode(status), from.schemaVersion());
             member.isOnlooker(status == ReportedStatus.ONLOOKER);
+        } else if (order > 0 && from.lane() == Lane.BEST_EFFORT) {
+            corrections.onRestarted(member, from.source());
         } else if (order > 0) {
-            // The member has restarted unnoticed, perhaps at a new address, which only its table contains.
+            // The member has restarted unnoticed, and datagrams may not reach it. Its table contains its claim.
             memberSync.onDifference(member.address(), nowNs);
         }
     }
@@ -583,8 +585,8 @@ final class Swim implements MembershipListener, SelfDefence.Listener {
     }
 
     /** Sends the member table to a member that has asked for it, and returns whether the request was accepted. */
-    boolean onSyncRequest(final Member member) {
-        return memberSync.onRequest(member, nowNs);
+    boolean onSyncRequest(final Member member, final long membersHash) {
+        return memberSync.onRequest(member, membersHash, nowNs);
     }
 
     /** Exchanges tables with a member whose table differs, unless updates that may explain the difference are still being gossiped. */

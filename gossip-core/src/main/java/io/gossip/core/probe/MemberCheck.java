@@ -45,6 +45,7 @@ final class MemberCheck {
     /** When the first control ping was acknowledged, by any member. */
     private long controlAckNs;
 
+    private boolean predatesSuspicion;
     private boolean hasRegionAck;
     private boolean hasLostConnection;
     private boolean isSilentRelay;
@@ -81,6 +82,7 @@ final class MemberCheck {
     void reset(final int nextSequence, final long nowNs) {
         startNs = nowNs;
         firstSequence = nextSequence;
+        predatesSuspicion = member.suspicion() == null;
         pings = 0;
         refusals = 0;
         accepts = 0;
@@ -111,6 +113,11 @@ final class MemberCheck {
     /** Returns whether the ping with this sequence number was sent after the check started. */
     boolean covers(final int sequence) {
         return PingKind.CHECK.isSince(sequence, firstSequence);
+    }
+
+    /** Returns whether the member has become a suspect during this check, so that the first pings did not carry the suspicion. */
+    boolean isOvertakenBySuspicion() {
+        return predatesSuspicion && member.suspicion() != null && isOf(member);
     }
 
     long deadlineNs() {

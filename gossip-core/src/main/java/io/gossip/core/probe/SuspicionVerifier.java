@@ -289,11 +289,19 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
         final MemberCheck check = checks.findOrNull(target);
         final boolean isChecked = check != null && check.covers(sequence);
         if (isChecked) {
-            checks.remove(check);
+            endAnswered(check);
             parts.membership().acquit(target);
         }
         if (relays.tryEndSearch(target.hash()) || isChecked) {
             relays.onRelayed(target, relay, nowNs);
+        }
+    }
+
+    /** Only a refutation ends a suspicion. A suspect that has answered an earlier ping may not know of it, so a new check notifies it. */
+    private void endAnswered(final MemberCheck check) {
+        checks.remove(check);
+        if (check.isOvertakenBySuspicion()) {
+            checks.findOrStart(check.member, parts.outbox().nowNs());
         }
     }
 
@@ -303,7 +311,7 @@ public final class SuspicionVerifier implements TimedTask, Prober.Listener {
             // A remote member is pinged again before its first ack can arrive, which would look like loss.
             parts.loss().onCheckAnswered(check.hasRetransmitted());
         }
-        checks.remove(check);
+        endAnswered(check);
         countMissingNack(check);
         parts.membership().acquit(member);
         if (!member.link().isNear() && !member.link().isFar()) {

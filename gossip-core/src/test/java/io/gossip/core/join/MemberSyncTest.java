@@ -27,7 +27,7 @@ class MemberSyncTest {
     void shouldSendItselfFirstOthersAsHearsayAndTheSyncLast() {
         parts.withMembers(3);
         parts.kill(2, Cluster.inc(1_000, 0), 0);
-        sync.send(Cluster.address(1), true);
+        sync.send(Cluster.address(1), true, false);
         final List<Sent> sent = parts.transport.take();
         assertEquals(1, sent.size());
         assertEquals(Lane.RELIABLE, sent.get(0).lane());
@@ -45,7 +45,7 @@ class MemberSyncTest {
     void shouldSpreadALargeTableOverSeveralMessages() {
         final int members = 5_000;
         final Parts large = new Parts(0, 1, members, StoreLimits.defaults()).withMembers(members);
-        new MemberSync(large.context(), TICK_NS).send(Cluster.address(1), false);
+        new MemberSync(large.context(), TICK_NS).send(Cluster.address(1), false, false);
         final List<Sent> sent = large.transport.take();
         assertTrue(sent.size() > 1, "messages=" + sent.size());
         final Set<Long> told = new HashSet<>();
@@ -84,9 +84,22 @@ class MemberSyncTest {
     @Test
     void shouldSpeakOfItselfAsLeftWhenLeaving() {
         parts.identity.sayGoodbye();
-        sync.send(Cluster.address(1), false);
+        sync.send(Cluster.address(1), false, false);
         final Heard first = Packets.read(parts.transport.take().get(0)).get(0);
         assertEquals(MemberState.LEFT, ((Heard.Member) first).claim().state());
         assertFalse(((Heard.Member) first).claim().hearsay());
+    }
+
+    @Test
+    void shouldSendOnlyAbsentMembersToAPeerWithTheSamePresentOnes() {
+        parts.withMembers(3);
+        parts.kill(2, Cluster.inc(1_000, 0), 0);
+        sync.onRequest(parts.member(1), parts.table.hash(), 0);
+        assertEquals(
+                List.of(
+                        new Heard.Member(Cluster.alive(0)),
+                        new Heard.Member(Cluster.claim(MemberState.DEAD, 2, Cluster.inc(1_000, 0), 0, true)),
+                        new Heard.Sync(false, parts.table.hash())),
+                Packets.read(parts.transport.take().get(0)));
     }
 }

@@ -252,4 +252,29 @@ class SuspicionVerifierTest extends FailureDetectorCase {
         assertEquals(List.of(), parts.table.suspects());
         assertEquals(List.of(), parts.transport.take());
     }
+
+    @Test
+    void shouldNotifyASuspectWhoseLateAckPredatesTheSuspicion() {
+        verifier.onUnanswered(suspect, 0);
+        runUntil(0);
+        final Sent earlyPing = pingTo(suspect);
+        while (suspect.suspicion() == null) {
+            runUntil(nowMs + 50);
+            answerAllBut(suspect);
+        }
+
+        answer(earlyPing);
+        // This loses the ping that measures the round trip.
+        parts.transport.take();
+        runUntil(nowMs + 50);
+
+        final Heard first = Packets.read(pingTo(suspect)).get(0);
+        assertEquals(
+                MemberState.SUSPECT,
+                assertInstanceOf(Heard.Member.class, first).claim().state());
+        refute(parts, suspect);
+        runUntil(nowMs + 50);
+        assertTrue(parts.transport.take().stream()
+                .noneMatch(packet -> packet.destination().equals(suspect.address())));
+    }
 }

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  * rule for a new value is the same.
  */
 class DomainTraceHashSimulation {
-    private static final String PINNED = "4d40b3ec680c81d7";
+    private static final String PINNED = "11952917090e030b";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;

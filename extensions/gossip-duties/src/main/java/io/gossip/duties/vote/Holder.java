@@ -168,7 +168,7 @@ public final class Holder {
         shards.run(nowNs);
         locks.run(nowNs);
         releases.run(nowNs);
-        rounds.repeat(nowNs);
+        rounds.run(nowNs);
         if (nowNs >= renewalDueNs(nowNs)) {
             renew(nowNs);
         }
@@ -179,7 +179,7 @@ public final class Holder {
         }
         restorer.send(nowNs);
         locks.send(nowNs, epochMs);
-        if (rounds.isCutOff(nowNs) != wasCutOff) {
+        if (rounds.health.isCutOff(nowNs) != wasCutOff) {
             wasCutOff = !wasCutOff;
             leases.markChanged();
         }
@@ -196,14 +196,21 @@ public final class Holder {
         final List<Lease> held =
                 leases.all().filter(lease -> lease.needsRenewal(nowNs)).toList();
         final Stream<Lease> live = granted().filter(lease -> lease.needsRenewal(nowNs) || lease.claim.isValid(nowNs));
-        rounds.renew(held, Stream.concat(releases.liveGrants(), live).toList(), nowNs);
+        if (!held.isEmpty() || isProbing()) {
+            rounds.renew(held, Stream.concat(releases.liveGrants(), live).toList(), nowNs);
+        }
+    }
+
+    /** Returns whether this member needs to know when the voters reply in time again, even if it has nothing to renew. */
+    private boolean isProbing() {
+        return rounds.health.isUnreachable() || shards.offers().hasSuspended();
     }
 
     /** Returns when {@link #run} is due at the latest, or {@link Long#MAX_VALUE} for never. */
     public long dueNs(final long nowNs) {
-        final long dueNs = leases.isEmpty() && !rounds.isUnreachable() ? NEVER : renewalDueNs(nowNs);
+        final long dueNs = leases.isEmpty() && !isProbing() ? NEVER : renewalDueNs(nowNs);
         return Math.min(
-                Math.min(dueNs, Math.min(rounds.repeatNs(), releases.dueNs())),
+                Math.min(dueNs, Math.min(rounds.dueNs(nowNs), releases.dueNs())),
                 Math.min(shards.dueNs(nowNs), Math.min(locks.dueNs(), restorer.dueNs())));
     }
 
@@ -223,8 +230,8 @@ public final class Holder {
                 declined.add(lease.part());
             }
         });
-        final boolean isOut = shards.offers().isLeaving() || rounds.isCutOff(nowNs);
-        final Map<String, Integer> offers = isOut ? Map.of() : shards.offers().counts();
+        final boolean isOut = shards.offers().isLeaving() || rounds.health.isCutOff(nowNs);
+        final Map<String, Integer> offers = isOut ? Map.of() : shards.offers().published();
         final long timeMs = leases.hasHeldAny() || !held.isEmpty() ? times.grantMs() : 0;
         return new DutyRecord(offers, declined, held, Map.of(), 0, timeMs, offers.isEmpty() ? 0 : DutyRecord.REVISION);
     }
@@ -247,6 +254,11 @@ public final class Holder {
                 // The machine was paused, and none of its clocks shows it.
                 lease.claim.end();
             }
+        }
+
+        @Override
+        public void onReachable(final LockLease lock, final long nowNs) {
+            locks.onReachable(lock, nowNs);
         }
 
         @Override

@@ -97,7 +97,8 @@ final class LockAcquirer {
                     round.highestToken() + 2 * TimeUnit.NANOSECONDS.toMillis(nowNs - round.sentNs), nowNs);
         }
         // The lock may be free, so even the shortest wait includes one attempt with a higher token.
-        final boolean isRetryOwed = isTokenLow && !lock.hadLowToken;
+        final boolean isRetryOwed = lock.isRetryOwed || (isTokenLow && !lock.hadLowToken);
+        lock.isRetryOwed = false;
         lock.hadLowToken = isTokenLow;
         if (isRetryOwed) {
             wake(lock);
@@ -152,7 +153,11 @@ final class LockAcquirer {
                 batch.add(lock);
             }
             batch.forEach(ready::remove);
-            rounds.acquireLocks(batch, fields, nowNs);
+            if (rounds.health.isCutOff(nowNs)) {
+                rounds.probe(batch, nowNs);
+            } else {
+                rounds.acquireLocks(batch, fields, nowNs);
+            }
         }
     }
 

@@ -76,10 +76,17 @@ public final class LockLease extends Lease {
     boolean isQueued;
     /** Whether a voter has reported the lock as available since the last attempt was sent. */
     boolean isNotified;
+    /** Whether the last attempt was abandoned in favour of an immediate one. */
+    boolean isRetryOwed;
+
+    boolean hasRepeatedLastAttempt;
     /** Whether the voters had no room for a batch with this request. They may have room for a part of it. */
     boolean isSentAlone;
     /** When the tracker next examines this lock. Changed only while the lock is not among its timers. */
     long timerNs = Holder.NEVER;
+
+    /** The first of the consecutive rounds that a single attempt has abandoned because of a split vote, or 0. */
+    long splitRound;
 
     long ticket;
     /** Version of the reservation that was last sent; 0 if none was. */
@@ -125,6 +132,11 @@ public final class LockLease extends Lease {
     /** Returns whether the name stays reserved when the lease is not renewed. */
     public boolean isReserved() {
         return request.isReserved();
+    }
+
+    /** Returns whether a waiter whose timeout has only just passed may replace an attempt whose vote has split since. */
+    boolean mayRepeatLastAttempt(final Round round, final DutyTimes times, final long nowNs) {
+        return !hasRepeatedLastAttempt && round.splitNs() >= deadlineNs && nowNs - deadlineNs < times.timeoutNs() / 2;
     }
 
     long expiryNs() {

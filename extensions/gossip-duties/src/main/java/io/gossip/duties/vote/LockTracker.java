@@ -104,7 +104,7 @@ public final class LockTracker {
 
     /** Returns the result for a request that never reached the voters because another of this process was ahead of it. */
     private Result localResult(final DutyPart name) {
-        return leases.get(name) instanceof LockLease first && !first.isGranted() && rounds.isUnreachable()
+        return leases.get(name) instanceof LockLease first && !first.isGranted() && rounds.health.isUnreachable()
                 ? Result.NO_MAJORITY
                 : Result.CONTENDED;
     }
@@ -242,6 +242,12 @@ public final class LockTracker {
         } else if (lock.state == State.ASKING && lock.request.waitNs() == 0) {
             fail(lock, Result.CONTENDED, nowNs);
         }
+    }
+
+    void onReachable(final LockLease lock, final long nowNs) {
+        lock.state = State.FREE;
+        acquirer.wake(lock);
+        schedule(lock, nowNs);
     }
 
     void onMissed(final LockLease lock, final Round round, final long nowNs) {

@@ -20,12 +20,17 @@ final class Round {
     /** How long to assume that a voter which did not reply stays unavailable. */
     private static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
+    /** Allows for the usual spread between the replies of voters in one network. */
+    private static final long MIN_SPLIT_NS = TimeUnit.MILLISECONDS.toNanos(3);
+
     final Kind kind;
     final List<Lease> leases;
     final LockFields fields;
     final long sentNs;
     /** The tokens of the failed acquisitions, which a minority may have granted. */
     final Map<DutyPart, Long> failed = new TreeMap<>();
+    /** The locks whose attempts wait for the result of this round, which does not request them. */
+    final List<Lease> deferred = new ArrayList<>();
 
     private final int voterCount;
     private final Map<Lease, List<Refusal>> refusals = new HashMap<>();
@@ -37,10 +42,13 @@ final class Round {
     /** The voters that decided on the individual leases. */
     private long voting;
 
-    private long refusing;
+    /** The voters that need no release of the failed acquisitions. */
+    private long released;
+
     private long full;
     private long highestToken;
     private boolean isRepeated;
+    private long splitNs = Holder.NEVER;
 
     Round(final Kind kind, final List<Lease> leases, final LockFields fields, final long sentNs, final int voterCount) {
         this.kind = kind;
@@ -82,9 +90,23 @@ final class Round {
         return Long.bitCount(voters) > voterCount / 2;
     }
 
-    /** Returns the voters that have certainly granted none of the leases. */
-    long refusing() {
-        return refusing;
+    /** Returns true once for a voter that may have granted one of the leases. */
+    boolean tryRelease(final int voter) {
+        final long before = released;
+        released |= 1L << voter;
+        return released != before;
+    }
+
+    /**
+     * Returns from when a vote that is still undecided counts as split, or {@link Holder#NEVER}. The remaining voters get as much time again as
+     * the majority took, because a new attempt would be no faster.
+     */
+    long splitNs() {
+        return splitNs;
+    }
+
+    void onDecided() {
+        splitNs = Holder.NEVER;
     }
 
     /** Returns whether a majority was missed only because voters have no room. */
@@ -134,7 +156,7 @@ final class Round {
         highestToken = Math.max(highestToken, reply.highestToken());
         // After a retransmission the voter may grant the second copy, and that reply may be lost.
         if (!isRepeated && (reply.verdict() != Verdict.YES || reply.refused().size() >= leases.size())) {
-            refusing |= bit;
+            released |= bit;
         }
         switch (reply.verdict()) {
             case YES -> voting |= bit;
@@ -142,6 +164,9 @@ final class Round {
             case STARTING -> unavailableUntilNs.add(nowNs + TimeUnit.MILLISECONDS.toNanos(reply.waitMs()));
             case OTHER_VOTERS, OTHER_TIME -> unavailableUntilNs.add(nowNs + misconfiguredNs);
             case MISMATCH, LATER -> {}
+        }
+        if (kind == Kind.ACQUIRE && hasMajorityVoted()) {
+            splitNs = Math.min(splitNs, nowNs + Math.max(MIN_SPLIT_NS, nowNs - sentNs));
         }
     }
 

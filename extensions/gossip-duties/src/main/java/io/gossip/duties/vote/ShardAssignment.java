@@ -66,13 +66,14 @@ public final class ShardAssignment {
     private BitSet candidatesOf(final DutyPart part) {
         final BitSet candidates = new BitSet(members.size());
         for (int i = 0; i < records.size(); i++) {
-            final DutyRecord record = records.get(i);
-            candidates.set(
-                    i,
-                    record.offers().getOrDefault(part.duty(), 0) > part.number()
-                            && !record.away().contains(part));
+            candidates.set(i, isCandidate(records.get(i), part));
         }
         return candidates;
+    }
+
+    static boolean isCandidate(final DutyRecord record, final DutyPart part) {
+        return record.offers().getOrDefault(part.duty(), 0) > part.number()
+                && !record.away().contains(part);
     }
 
     /** Divides the shards that have the same candidates, independently of all others. */

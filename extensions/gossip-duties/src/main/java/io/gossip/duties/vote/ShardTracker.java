@@ -7,6 +7,7 @@ import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.DutyRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,7 @@ public final class ShardTracker {
     private final VoteRounds rounds;
     private final Holder.Effects effects;
     private final OfferedShards offers = new OfferedShards();
+    private final FlapDetector flaps;
     private long handOverNs = DEFAULT_HAND_OVER_TIMEOUT.toNanos();
     private long nextReviewNs = Holder.NEVER;
 
@@ -48,6 +50,7 @@ public final class ShardTracker {
         this.leases = leases;
         this.rounds = rounds;
         this.effects = effects;
+        this.flaps = new FlapDetector(ballots, rounds.health);
     }
 
     OfferedShards offers() {
@@ -114,6 +117,7 @@ public final class ShardTracker {
             rounds.tokens.observe(record.bound() - Voter.BOUND_LEAD, nowNs);
         });
         nextReviewNs = Holder.NEVER;
+        reviewOffers(up, nowNs);
         for (final ShardLease shard : leases.shards()) {
             final NodeId assignee = assignment.get(shard.part());
             if (assignee == null && offers.has(shard.part())) {
@@ -140,6 +144,27 @@ public final class ShardTracker {
             }
         });
         rounds.acquire(wanted, nowNs, epochMs);
+    }
+
+    /** An offer that has been resumed stays until the next loss. Two flapping members would otherwise keep leaving a duty to each other. */
+    private void reviewOffers(final Map<NodeId, DutyRecord> up, final long nowNs) {
+        final Map<NodeId, DutyRecord> others = new HashMap<>(up);
+        others.remove(self);
+        if (rounds.health.isCutOff(nowNs)) {
+            flaps.onLoss(nowNs);
+        }
+        if (flaps.review(up.keySet(), others, nowNs)) {
+            offers.suspendAll();
+            leases.markChanged();
+        }
+        if (offers.resumeUnlessTakenBy(flaps.isFlapping(nowNs) ? others.values() : List.of())) {
+            leases.markChanged();
+        }
+    }
+
+    /** Returns whether this member leaves duties to others because it has lost its leases repeatedly. */
+    public boolean hasSuspendedOffers() {
+        return offers.hasSuspended();
     }
 
     /** Returns when {@link #review} is due even if no record changes, or {@link Long#MAX_VALUE} for never. */
@@ -256,6 +281,7 @@ public final class ShardTracker {
         final List<ShardLease> over = new ArrayList<>();
         for (final ShardLease shard : leases.shards()) {
             if (shard.state == State.HELD && shard.isExpiring(times, nowNs)) {
+                flaps.onLoss(nowNs);
                 end(shard, nowNs);
             } else if (shard.state == State.ENDING) {
                 if (!shard.claim.isValid(nowNs) || nowNs - shard.endingSinceNs >= handOverNs) {

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Sends the requests of one member to the voters, and counts the replies. Not thread-safe. */
@@ -16,8 +18,12 @@ final class VoteRounds {
     private static final long SHORTEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long LONGEST_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    /** A single attempt abandons a split vote only while this many reply limits remain for its repetition. */
+    private static final int RETRY_TIMEOUTS = 3;
+
     final TokenClock tokens = new TokenClock();
     final RequestWindow window = new RequestWindow();
+    final VoterHealth health;
 
     private final BallotFactory ballots;
     private final int voterCount;
@@ -27,8 +33,6 @@ final class VoteRounds {
     private final Map<Long, Round> open = new TreeMap<>();
     private long lastNumber;
     private long renewalNumber;
-    /** Since when no majority has replied, or {@link Holder#NEVER}. */
-    private long unreachableSinceNs = Holder.NEVER;
 
     /** Receives the result of a round for each of its leases. */
     interface Outcome {
@@ -40,6 +44,9 @@ final class VoteRounds {
 
         /** An acquisition or reservation has ended without a majority. {@link Lease#earliestRetryNs} says when to try again. */
         void onMissed(Lease lease, Round round, long nowNs);
+
+        /** A majority has answered the {@linkplain VoteRounds#probe probe} that replaced an attempt. */
+        void onReachable(LockLease lock, long nowNs);
     }
 
     VoteRounds(
@@ -49,6 +56,7 @@ final class VoteRounds {
             final Outcome outcome) {
         this.ballots = ballots;
         this.voterCount = ballots.voters().size();
+        this.health = new VoterHealth(ballots.times(), voterCount);
         this.random = random;
         this.effects = effects;
         this.outcome = outcome;
@@ -73,14 +81,23 @@ final class VoteRounds {
     }
 
     /**
-     * Renews leases. While no majority replies, an empty request is sent to find out when one does.
+     * Sends an empty request in place of an attempt. If a member's requests arrive but the replies are too late, each real attempt would block
+     * the locks for all other members until it times out.
+     */
+    void probe(final List<Lease> locks, final long nowNs) {
+        final Ballot ballot = ballots.of(Kind.RENEW_ALL, List.of(), LockFields.NONE);
+        final long number = start(ballot, List.of(), nowNs);
+        open.get(number).deferred.addAll(locks);
+        window.add(number, ballot);
+    }
+
+    /**
+     * Renews leases. Without any, the request only finds out whether a majority replies.
      *
      * @param granted all leases for which the voters are expected to have a live grant, since the digest must match those
      */
     void renew(final List<Lease> held, final List<Lease> granted, final long nowNs) {
-        if (!held.isEmpty() || isUnreachable()) {
-            renewalNumber = start(ballots.of(Kind.RENEW_ALL, granted, LockFields.NONE), held, nowNs);
-        }
+        renewalNumber = start(ballots.of(Kind.RENEW_ALL, granted, LockFields.NONE), held, nowNs);
     }
 
     /** Returns whether the latest renewal is still waiting for a majority. */
@@ -117,9 +134,12 @@ final class VoteRounds {
         return number;
     }
 
-    /** Retransmits acquisitions to the voters that have not replied. */
-    void repeat(final long nowNs) {
+    /** Ends the attempts whose vote is split, and retransmits the others to the voters that have not replied. */
+    void run(final long nowNs) {
         open.forEach((number, round) -> {
+            if (nowNs >= round.splitNs()) {
+                endAttempts(round, number, lock -> tryAbandon(lock, round, number, nowNs), nowNs);
+            }
             if (nowNs >= round.repeatNs()) {
                 round.onRepeat();
                 final List<Lease> undecided = undecided(round, number);
@@ -133,14 +153,56 @@ final class VoteRounds {
         });
     }
 
+    /** Decides whether an attempt with a split vote stops waiting for the remaining voters. While it waits, its grants block the other requesters. */
+    private boolean tryAbandon(final LockLease lock, final Round round, final long number, final long nowNs) {
+        if (lock.request.waitNs() > 0) {
+            // A new attempt has a better chance, because of its ticket or because a release was still under way.
+            final boolean isTimedOut = nowNs >= lock.deadlineNs;
+            if (isTimedOut
+                    ? lock.mayRepeatLastAttempt(round, ballots.times(), nowNs)
+                    : !lock.isQueued || lock.isNotified) {
+                lock.hasRepeatedLastAttempt = isTimedOut;
+                lock.isRetryOwed = true;
+                return true;
+            }
+        } else if (!round.isReserved(lock)
+                && lock.deadlineNs - nowNs > RETRY_TIMEOUTS * ballots.times().timeoutNs()) {
+            // Random pauses resolve a collision. A split that outlasts the slowest voter's reply needs that voter.
+            lock.splitRound = lock.splitRound == 0 ? number : lock.splitRound;
+            if (open.containsKey(lock.splitRound)) {
+                return true;
+            }
+        }
+        return health.awaitsOnlyOverdue(round, nowNs);
+    }
+
+    /** Ends attempts on locks before the slowest voter has replied, and returns the grants that they have received. */
+    private void endAttempts(
+            final Round round, final long number, final Predicate<LockLease> isOver, final long nowNs) {
+        final List<Lease> undecided = undecided(round, number);
+        final List<Lease> over = undecided.stream()
+                .filter(lease -> lease instanceof LockLease lock && isOver.test(lock))
+                .toList();
+        onMissed(round, over, nowNs);
+        if (over.size() == undecided.size()) {
+            round.onDecided();
+            releaseFailed(round, round::hasAnswered);
+        }
+    }
+
     /** Returns the leases for which this round is still the one that counts. */
     private static List<Lease> undecided(final Round round, final long number) {
         return round.leases.stream().filter(lease -> lease.claim.awaits(number)).toList();
     }
 
-    /** Returns when {@link #repeat} is due, or {@link Holder#NEVER}. */
-    long repeatNs() {
-        return open.values().stream().mapToLong(Round::repeatNs).min().orElse(Holder.NEVER);
+    /** Returns when {@link #run} is due, or {@link Holder#NEVER}. */
+    long dueNs(final long nowNs) {
+        long dueNs = Holder.NEVER;
+        for (final Round round : open.values()) {
+            dueNs = Math.min(
+                    dueNs, Math.min(round.repeatNs(), round.splitNs() > nowNs ? round.splitNs() : Holder.NEVER));
+        }
+        return dueNs;
     }
 
     /** See {@link Holder#onReply}. */
@@ -151,6 +213,7 @@ final class VoteRounds {
             final Reply reply,
             final long nowNs,
             final long epochMs) {
+        health.onReply(voter, reply, nowNs);
         final Round round = open.get(number);
         if (round == null) {
             return;
@@ -171,15 +234,13 @@ final class VoteRounds {
             window.remove(number);
         }
         if (round.kind == Kind.ACQUIRE) {
-            // A refused lock does not wait for the slowest voter.
-            onMissed(
-                    round,
-                    undecided(round, number).stream()
-                            .filter(lease -> lease instanceof LockLease && round.isRefused(lease))
-                            .toList(),
-                    nowNs);
+            endAttempts(round, number, round::isRefused, nowNs);
         }
-        onNoReply(number, nowNs);
+        if (!round.deferred.isEmpty() && round.hasMajorityAnswered()) {
+            close(round, number, nowNs);
+        } else {
+            onNoReply(number, nowNs);
+        }
     }
 
     private void count(
@@ -223,19 +284,34 @@ final class VoteRounds {
     /** Counts one request of a round as finished, and closes the round after the last. */
     void onNoReply(final long number, final long nowNs) {
         final Round round = open.get(number);
-        if (round == null || !round.isLast()) {
-            return;
+        if (round != null && round.isLast()) {
+            close(round, number, nowNs);
         }
+    }
+
+    private void close(final Round round, final long number, final long nowNs) {
         open.remove(number);
         window.remove(number);
-        unreachableSinceNs = round.hasMajorityAnswered() ? Holder.NEVER : Math.min(unreachableSinceNs, round.sentNs);
+        health.onRoundClosed(round, nowNs);
         if (round.kind != Kind.RENEW_ALL) {
             onMissed(round, undecided(round, number), nowNs);
         }
+        final List<Lease> deferred = round.deferred.stream()
+                .filter(lock -> lock.state == State.ASKING)
+                .toList();
+        if (round.hasMajorityAnswered()) {
+            deferred.forEach(lock -> outcome.onReachable((LockLease) lock, nowNs));
+        } else {
+            onMissed(round, deferred, nowNs);
+        }
+        releaseFailed(round, voter -> true);
+    }
+
+    private void releaseFailed(final Round round, final IntPredicate isDue) {
         if (!round.failed.isEmpty()) {
             final Ballot release = ballots.of(Kind.RELEASE, round.failed, round.fields);
             for (int voter = 0; voter < voterCount; voter++) {
-                if ((round.refusing() >> voter & 1) == 0) {
+                if (isDue.test(voter) && round.tryRelease(voter)) {
                     effects.ask(release, 0, voter);
                 }
             }
@@ -252,6 +328,9 @@ final class VoteRounds {
             if (round.kind == Kind.ACQUIRE) {
                 lease.claim.end();
                 round.failed.put(lease.part(), lease.token);
+                if (lease instanceof LockLease lock && !open.containsKey(lock.splitRound)) {
+                    lock.splitRound = 0;
+                }
             }
             outcome.onMissed(lease, round, nowNs);
         }
@@ -266,15 +345,5 @@ final class VoteRounds {
         for (final List<Lease> piece : BallotFactory.batches(requested)) {
             effects.ask(ballots.of(Kind.RELEASE, piece, LockFields.NONE), 0, -1);
         }
-    }
-
-    /** Returns whether the last round got no reply from a majority. */
-    boolean isUnreachable() {
-        return unreachableSinceNs != Holder.NEVER;
-    }
-
-    /** Returns whether that has lasted longer than a lease time. The member then leaves its shards to others. */
-    boolean isCutOff(final long nowNs) {
-        return isUnreachable() && nowNs - unreachableSinceNs > ballots.times().grantNs();
     }
 }

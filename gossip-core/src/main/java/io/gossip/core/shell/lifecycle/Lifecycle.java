@@ -19,6 +19,7 @@ import io.gossip.core.shell.keys.NodeKeys;
 import io.gossip.core.shell.monitoring.AllCounters;
 import io.gossip.core.shell.monitoring.AsyncNodeLog;
 import io.gossip.core.shell.monitoring.CountedFailures;
+import io.gossip.core.shell.monitoring.ModuleChecks;
 import io.gossip.core.shell.monitoring.Monitor;
 import io.gossip.core.shell.monitoring.ReportedHealth;
 import io.gossip.core.shell.monitoring.ShutdownLogger;
@@ -74,6 +75,7 @@ public final class Lifecycle {
         CLOSED
     }
 
+    private final ModuleChecks moduleChecks = new ModuleChecks();
     private final GossiperConfiguration configuration;
     private final NodeOperations operations;
     private final Surroundings surroundings;
@@ -273,6 +275,7 @@ public final class Lifecycle {
                 agent.addTask(seedSources);
             }
             agent.addTask(new AddressWatch(ownAddress, gate, memory, seedSources, log, nowNs));
+            agent.addTask(moduleChecks);
             agent.addTask(new TransportProblems(gate, health));
             final long joinDeadlineNs = nowNs + configuration.joinTime().toNanos();
             agent.addJoin(new JoinWatch(seeds, Optional.of(seedSources), joinDeadlineNs, result));
@@ -442,6 +445,11 @@ public final class Lifecycle {
     /** Returns the node's health, to which modules add their problems. */
     public ReportedHealth health() {
         return health;
+    }
+
+    /** Returns the checks of the modules, which outlive a run. */
+    public ModuleChecks moduleChecks() {
+        return moduleChecks;
     }
 
     /** Returns the counters of the node and its transports, summed over all runs. */

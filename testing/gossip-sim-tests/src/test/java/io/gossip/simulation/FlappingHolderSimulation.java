@@ -1,0 +1,109 @@
+package io.gossip.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.NodeId;
+import io.gossip.sim.network.LatencyShape;
+import io.gossip.sim.network.LinkModel;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member that keeps losing its shards leaves them to the others. */
+@Tag("long")
+class FlappingHolderSimulation {
+    private static final String SUSPENDED = "duty-offers-suspended";
+    private static final List<String> WORKERS = List.of("n3", "n4", "n5");
+
+    private final LeaseCluster leases = new LeaseCluster(6, Seeds.few(1)[0]);
+    private final TermLog terms = new TermLog();
+
+    @BeforeEach
+    void offer() {
+        WORKERS.forEach(id -> leases.duties(id).offer("orders", 6, terms));
+        leases.run(10);
+        terms.pollBegun();
+    }
+
+    private void sendFromLast(final LinkModel link) {
+        for (int i = 0; i < 5; i++) {
+            leases.cluster.link("n5", "n" + i, link);
+        }
+    }
+
+    private void flapForTwoMinutes() {
+        sendFromLast(LinkModel.of(Duration.ofMillis(200), Duration.ofMillis(1_200), LatencyShape.UNIFORM));
+        leases.run(120);
+        sendFromLast(LinkModel.lan());
+    }
+
+    private long heldByLast() {
+        return IntStream.range(0, 6)
+                .filter(shard -> leases.duties("n0").holder("orders", shard).equals(Optional.of(NodeId.of("n5"))))
+                .count();
+    }
+
+    @Test
+    void shouldMoveShardsAFewTimesAndReturnWithinAMinute() {
+        flapForTwoMinutes();
+        final int moves = terms.pollBegun();
+        assertTrue(moves <= 16, moves + " moves");
+        leases.run(5);
+        assertTrue(leases.problems("n5").contains(SUSPENDED));
+        assertTrue(leases.health("n5").ready());
+        leases.run(55);
+        assertEquals(2, heldByLast());
+        assertFalse(leases.problems("n5").contains(SUSPENDED));
+    }
+
+    @Test
+    void shouldTakeTheShardsThatNoOtherMemberCanTake() {
+        final TermLog own = new TermLog();
+        leases.duties("n5").offer("own", own);
+        flapForTwoMinutes();
+        leases.run(6);
+        assertEquals(1, own.held());
+        assertEquals(0, heldByLast());
+        leases.duties("n3").withdraw("orders");
+        leases.cluster.crash("n4");
+        leases.run(6);
+        assertEquals(6, heldByLast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restart", "pause", "delay", "close"})
+    void shouldNotCountOutagesOfTheVoters(final String outage) {
+        for (int i = 0; i < 4; i++) {
+            switch (outage) {
+                case "restart" -> leases.restartTogether(LeaseCluster.VOTERS, Duration.ZERO);
+                case "pause" -> interruptVoters(leases.cluster::pause, leases.cluster::resume);
+                case "delay" ->
+                    interruptVoters(
+                            id -> leases.cluster.link(id, LinkModel.fixed(Duration.ofMillis(300))),
+                            id -> leases.cluster.link(id, LinkModel.lan()));
+                default -> interruptVoters(id -> leases.duties(id).close(), leases::open);
+            }
+            for (int second = 0; second < 12; second++) {
+                leases.run(1);
+                WORKERS.forEach(id -> assertFalse(leases.problems(id).contains(SUSPENDED), id));
+            }
+            assertTrue(terms.pollBegun() >= 6, "the outage has ended all leases");
+            assertEquals(2, heldByLast());
+        }
+    }
+
+    private void interruptVoters(final Consumer<String> begin, final Consumer<String> end) {
+        LeaseCluster.VOTERS.forEach(begin);
+        leases.run(4);
+        LeaseCluster.VOTERS.forEach(end);
+    }
+}
