@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Three real nodes exchange a million events and a million requests. Each sends a sixth of them, restarts, and sends another sixth. */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class MessageVolumeTest {
+class MessageVolumeIT {
     private static final Topic<Long> EVENT = Topic.int64("event");
     private static final Question<Long, Long> NEGATE = Question.of(Topic.int64("negate"), EVENT.codec());
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
