@@ -10,6 +10,7 @@ final class LaneMonitor {
 
     private final SmoothedRoundTrip roundTrips = new SmoothedRoundTrip();
     private long lastRoundTripNs;
+    private long shortestNs = Long.MAX_VALUE;
     private long measuredNs = Long.MIN_VALUE;
     private long pingedNs = Long.MIN_VALUE;
     private long provenNs = Long.MIN_VALUE;
@@ -28,6 +29,7 @@ final class LaneMonitor {
 
     void onRoundTrip(final long sentNs, final long nowNs) {
         lastRoundTripNs = nowNs - sentNs;
+        shortestNs = Math.min(shortestNs, lastRoundTripNs);
         measuredNs = nowNs;
         roundTrips.add(lastRoundTripNs);
     }
@@ -35,6 +37,14 @@ final class LaneMonitor {
     /** Returns the last round trip, or 0 if it is outdated. */
     long recentRoundTripNs(final long nowNs) {
         return nowNs < measuredNs + RECENT_NS ? lastRoundTripNs : 0;
+    }
+
+    /** Returns whether recent round trips are clearly longer than the shortest one, and than that of the path itself. */
+    boolean isQueueing(final long baseRoundTripNs, final long nowNs) {
+        final long emptyNs = Math.max(shortestNs, baseRoundTripNs);
+        return nowNs < measuredNs + RECENT_NS
+                && Math.max(lastRoundTripNs, roundTrips.meanNs()) - emptyNs
+                        > Math.max(Retransmitter.MIN_WAIT_NS, emptyNs / 2);
     }
 
     /** Returns the time within which a receipt usually arrives, up to a limit, or 0 if that is unknown. */

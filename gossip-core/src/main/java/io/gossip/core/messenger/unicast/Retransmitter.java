@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *   <li><b>Loss.</b> Something that was sent later has arrived, and there is still no receipt. The copy goes directly.
  *   <li><b>Silence.</b> Nothing arrives on the lane. The copy goes through a relay. If the peer is not heard on any other path either,
  *       or the path is congested, only one letter at a time is repeated.
- *   <li><b>Speculation.</b> The letter is small, and the {@link RetryCredit} allows a copy before there is evidence.
+ *   <li><b>Speculation.</b> The letter is small, the path shows no queue, and the {@link RetryCredit} allows a copy before there is evidence.
  * </ul>
  *
  * <p>All copies and pings are charged to the repetitions' share of the {@link UnicastBudget}. Protocol thread only.
@@ -115,7 +115,7 @@ final class Retransmitter {
             delivery.overtakenNs = Math.min(delivery.overtakenNs, nowNs);
         }
         final long dueNs = isOvertaken ? lostAtNs(delivery, member) : silentAtNs(delivery, member, nowNs);
-        final boolean isCopied = sender.mayRepeat()
+        final boolean isCopied = sender.mayRepeat(delivery.isLong)
                 && ((isOvertaken && nowNs >= dueNs)
                         ? tryRepairLoss(delivery, member, nowNs)
                         : tryCopyAfterWait(delivery, member, nowNs >= dueNs, nowNs));
@@ -197,12 +197,16 @@ final class Retransmitter {
                     || (!isCongested && isHeardElsewhere(delivery, member))
                     || tryProbe(delivery, isSmall, nowNs);
         }
-        return isSmall && !isCongested && credit.trySpend(length, nowNs);
+        return isSmall && !isCongested && !isQueueing(delivery, member, nowNs) && credit.trySpend(length, nowNs);
     }
 
     /** Datagrams are not delayed by retransmissions, so their delay is that of a queue, which a relayed copy probably shares. */
     private static boolean isCongested(final Peer peer, final Member member, final long nowNs) {
         return peer.lane(false).recentRoundTripNs(nowNs) > member.link().baseRoundTripNs() + MAX_QUEUEING_NS;
+    }
+
+    private static boolean isQueueing(final Delivery delivery, final Member member, final long nowNs) {
+        return delivery.peer.lane(false).isQueueing(member.link().baseRoundTripNs(), nowNs);
     }
 
     /** A receipt can trail the ack of a later ping. Older releases send that of a long letter behind their own long messages. */
@@ -219,7 +223,9 @@ final class Retransmitter {
     private long silentAtNs(final Delivery delivery, final Member member, final long nowNs) {
         final LaneMonitor lane = delivery.lane();
         if (!delivery.isLong) {
-            return afterSilence(lane, firstWaitNs(delivery, member));
+            final long queuedNs =
+                    isQueueing(delivery, member, nowNs) ? 2 * lane.timeoutNs(delivery.timeoutNs() / 8) : 0;
+            return afterSilence(lane, Math.max(queuedNs, firstWaitNs(delivery, member)));
         }
         if (delivery.copies == 0 && isKnownCut(delivery, member, nowNs)) {
             return nowNs;

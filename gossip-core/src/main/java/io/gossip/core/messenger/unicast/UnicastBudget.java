@@ -11,8 +11,8 @@ import io.gossip.core.flow.TokenBucket;
  * holds, and neither class can starve the other.
  *
  * <p>The application's copies, polls, receipts and pings are its <i>repetitions</i>. They may use half of the rate. While the bucket is
- * nearly empty they get a sixteenth, ahead of the waiting letters. A loss is thus repaired during an overload, and the repetitions cannot
- * keep an overload going.
+ * nearly empty the short ones get a sixteenth, ahead of the waiting letters. A loss is thus repaired during an overload, and the repetitions cannot
+ * keep an overload going. The copy of a long letter does not use that sixteenth, which it would exhaust for seconds.
  */
 final class UnicastBudget {
     /** Enough for about 8,000 locks and unlocks per second with three voters. */
@@ -38,7 +38,7 @@ final class UnicastBudget {
         final long rate = limits.bytesPerSecond();
         this.isShared = limits.isRateSharedWithLeases();
         this.messages = new TokenBucket(rate, rate);
-        this.repetitions = new TokenBucket(rate / REPETITION_DIVISOR, rate / REPETITION_DIVISOR);
+        this.repetitions = new TokenBucket(rate / REPETITION_DIVISOR, rate);
         this.scarceRepetitions = new TokenBucket(rate / SCARCE_REPETITION_DIVISOR, rate / SCARCE_BURST_DIVISOR);
         this.scarceLevel = rate / SCARCE_LEVEL_DIVISOR;
         this.leases = isShared
@@ -72,16 +72,22 @@ final class UnicastBudget {
     }
 
     /** Returns whether a repetition may be sent now. */
-    boolean mayRepeat(final long nowNs) {
+    boolean mayRepeat(final boolean isLong, final long nowNs) {
         messages.refill(nowNs);
         repetitions.refill(nowNs);
         scarceRepetitions.refill(nowNs);
-        return repetitions.tokens() > 0 && (messages.tokens() > scarceLevel || scarceRepetitions.tokens() > 0);
+        return isLong
+                ? repetitions.tokens() > 0 && messages.tokens() > 0
+                : !isScarce() || scarceRepetitions.tokens() > 0;
+    }
+
+    private boolean isScarce() {
+        return messages.tokens() <= scarceLevel || repetitions.tokens() <= 0;
     }
 
     /** Charges a repetition after a call of {@link #mayRepeat}. */
-    void chargeRepetition(final int length) {
-        if (messages.tokens() <= scarceLevel) {
+    void chargeRepetition(final boolean isLong, final int length) {
+        if (!isLong && isScarce()) {
             scarceRepetitions.charge(length);
         }
         repetitions.charge(length);

@@ -88,15 +88,15 @@ final class UnicastSender {
     }
 
     /** Returns whether the budget allows a repetition of the application's letters. */
-    boolean mayRepeat() {
-        return budget.mayRepeat(outbox.nowNs());
+    boolean mayRepeat(final boolean isLong) {
+        return budget.mayRepeat(isLong, outbox.nowNs());
     }
 
     /** Sends a copy that the budget {@linkplain #mayRepeat allows} to its target or to a relay. Returns false if the transport has refused it. */
     boolean repeat(final Letter letter, final Member member) {
         // A copy with a value travels alone, in case its batch was too long for the path.
         final int length = transmit(letter, member, letter.value().length == 0);
-        budget.chargeRepetition(length);
+        budget.chargeRepetition(isLong(letter), length);
         return length > 0;
     }
 
@@ -122,7 +122,7 @@ final class UnicastSender {
             budget.charge(traffic, transmit(letter, table.find(hash), false));
             return true;
         }
-        if (traffic == TrafficClass.APPLICATION && mayRepeat()) {
+        if (traffic == TrafficClass.APPLICATION && mayRepeat(isLong(letter))) {
             repeat(letter, table.find(hash));
             return true;
         }
@@ -145,9 +145,9 @@ final class UnicastSender {
     }
 
     boolean tryPing(final Member member, final Lane lane, final int sequence) {
-        final boolean hasRoom = mayRepeat();
+        final boolean hasRoom = mayRepeat(false);
         if (hasRoom) {
-            budget.chargeRepetition(pinger.ping(member, lane, sequence));
+            budget.chargeRepetition(false, pinger.ping(member, lane, sequence));
         }
         return hasRoom;
     }

@@ -78,11 +78,11 @@ class UnicastBudgetTest {
             while (hasBacklog && budget.hasRoom(APPLICATION, ms * NS_PER_MS)) {
                 budget.charge(APPLICATION, LENGTH);
             }
-            while (budget.mayRepeat(ms * NS_PER_MS)) {
-                budget.chargeRepetition(LENGTH);
-                repeated += ms == 0 ? 0 : LENGTH;
+            while (budget.mayRepeat(false, ms * NS_PER_MS)) {
+                budget.chargeRepetition(false, LENGTH);
+                repeated += ms <= 1_000 ? 0 : LENGTH;
             }
         }
-        assertEquals(SECONDS * 512_000L / divisor, repeated);
+        assertEquals((SECONDS - 1) * 512_000.0 / divisor, (double) repeated, 2.0 * LENGTH);
     }
 }

@@ -119,7 +119,7 @@ public final class MessageWorkload implements Workload {
                     .deschedule(
                             run.repaired().get(1).id().value(),
                             phase == Phase.PROGRESS ? 0.5 : 0,
-                            Duration.ofMillis(2));
+                            Duration.ofMillis(Draw.oneOf(random, 2, 15)));
         }
     }
 
