@@ -157,4 +157,20 @@ class RequestRepetitionSimulation {
             load.assertAllAnswered();
         }
     }
+
+    @Test
+    void shouldSendEachRequestAboutOnceWhenManyPeersShareTheNarrowLink() {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(21));
+        final RequestLoad load = new RequestLoad(cluster);
+        cluster.nodes().forEach(node -> load.serve(node.id().value(), 1, 0));
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000));
+        final Random random = new Random(0);
+        for (int i = 0; i < 3_000; i++) {
+            load.ask("n0", "n" + (1 + i % 20), 1_000, 2_000);
+            cluster.run(Duration.ofNanos(random.nextInt(14_000_000)));
+        }
+        load.assertAllAnswered();
+        assertSentAboutOnce(cluster.node("n0"), 3_000 * 1_000);
+    }
 }

@@ -3,6 +3,7 @@ package io.gossip.core.messenger.unicast;
 import static io.gossip.core.messenger.unicast.TrafficClass.APPLICATION;
 import static io.gossip.core.messenger.unicast.TrafficClass.LEASE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.MessageLimits;
@@ -84,5 +85,15 @@ class UnicastBudgetTest {
             }
         }
         assertEquals((SECONDS - 1) * 512_000.0 / divisor, (double) repeated, 2.0 * LENGTH);
+    }
+
+    @Test
+    void shouldAllowShortRepetitionsAfterTheCopyOfALongLetter() {
+        final UnicastBudget budget = new UnicastBudget(MessageLimits.defaults());
+        assertTrue(budget.mayRepeat(true, 0));
+        budget.chargeRepetition(true, 1_000_000);
+
+        assertFalse(budget.mayRepeat(true, NS_PER_MS));
+        assertTrue(budget.mayRepeat(false, NS_PER_MS));
     }
 }
