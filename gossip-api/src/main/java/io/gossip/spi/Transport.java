@@ -2,6 +2,7 @@ package io.gossip.spi;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeHealth;
+import io.gossip.spi.annotation.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -116,6 +117,18 @@ public interface Transport extends AutoCloseable {
      * @param destination as for {@link #send}
      */
     default void reconnect(final NodeAddress destination) {}
+
+    /**
+     * Reports that the reliable message just sent belongs to a bulk transfer to a remote region. A transport with a fixed window
+     * may enlarge it for a while. The default implementation does nothing.
+     *
+     * @param destination as for {@link #send}
+     * @param length the length of the message
+     * @param roundTripNs the round trip of the idle path
+     * @hidden
+     */
+    @Internal
+    default void onBulkSent(final NodeAddress destination, final int length, final long roundTripNs) {}
 
     /**
      * A node gives one address for itself, and its packets come from another one.

@@ -2,6 +2,7 @@ package io.gossip.spi;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeHealth;
+import io.gossip.spi.annotation.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,6 +84,14 @@ public abstract class TransportLayer implements Transport {
     @Override
     public void reconnect(final NodeAddress destination) {
         inner().reconnect(destination);
+    }
+
+    /** @hidden */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    @Override
+    public void onBulkSent(final NodeAddress destination, final int length, final long roundTripNs) {
+        inner().onBulkSent(destination, length, roundTripNs);
     }
 
     @Override

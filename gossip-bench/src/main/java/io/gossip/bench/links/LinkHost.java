@@ -12,18 +12,24 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Runs both ends of one transfer. It reads the number of bytes from its input, and prints the nanoseconds that they took. */
+/**
+ * Runs both ends of one transfer. It reads the number of bytes from its input, and prints the nanoseconds that they took and
+ * the bytes that entered the link.
+ */
 public final class LinkHost {
     /** The addresses at the two ends of the link. */
     static final List<String> REGIONS = List.of("10.79.0.1", "10.79.1.1");
 
     private static final int NODES = 4;
+    private static final int SENT_BYTES_COLUMN = 9;
     private static final int VALUE_LENGTH = 40_000;
     private static final StoreKey<Long> WRITTEN = StoreKey.int64("written");
     /** Lets the nodes finish their joins and measure their round trips. */
@@ -37,7 +43,18 @@ public final class LinkHost {
         System.out.println(arguments[0].equals("tcp") ? copy(length) : replicate(arguments, length));
     }
 
-    private static long copy(final int length) throws IOException, InterruptedException, ExecutionException {
+    /** Returns the bytes that have entered the link in both directions, including headers and packets that its queue dropped. */
+    private static long linkBytes() throws IOException {
+        for (final String line : Files.readAllLines(Path.of("/proc/net/dev"))) {
+            final String[] columns = line.strip().split("[:\\s]+", -1);
+            if (columns[0].equals("wan")) {
+                return Long.parseLong(columns[SENT_BYTES_COLUMN]);
+            }
+        }
+        throw new IOException("the emulated link does not exist, interface=wan");
+    }
+
+    private static String copy(final int length) throws IOException, InterruptedException, ExecutionException {
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(REGIONS.get(1)))) {
             final FutureTask<Long> endNs = new FutureTask<>(() -> {
                 try (Socket sink = server.accept()) {
@@ -52,11 +69,12 @@ public final class LinkHost {
             try (Socket source = new Socket(server.getInetAddress(), server.getLocalPort())) {
                 source.getOutputStream().write(bytes);
             }
-            return endNs.get() - startNs;
+            return (endNs.get() - startNs) + " " + linkBytes();
         }
     }
 
-    private static long replicate(final String[] transport, final int length) throws InterruptedException {
+    private static String replicate(final String[] transport, final int length)
+            throws IOException, InterruptedException {
         final List<Gossiper> nodes = new ArrayList<>();
         try {
             for (int i = 0; i < NODES; i++) {
@@ -77,7 +95,8 @@ public final class LinkHost {
             }
             write(nodes, 5);
             Thread.sleep(SETTLE_MS);
-            return write(nodes, length / VALUE_LENGTH);
+            final long bytesBefore = linkBytes();
+            return write(nodes, length / VALUE_LENGTH) + " " + (linkBytes() - bytesBefore);
         } finally {
             nodes.forEach(Gossiper::close);
         }

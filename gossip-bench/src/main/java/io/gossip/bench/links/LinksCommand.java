@@ -99,18 +99,28 @@ public final class LinksCommand implements Callable<Integer> {
                 .collect(Collectors.joining(" | ", "| Round trip in ms | Mbit/s | Queue in ms | ", " |")));
         lines.add("|" + "---:|".repeat(3 + variants.size()));
         lines.forEach(comparison::progress);
+        final List<String> copies = new ArrayList<>(List.of("", "Copies of the data that entered the link:"));
+        copies.addAll(lines);
         for (final String link : links) {
             final StringBuilder row = new StringBuilder("| " + link.replace("/", " | ") + " |");
+            final StringBuilder copiesRow = new StringBuilder(row);
             for (final Variant variant : variants) {
-                row.append(String.format(Locale.ROOT, " %.1f |", measureNs(link, variant) / 1e9));
+                final Result result = measure(link, variant);
+                row.append(String.format(Locale.ROOT, " %.1f |", result.ns() / 1e9));
+                copiesRow.append(String.format(Locale.ROOT, " %.2f |", (double) result.linkBytes() / LENGTH));
             }
             lines.add(row.toString());
+            copies.add(copiesRow.toString());
             comparison.progress(row.toString());
         }
+        copies.forEach(comparison::progress);
+        lines.addAll(copies);
         return lines;
     }
 
-    private long measureNs(final String link, final Variant variant) throws IOException {
+    private record Result(long ns, long linkBytes) {}
+
+    private Result measure(final String link, final Variant variant) throws IOException {
         final List<String> java = new ArrayList<>(PeerJars.javaCommand(FLAGS, Optional.empty()));
         java.add(LinkHost.class.getName());
         java.add(variant.transport);
@@ -126,14 +136,16 @@ public final class LinksCommand implements Callable<Integer> {
             try (ChildProcess emulator = new ChildProcess(network.enter(emulatorCommand(link)), emulatorLog)) {
                 ask(emulator, "ready", "the link needs python3 and /dev/net/tun; see " + emulatorLog);
                 try (ChildProcess host = new ChildProcess(network.enter(java), hostLog)) {
-                    return Long.parseLong(
-                            ask(host, Integer.toString(LENGTH), "the transfer did not finish; see " + hostLog));
+                    final String[] numbers = ask(
+                                    host, Integer.toString(LENGTH), "the transfer did not finish; see " + hostLog)
+                            .split(" ", -1);
+                    return new Result(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
                 }
             }
         }
     }
 
-    /** Returns the length that the manual recommends: twice the bandwidth-delay product, rounded up to a power of two. */
+    /** Returns twice the bandwidth-delay product, rounded up to a power of two. */
     private static long termLength(final String link) {
         final String[] numbers = link.split("/", -1);
         final long bytesInFlight = Long.parseLong(numbers[0]) * Long.parseLong(numbers[1]) * 1_000 / Byte.SIZE;

@@ -51,7 +51,11 @@ class LinksCommandTest {
         assertEquals(0, run("2/40/100"), output::toString);
 
         final List<String> lines = Files.readAllLines(out.resolve("links.md"));
-        final String[] cells = lines.get(lines.size() - 1).split("\\|", -1);
+        final List<String> rows =
+                lines.stream().filter(line -> line.startsWith("| 2 | 40 |")).toList();
+        final String[] copies = rows.get(1).split("\\|", -1);
+        assertTrue(Double.parseDouble(copies[4]) >= 1 && Double.parseDouble(copies[5]) >= 1, output::toString);
+        final String[] cells = rows.get(0).split("\\|", -1);
         assertTrue(Double.parseDouble(cells[4]) >= 2 && Double.parseDouble(cells[5]) >= 2, output::toString);
     }
 }

@@ -53,6 +53,11 @@ public final class Destinations {
         transport.reconnect(destination);
     }
 
+    /** Reports a message of a bulk transfer to a remote region, see {@link Transport#onBulkSent}. */
+    public void onBulkSent(final NodeAddress destination, final int length, final long roundTripNs) {
+        transport.onBulkSent(destination, length, roundTripNs);
+    }
+
     /** Keeps connections open to these, see {@link Transport#watch}. */
     public void watch(final Set<NodeAddress> destinations) {
         transport.watch(destinations);

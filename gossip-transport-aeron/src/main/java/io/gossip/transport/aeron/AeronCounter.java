@@ -75,7 +75,11 @@ public enum AeronCounter implements LabelledCounters.Labelled {
     /** Connections started to detect the exit of a peer. */
     TCP_CONNECTS("TCP connects"),
     /** The TCP port is taken, or a socket could not be created. Exits are then detected only by timeout. */
-    TCP_ERRORS("TCP errors");
+    TCP_ERRORS("TCP errors"),
+    /** Publications with long terms that this node has used for large transfers to remote regions. */
+    PUBLICATIONS_WIDENED("publications widened"),
+    /** Attempts to widen a publication from or to this node that its limit or a lack of shared memory prevented. The transfer is slower. */
+    WIDENINGS_REFUSED("widenings refused");
 
     private final String label;
 

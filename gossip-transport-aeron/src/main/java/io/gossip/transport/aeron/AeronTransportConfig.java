@@ -77,6 +77,7 @@ public record AeronTransportConfig(
         private Duration resolveTtl = Duration.ofSeconds(30);
         private Duration resolveNegativeTtl = Duration.ofSeconds(5);
         private int termLength = 64 * KIB;
+        private boolean isTermFixed;
         private int maxPublications = 64;
         private int queueLength = 4 * KIB * KIB;
         private long memoryLength = 64L * KIB * KIB;
@@ -135,6 +136,7 @@ public record AeronTransportConfig(
         /** Sets {@link StreamConfig#termLength}. */
         public Builder termLength(final int value) {
             termLength = value;
+            isTermFixed = true;
             return this;
         }
 
@@ -229,7 +231,13 @@ public record AeronTransportConfig(
 
         ClientConfig clientConfig() {
             return new ClientConfig(
-                    packetStreamId, messageStreamId, channelParameters, threadingMode, checkVersion, tcpPort);
+                    packetStreamId,
+                    messageStreamId,
+                    channelParameters,
+                    threadingMode,
+                    checkVersion,
+                    tcpPort,
+                    isTermFixed);
         }
 
         private StreamConfig streams() {

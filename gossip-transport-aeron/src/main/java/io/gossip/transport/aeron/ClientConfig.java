@@ -20,6 +20,7 @@ import org.agrona.SystemUtil;
  * @param checkVersion whether a version of Aeron that is too old or does not fit its libraries is refused, and a newer one is reported
  * @param tcpPort the TCP port through which peers detect the exit of this process: a number, 0 for any free port, or {@code bind} for
  *     the number of the UDP port
+ * @param isTermFixed whether the user has set the term length, which rules out wide publications in both directions
  */
 record ClientConfig(
         int packetStreamId,
@@ -27,7 +28,8 @@ record ClientConfig(
         String channelParameters,
         String threadingMode,
         boolean checkVersion,
-        String tcpPort) {
+        String tcpPort,
+        boolean isTermFixed) {
     static final String BIND_PORT = "bind";
 
     private static final int MAX_PORT = 65_535;
@@ -74,10 +76,11 @@ record ClientConfig(
     }
 
     /**
-     * Returns the parameters that let a subscription's window cover half a term, each with its leading separator. Aeron refuses a window
-     * that exceeds the socket's buffer, so the buffer grows with it. A window or a buffer that the user has chosen is kept.
+     * Returns the parameters that let a subscription's window cover half of the longest term, each with its leading separator. Aeron refuses
+     * a window that exceeds the socket's buffer, so the buffer grows with it. A window or a buffer that the user has chosen is kept.
      */
-    String windowParameters(final int termLength) {
+    String windowParameters(final int configuredTermLength) {
+        final int termLength = isTermFixed ? configuredTermLength : WideBudget.TERM_LENGTH;
         final Map<String, String> given = parse(channelParameters);
         if (termLength / 2 <= AERON_WINDOW_LENGTH
                 || given.containsKey(WINDOW)

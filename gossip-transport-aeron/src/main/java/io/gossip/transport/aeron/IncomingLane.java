@@ -9,9 +9,11 @@ import io.aeron.protocol.DataHeaderFlyweight;
 import io.gossip.NodeAddress;
 import io.gossip.core.net.address.AddressResolver;
 import io.gossip.core.net.queue.MemoryBudget;
+import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.PacketHandler;
 import io.gossip.transport.aeron.driver.OvertakenFrames;
+import io.gossip.transport.aeron.message.ControlDescriptor;
 import io.gossip.transport.aeron.message.MessageReader;
 import java.util.Iterator;
 import java.util.Queue;
@@ -49,12 +51,18 @@ final class IncomingLane implements ControlledFragmentHandler {
     private final ControlledFragmentHandler peeking = this::onPeek;
     private boolean isSomethingThere;
     private int incomplete;
+    private ControlListener controls;
     private PacketHandler handler;
     private long nowNs;
     private long sweepNs = IDLE_NS;
     private long reservedValue;
     private int left;
     private Throwable thrown;
+
+    /** Receives the {@linkplain ControlDescriptor control records} of the best-effort lane. */
+    interface ControlListener {
+        void onControl(NodeAddress sender, byte kind, int sessionId, long position, long nowNs);
+    }
 
     /** Learns which peers send to this node. */
     interface SenderListener {
@@ -84,6 +92,10 @@ final class IncomingLane implements ControlledFragmentHandler {
         this.memory = new MemoryBudget(config.streams().memoryLength());
         this.timeoutNs = config.streams().messageTimeout().toNanos();
         this.piece = NioBuffer.allocateDirect(config.maxPacketLength() + SLACK);
+    }
+
+    void controlListener(final ControlListener listener) {
+        controls = listener;
     }
 
     LaneTraits traits() {
@@ -159,9 +171,51 @@ final class IncomingLane implements ControlledFragmentHandler {
             return Action.ABORT;
         }
         final Image image = (Image) header.context();
+        if (isBarrier(buffer, offset, length)) {
+            return tryPassBarrier(image, buffer, offset) ? Action.COMMIT : Action.ABORT;
+        }
         onPiece(image, header.reservedValue(), buffer, offset, length);
         // The conductor of the application's client may have closed and unmapped the image during a slow handler.
         return isOver() || image.isClosed() ? Action.BREAK : Action.CONTINUE;
+    }
+
+    private boolean isBarrier(final DirectBuffer buffer, final int offset, final int length) {
+        return traits.lane() == Lane.RELIABLE
+                && length == ControlDescriptor.LENGTH
+                && ControlDescriptor.kind(buffer, offset) == ControlDescriptor.BARRIER;
+    }
+
+    private static Image previousOrNull(final Image image, final DirectBuffer barrier, final int offset) {
+        return image.subscription().imageBySessionId(ControlDescriptor.sessionId(barrier, offset));
+    }
+
+    /** The wait is limited, because the driver keeps an image for as long as it has unread data. */
+    private boolean isBlocked(final Image image, final DirectBuffer barrier, final int offset) {
+        final Image previous = previousOrNull(image, barrier, offset);
+        return previous != null
+                && previous.position() < ControlDescriptor.position(barrier, offset)
+                && streamOf(image, image.correlationId()).blockedForNs(nowNs) < timeoutNs;
+    }
+
+    /** Once the sender's previous publication has been read, moves its partial message to the image that continues it. */
+    private boolean tryPassBarrier(final Image image, final DirectBuffer barrier, final int offset) {
+        if (isBlocked(image, barrier, offset)) {
+            return false;
+        }
+        final IncomingStream own = streamOf(image, image.correlationId());
+        own.onBarrierPassed();
+        tearOff(own);
+        final Image previous = previousOrNull(image, barrier, offset);
+        final long excess = previous == null ? -1 : previous.position() - ControlDescriptor.position(barrier, offset);
+        // Only the padding before the next barrier may have been read since. Otherwise the pieces would not fit
+        // together.
+        if (excess >= 0 && excess <= DataHeaderFlyweight.HEADER_LENGTH) {
+            final IncomingStream continued = streamOf(previous, previous.correlationId());
+            continued.onBarrierPassed();
+            streams.put(image.correlationId(), continued);
+            streams.put(previous.correlationId(), own);
+        }
+        return true;
     }
 
     private void onPiece(
@@ -236,7 +290,8 @@ final class IncomingLane implements ControlledFragmentHandler {
 
     private void onNext(final IncomingStream stream, final DirectBuffer buffer, final int offset, final int length) {
         if (!stream.isWithinMessage()) {
-            // The rest of a message that was dropped, or whose begin was before our time.
+            // A control record, or the rest of a message that was dropped or began before the image.
+            readControl(stream.reader(), buffer, offset, length);
             return;
         }
         if (!stream.hasRoomFor(length)) {
@@ -247,6 +302,21 @@ final class IncomingLane implements ControlledFragmentHandler {
             handOver(stream, stream.source(), stream.buffer(), stream.offset(), stream.length());
             incomplete--;
             stream.reset();
+        }
+    }
+
+    private void readControl(
+            final MessageReader reader, final DirectBuffer buffer, final int offset, final int length) {
+        final int start = offset + length - ControlDescriptor.LENGTH;
+        if (controls != null
+                && reader.read(buffer, offset, length) == MessageReader.Piece.WHOLE
+                && reader.bytesOffset() == start) {
+            controls.onControl(
+                    reader.source(),
+                    ControlDescriptor.kind(buffer, start),
+                    ControlDescriptor.sessionId(buffer, start),
+                    ControlDescriptor.position(buffer, start),
+                    nowNs);
         }
     }
 
@@ -287,7 +357,7 @@ final class IncomingLane implements ControlledFragmentHandler {
     }
 
     private Action onPeek(final DirectBuffer buffer, final int offset, final int length, final Header header) {
-        isSomethingThere = true;
+        isSomethingThere |= !isBarrier(buffer, offset, length) || !isBlocked((Image) header.context(), buffer, offset);
         return Action.ABORT;
     }
 
@@ -303,6 +373,7 @@ final class IncomingLane implements ControlledFragmentHandler {
 
     /** Drops messages whose rest does not come. */
     void work(final long now) {
+        nowNs = now;
         memory.trimIfIdle(now);
         for (Image image = endedImages.poll(); image != null; image = endedImages.poll()) {
             onEnded(image, now);

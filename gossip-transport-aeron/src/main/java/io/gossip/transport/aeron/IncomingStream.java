@@ -28,6 +28,7 @@ final class IncomingStream {
     private NodeAddress source;
     private int expectedLength = NOTHING;
     private long beganNs;
+    private long blockedSinceNs = NOTHING;
     private long nextReportNs = Long.MIN_VALUE;
 
     /**
@@ -77,6 +78,18 @@ final class IncomingStream {
         }
         nextReportNs = nowNs + REPORT_INTERVAL_NS;
         return true;
+    }
+
+    /** Returns how long the stream has been waiting at its current barrier. The first call starts the wait. */
+    long blockedForNs(final long nowNs) {
+        if (blockedSinceNs == NOTHING) {
+            blockedSinceNs = nowNs;
+        }
+        return nowNs - blockedSinceNs;
+    }
+
+    void onBarrierPassed() {
+        blockedSinceNs = NOTHING;
     }
 
     MessageReader reader() {

@@ -6,6 +6,7 @@ import io.gossip.transport.aeron.driver.Waiter;
  * The parts of a transport that outlive a connection to the driver.
  *
  * @param config the settings
+ * @param client the options for the Aeron client
  * @param packets receives the best-effort lane
  * @param messages receives the reliable lane
  * @param tcp detects the exit of peers
@@ -17,6 +18,7 @@ import io.gossip.transport.aeron.driver.Waiter;
  */
 record NodeResources(
         AeronTransportConfig config,
+        ClientConfig client,
         IncomingLane packets,
         IncomingLane messages,
         ExitDetection tcp,

@@ -24,9 +24,19 @@ record Route(String channel, int streamId, boolean isIpc, LocalReceiver receiver
     private static final int SHARED_MTU = 8_192;
 
     static Route overNetwork(final InetSocketAddress address, final OutgoingParts parts, final int mtu) {
+        return overNetwork(address, parts, lengths(parts.config().termLength(), mtu));
+    }
+
+    /** Returns the route of a {@link WidePublication}, whose session id the receiver knows in advance. */
+    static Route wide(final InetSocketAddress address, final OutgoingParts parts, final int mtu, final int sessionId) {
+        return overNetwork(address, parts, lengths(WideBudget.TERM_LENGTH, mtu) + "|session-id=" + sessionId);
+    }
+
+    private static Route overNetwork(
+            final InetSocketAddress address, final OutgoingParts parts, final String parameters) {
         return new Route(
                 "aeron:udp?endpoint=" + AeronEndpoint.text(address, address.getPort())
-                        + parts.source().channelParameter() + "|" + lengths(parts, mtu)
+                        + parts.source().channelParameter() + "|" + parameters
                         + parts.traits().channelSuffix(),
                 parts.traits().streamId(),
                 false,
@@ -39,14 +49,15 @@ record Route(String channel, int streamId, boolean isIpc, LocalReceiver receiver
         final boolean isShared =
                 receiver != null && receiver.canShare(parts.config().termLength());
         return new Route(
-                "aeron:ipc?" + lengths(parts, isShared ? SHARED_MTU : mtu) + "|sparse=false|alias=" + ALIAS,
+                "aeron:ipc?" + lengths(parts.config().termLength(), isShared ? SHARED_MTU : mtu)
+                        + "|sparse=false|alias=" + ALIAS,
                 parts.traits().streamId(neighbour),
                 true,
                 receiver,
                 isShared);
     }
 
-    private static String lengths(final OutgoingParts parts, final int mtu) {
-        return "term-length=" + parts.config().termLength() + "|mtu=" + mtu;
+    private static String lengths(final int termLength, final int mtu) {
+        return "term-length=" + termLength + "|mtu=" + mtu;
     }
 }

@@ -7,8 +7,8 @@ import java.time.Duration;
 /**
  * Limits of the publications to peers and of the data queued for them. Times are 1 ms to 1 h.
  *
- * @param termLength the length of each of a publication's three term buffers, a power of two. Larger terms raise the throughput of
- *     links with long round trips, and take memory at both ends. <p>64 KiB to 16 MiB. At most half of it is in flight
+ * @param termLength the length of each of a publication's three term buffers, a power of two. Setting it turns off the
+ *     automatic use of longer terms on long links. <p>64 KiB to 16 MiB. At most half of it is in flight
  * @param maxPublications the limit on publications of each lane. A limit below the number of peers in use adds some milliseconds
  *     whenever a publication is reopened. <p>1 to 65,536. At the limit, a publication that does not connect is closed, or else the least
  *     recently used idle one

@@ -31,7 +31,8 @@ record BoundSockets(DatagramChannel packets, ServerSocketChannel server, InetAdd
     /** A free UDP port is taken by TCP once in a while, hardly ever so many times in a row. */
     private static final int ATTEMPTS = 128;
 
-    private static final int ACCEPT_BACKLOG = 128;
+    /** Peers wait here while all places for incoming connections are taken. */
+    private static final int ACCEPT_BACKLOG = 1_024;
 
     /** Below it, most systems let only privileged processes listen. */
     private static final int FIRST_FREE_PORT = 1_024;

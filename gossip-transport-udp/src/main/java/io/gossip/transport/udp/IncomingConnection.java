@@ -16,6 +16,9 @@ import java.nio.channels.SocketChannel;
  * the driver does not take stays with the sender. Driving thread only.
  */
 final class IncomingConnection implements ReadyListener {
+    /** How long a connection keeps its place without sending, and how long a retiring one waits for the peer's close. */
+    static final long GRACE_NS = 1_000_000_000L;
+
     private static final int IDLE_TIMEOUTS = 2;
     /** Only a machine that is gone without a word leaves one behind; the others end their own. */
     private static final int WATCH_TIMEOUTS = 200;
@@ -28,20 +31,28 @@ final class IncomingConnection implements ReadyListener {
     private boolean isWaiting;
     private boolean isEnded;
     private boolean isTrusted;
+    private boolean isRetiring;
     private long sinceNs;
+    private long activeNs;
 
     IncomingConnection(
             final IncomingConnections owner,
             final ReliableParts parts,
             final SocketChannel channel,
-            final NodeAddress source,
-            final long nowNs) {
+            final NodeAddress source) {
         this.owner = owner;
         this.parts = parts;
         this.channel = channel;
         this.source = source;
         this.reader = new FrameReader(parts.memory(), parts.config().maxLength());
-        this.sinceNs = nowNs;
+    }
+
+    /** Starts the timeouts, and reads what has arrived while the connection waited for a place. */
+    void begin(final long nowNs) {
+        sinceNs = nowNs;
+        activeNs = nowNs;
+        owner.onIncomplete(this);
+        tryRead(nowNs);
     }
 
     SocketChannel channel() {
@@ -63,10 +74,39 @@ final class IncomingConnection implements ReadyListener {
         return !isTrusted && !reader.isWithinFrame();
     }
 
+    /** Returns whether it has not even sent the preamble. */
+    boolean isSilent() {
+        return !reader.hasPreamble();
+    }
+
+    /** Returns when it got its place, or when bytes last arrived. */
+    long activeNs() {
+        return activeNs;
+    }
+
+    boolean isRetiring() {
+        return isRetiring;
+    }
+
+    /** Asks the peer to close the connection, by closing the unused direction. Messages in flight are still read. */
+    void retire(final long nowNs) {
+        isRetiring = true;
+        sinceNs = nowNs;
+        try {
+            channel.shutdownOutput();
+            owner.onIncomplete(this);
+        } catch (final IOException e) {
+            owner.end(this, UdpCounter.CONNECTIONS_FAILED);
+        }
+    }
+
     /** @return when it is to be ended; bytes alone do not put it off, whole messages do */
     long deadlineNs() {
         if (reader.isWithinFrame()) {
             return sinceNs + parts.config().frameTimeout().toNanos();
+        }
+        if (isRetiring) {
+            return sinceNs + GRACE_NS;
         }
         return sinceNs
                 + (isTrusted ? IDLE_TIMEOUTS : WATCH_TIMEOUTS)
@@ -79,16 +119,24 @@ final class IncomingConnection implements ReadyListener {
 
     @Override
     public void onReady(final int operations, final long nowNs) {
-        if (isEnded || isWaiting || (operations & SelectionKey.OP_READ) == 0) {
-            return;
+        if ((operations & SelectionKey.OP_READ) != 0) {
+            tryRead(nowNs);
+        }
+    }
+
+    /** Reads once, and returns whether bytes or the end of the connection had arrived. */
+    boolean tryRead(final long nowNs) {
+        if (isEnded || isWaiting) {
+            return false;
         }
         final boolean isFirstOfFrame = !reader.isWithinFrame();
         final ByteBuffer staging = parts.staging().clear();
         final int count = read(staging);
-        if (count < 0) {
-            return;
+        if (count <= 0) {
+            return count < 0;
         }
-        if (isFirstOfFrame && count > 0) {
+        activeNs = nowNs;
+        if (isFirstOfFrame) {
             sinceNs = nowNs;
         }
         if (reader.tryAdd(staging.flip())) {
@@ -96,6 +144,7 @@ final class IncomingConnection implements ReadyListener {
         } else {
             owner.end(this, UdpCounter.FRAMES_OUT_OF_MEMORY);
         }
+        return true;
     }
 
     /** @return bytes read; -1 when the connection is over, and ended */

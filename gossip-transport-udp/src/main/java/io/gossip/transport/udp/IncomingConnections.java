@@ -9,18 +9,33 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
- * The receiving half of the reliable lane. When there are too many connections, the oldest that has never brought a
- * message gives way to the newcomer, those by which peers watch this node last: a flood of idle ones displaces itself, not the
- * peers. Driving thread only.
+ * The receiving half of the reliable lane. At the limit of connections, a newcomer gets a place in this order:
+ *
+ * <ol>
+ *   <li>A connection that has never brought a message is closed, unless its first one may be arriving. Those by which peers watch this
+ *       node go last. A flood of idle connections therefore displaces itself.
+ *   <li>Idle connections of peers {@linkplain IncomingConnection#retire retire}, as long as peers keep half of the places.
+ * </ol>
+ *
+ * Until a place is free, the newcomer waits, and later ones stay in the socket's backlog. Driving thread only.
  */
 final class IncomingConnections implements ReadyListener {
     private static final int MAX_ACCEPTS_PER_POLL = 64;
     private static final long ACCEPT_PAUSE_NS = 1_000_000_000L;
+    private static final long ROOM_CHECK_NS = 50_000_000L;
+
+    /** A backlog that has not been empty for this long is refused, so that it keeps room for connect probes. */
+    private static final long MAX_BACKLOG_NS = 10_000_000_000L;
+
+    /** Retiring takes a round trip, so one connection in this many may do so at a time. */
+    private static final int RETIRING_DIVISOR = 4;
 
     private final ReliableParts parts;
     private final ServerSocketChannel server;
@@ -29,6 +44,10 @@ final class IncomingConnections implements ReadyListener {
     private SelectionKey serverKey;
     private long earliestNs = UdpLanes.NEVER;
     private long resumeNs = UdpLanes.NEVER;
+    /** An accepted connection that has no place yet, or null. It is registered without interest, so that a close includes it. */
+    private SelectionKey newcomer;
+    /** When the first of the waiting connections was accepted. */
+    private long backlogSinceNs = UdpLanes.NEVER;
 
     IncomingConnections(final ReliableParts parts, final ServerSocketChannel server) {
         this.parts = parts;
@@ -47,62 +66,133 @@ final class IncomingConnections implements ReadyListener {
 
     @Override
     public void onReady(final int operations, final long nowNs) {
+        accept(nowNs);
+    }
+
+    private void accept(final long nowNs) {
         try {
-            for (int i = 0; i < MAX_ACCEPTS_PER_POLL; i++) {
-                final SocketChannel channel = server.accept();
-                if (channel == null) {
-                    return;
-                }
-                admit(channel, nowNs);
-            }
+            resumeNs = acceptAll(nowNs);
         } catch (final IOException e) {
             // Most likely out of file descriptors: the socket would stay ready and keep the driver from waiting.
             parts.counters().increment(UdpCounter.ACCEPT_ERRORS);
-            serverKey.interestOps(0);
             resumeNs = nowNs + ACCEPT_PAUSE_NS;
         }
+        serverKey.interestOps(resumeNs == UdpLanes.NEVER ? SelectionKey.OP_ACCEPT : 0);
     }
 
-    private void admit(final SocketChannel channel, final long nowNs) {
-        if (!makeRoom()) {
-            parts.counters().increment(UdpCounter.CONNECTIONS_REFUSED);
-            parts.sockets().close(channel);
-            return;
+    /** Returns when to continue, or {@code NEVER} if the backlog is empty. */
+    private long acceptAll(final long nowNs) throws IOException {
+        for (int i = 0; i < MAX_ACCEPTS_PER_POLL; i++) {
+            if (newcomer == null) {
+                newcomer = acceptOrNull();
+            }
+            if (newcomer == null) {
+                backlogSinceNs = UdpLanes.NEVER;
+                return UdpLanes.NEVER;
+            }
+            backlogSinceNs = Math.min(backlogSinceNs, nowNs);
+            if (makeRoom(nowNs)) {
+                admit(newcomer, nowNs);
+            } else if (nowNs - backlogSinceNs < MAX_BACKLOG_NS) {
+                return nowNs + ROOM_CHECK_NS;
+            } else {
+                parts.counters().increment(UdpCounter.CONNECTIONS_REFUSED);
+                parts.sockets().close(newcomer.channel());
+            }
+            newcomer = null;
+        }
+        return nowNs;
+    }
+
+    private SelectionKey acceptOrNull() throws IOException {
+        final SocketChannel channel = server.accept();
+        if (channel == null) {
+            return null;
         }
         try {
             final InetSocketAddress remote = (InetSocketAddress) channel.getRemoteAddress();
-            final IncomingConnection connection =
-                    new IncomingConnection(this, parts, channel, SourceAddresses.toNodeAddress(remote), nowNs);
-            if (parts.sockets().registerOrNull(channel, SelectionKey.OP_READ, connection) != null) {
-                parts.counters().increment(UdpCounter.CONNECTIONS_ACCEPTED);
-                connections.add(connection);
-                onIncomplete(connection);
-            }
+            return parts.sockets()
+                    .registerOrNull(
+                            channel,
+                            0,
+                            new IncomingConnection(this, parts, channel, SourceAddresses.toNodeAddress(remote)));
         } catch (final IOException e) {
             parts.counters().increment(UdpCounter.CONNECTIONS_FAILED);
             parts.sockets().close(channel);
+            return null;
         }
     }
 
-    private boolean makeRoom() {
-        if (connections.size() < parts.config().maxIncoming()) {
-            return true;
+    private void admit(final SelectionKey key, final long nowNs) {
+        final IncomingConnection connection = (IncomingConnection) key.attachment();
+        key.interestOps(SelectionKey.OP_READ);
+        parts.counters().increment(UdpCounter.CONNECTIONS_ACCEPTED);
+        connections.add(connection);
+        connection.begin(nowNs);
+    }
+
+    private boolean makeRoom(final long nowNs) {
+        while (connections.size() >= parts.config().maxIncoming()) {
+            final IncomingConnection unused = unusedOrNull(nowNs);
+            if (unused == null) {
+                retireIdlePeers(nowNs);
+                return false;
+            }
+            if (!unused.tryRead(nowNs)) {
+                end(unused, UdpCounter.CONNECTIONS_REFUSED);
+            }
         }
+        return true;
+    }
+
+    /** Returns the connection to close among those that have never brought a message. */
+    private IncomingConnection unusedOrNull(final long nowNs) {
         IncomingConnection watch = null;
+        IncomingConnection silent = null;
+        int silentCount = 0;
         for (final IncomingConnection connection : connections) {
             if (connection.isTrusted() || connection.isWaiting()) {
                 continue;
             }
-            if (!connection.isWatch()) {
-                end(connection, UdpCounter.CONNECTIONS_REFUSED);
-                return true;
+            if (connection.isWatch()) {
+                watch = watch == null ? connection : watch;
+            } else if (nowNs - connection.activeNs() >= IncomingConnection.GRACE_NS) {
+                return connection;
+            } else if (connection.isSilent()) {
+                silent = silent == null ? connection : silent;
+                silentCount++;
             }
-            watch = watch == null ? connection : watch;
         }
-        if (watch != null) {
-            end(watch, UdpCounter.CONNECTIONS_REFUSED);
+        // A peer is silent for a moment after it has connected. A flood must not hold up the backlog by that grace.
+        final boolean isFlood =
+                2 * silentCount > connections.size() || nowNs - backlogSinceNs >= IncomingConnection.GRACE_NS;
+        if (silent != null) {
+            return isFlood ? silent : null;
         }
-        return watch != null;
+        return watch;
+    }
+
+    private void retireIdlePeers(final long nowNs) {
+        final List<IncomingConnection> idle = new ArrayList<>();
+        int peers = 0;
+        int retiring = 0;
+        for (final IncomingConnection connection : connections) {
+            if (connection.isRetiring()) {
+                retiring++;
+            } else if (connection.isTrusted()) {
+                peers++;
+                if (!connection.isWithinFrame() && nowNs - connection.activeNs() >= IncomingConnection.GRACE_NS) {
+                    idle.add(connection);
+                }
+            }
+        }
+        idle.sort(Comparator.comparingLong(IncomingConnection::activeNs));
+        final int limit = parts.config().maxIncoming();
+        final int allowed = Math.min(peers - limit / 2, Math.max(1, limit / RETIRING_DIVISOR) - retiring);
+        for (int i = 0; i < Math.min(allowed, idle.size()); i++) {
+            parts.counters().increment(UdpCounter.CONNECTIONS_RETIRED);
+            idle.get(i).retire(nowNs);
+        }
     }
 
     void onComplete(final IncomingConnection connection) {
@@ -116,10 +206,9 @@ final class IncomingConnections implements ReadyListener {
     /** @param reason counted besides, or null when there was no error */
     void end(final IncomingConnection connection, final UdpCounter reason) {
         connections.remove(connection);
-        discard(connection, reason);
-    }
-
-    private void discard(final IncomingConnection connection, final UdpCounter reason) {
+        if (newcomer != null) {
+            resumeNs = 0;
+        }
         parts.sockets().close(connection.channel());
         parts.counters().increment(UdpCounter.CONNECTIONS_CLOSED);
         if (reason != null) {
@@ -145,7 +234,9 @@ final class IncomingConnections implements ReadyListener {
 
     void runTimers(final long nowNs) {
         parts.memory().trimIfIdle(nowNs);
-        if (resumeNs <= nowNs) {
+        if (resumeNs <= nowNs && backlogSinceNs != UdpLanes.NEVER) {
+            accept(nowNs);
+        } else if (resumeNs <= nowNs) {
             resumeNs = UdpLanes.NEVER;
             serverKey.interestOps(SelectionKey.OP_ACCEPT);
         }
@@ -156,17 +247,16 @@ final class IncomingConnections implements ReadyListener {
     }
 
     private void endOverdue(final long nowNs) {
-        final Iterator<IncomingConnection> all = connections.iterator();
-        while (all.hasNext()) {
-            final IncomingConnection connection = all.next();
+        for (final IncomingConnection connection : List.copyOf(connections)) {
             if (connection.isWaiting()) {
                 continue;
             }
-            if (connection.deadlineNs() <= nowNs) {
-                all.remove();
-                discard(connection, connection.isWithinFrame() ? UdpCounter.CONNECTIONS_TIMED_OUT : null);
-            } else {
+            if (connection.deadlineNs() > nowNs) {
                 onIncomplete(connection);
+            } else if (connection.isWithinFrame()) {
+                end(connection, UdpCounter.CONNECTIONS_TIMED_OUT);
+            } else if (!connection.tryRead(nowNs)) {
+                end(connection, null);
             }
         }
     }

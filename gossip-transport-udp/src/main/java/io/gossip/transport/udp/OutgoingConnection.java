@@ -123,7 +123,7 @@ final class OutgoingConnection implements ReadyListener {
             owner.end(this, UdpCounter.CONNECTIONS_FAILED);
             return;
         }
-        if ((operations & SelectionKey.OP_READ) != 0 && !isPeerThere()) {
+        if ((operations & SelectionKey.OP_READ) != 0 && writer.isEmpty() && !isPeerThere()) {
             owner.end(this, null);
             return;
         }
@@ -149,7 +149,8 @@ final class OutgoingConnection implements ReadyListener {
         }
         try {
             write(nowNs);
-            key.interestOps(writer.isEmpty() ? SelectionKey.OP_READ : SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+            // A peer that retires the connection still reads, so its close counts only once everything is written.
+            key.interestOps(writer.isEmpty() ? SelectionKey.OP_READ : SelectionKey.OP_WRITE);
         } catch (final IOException e) {
             owner.end(this, UdpCounter.CONNECTIONS_FAILED);
         }

@@ -10,8 +10,8 @@ import java.time.Duration;
  * @param maxLength the longest TCP message. Use the same value on all nodes. <p>128 KiB to 64 MiB; longer ones end the connection
  * @param maxOutgoing the limit on outgoing connections. A limit below the number of peers in use causes reconnects. <p>1 to 65,536.
  *     Beyond, the idle one used least recently is closed
- * @param maxIncoming the limit on incoming connections. <p>1 to 65,536. Beyond, the oldest that has never brought a message gives way,
- *     watches last, else the newcomer
+ * @param maxIncoming the limit on incoming connections. Further peers wait until an idle connection has been closed. <p>1 to 65,536.
+ *     Connections that have never brought a message give way first
  * @param queueLength the limit on bytes queued for one peer. <p>{@code maxReliableLength} to 1 GiB. Less pushes back earlier
  * @param memoryLength the limit on bytes in all send queues together. Partly received messages have a separate limit of the same size.
  *     <p>4 times {@code queueLength} to 16 GiB

@@ -12,7 +12,10 @@ public enum UdpCounter implements LabelledCounters.Labelled {
     PACKETS_RECEIVED("packets received"),
     /** The same, received, in bytes. */
     PACKET_BYTES_RECEIVED("packet bytes received"),
-    /** Datagrams not sent because the socket's buffer was full. The node sends faster than the network carries. */
+    /**
+     * Datagrams not sent because the socket's buffer was full. Either the node sends faster than the network carries, or its seeds name
+     * many absent hosts of the local subnet, whose datagrams stay in the buffer while ARP fails. In that case, raise {@code sendBufferLength}.
+     */
     PACKETS_BACK_PRESSURED("packets back-pressured"),
     /** Datagrams not sent because there is no route, a filter rejects them, or the interface is down. */
     PACKETS_FAILED("packets refused by the operating system"),
@@ -59,7 +62,9 @@ public enum UdpCounter implements LabelledCounters.Labelled {
     /** Errors thrown by the NIO selector. */
     SELECT_ERRORS("errors on waiting"),
     /** Errors while closing a socket. They need no action. */
-    CLOSE_ERRORS("errors on closing");
+    CLOSE_ERRORS("errors on closing"),
+    /** Idle connections of peers that were closed to make room for others. If it keeps rising, a higher {@code maxIncoming} avoids delays. */
+    CONNECTIONS_RETIRED("connections retired");
 
     private final String label;
 

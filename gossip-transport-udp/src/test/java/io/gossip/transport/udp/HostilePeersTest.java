@@ -153,8 +153,19 @@ class HostilePeersTest {
             connect().getOutputStream().write(frame(0, 0));
         }
         TransportPeer.until(() -> target.received().size() == MAX_INCOMING, target);
+        final List<Socket> busy = List.copyOf(sockets);
         final Socket newcomer = connect();
-        TransportPeer.until(() -> count(UdpCounter.CONNECTIONS_REFUSED) == 1, target);
+        int steps = 0;
+        for (; count(UdpCounter.CONNECTIONS_REFUSED) == 0 && steps < 100; steps++) {
+            clock.advance(Duration.ofMillis(400));
+            target.received().clear();
+            for (final Socket socket : busy) {
+                socket.getOutputStream().write(new byte[Integer.BYTES]);
+            }
+            TransportPeer.until(() -> target.received().size() == MAX_INCOMING, target);
+        }
+
+        assertTrue(steps >= 25 && steps < 100, "the newcomer waits for ten seconds, steps=" + steps);
         assertEquals(-1, newcomer.getInputStream().read());
         assertEquals(MAX_INCOMING, openConnections());
     }

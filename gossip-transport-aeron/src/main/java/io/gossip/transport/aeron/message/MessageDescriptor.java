@@ -1,6 +1,7 @@
 package io.gossip.transport.aeron.message;
 
 import io.gossip.NodeAddress;
+import org.agrona.DirectBuffer;
 
 /**
  * Layout of what is handed to Aeron in one piece, numbers in little endian.
@@ -18,7 +19,7 @@ import io.gossip.NodeAddress;
  *  |       bytes                                                  ...
  * </pre>
  *
- * A piece of kind NEXT is the kind, and then bytes.
+ * A piece of kind NEXT is the kind, and then bytes. {@link ControlDescriptor} describes the pieces that carry no message.
  */
 public final class MessageDescriptor {
     /** A packet, or a message that is one piece. */
@@ -38,4 +39,9 @@ public final class MessageDescriptor {
     public static final int MAX_HEADER_LENGTH = FIXED_LENGTH + Integer.BYTES + NodeAddress.MAX_HOST_LENGTH;
 
     private MessageDescriptor() {}
+
+    /** {@return whether the piece at the offset continues a message} */
+    public static boolean isContinuation(final DirectBuffer buffer, final int offset) {
+        return buffer.getByte(offset) == NEXT;
+    }
 }

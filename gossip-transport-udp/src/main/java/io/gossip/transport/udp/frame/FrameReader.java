@@ -61,6 +61,11 @@ public final class FrameReader {
         return !queue.isEmpty() || preambleSeen < FrameDescriptor.PREAMBLE_LENGTH;
     }
 
+    /** Returns whether the whole preamble has arrived. */
+    public boolean hasPreamble() {
+        return preambleSeen == FrameDescriptor.PREAMBLE_LENGTH;
+    }
+
     /** @return holds the complete message */
     public DirectBuffer buffer() {
         return queue.buffer();

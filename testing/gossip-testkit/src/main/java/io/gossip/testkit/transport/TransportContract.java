@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Isolated("inspects all threads of the JVM")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-public abstract class TransportContract extends CloseContract {
+public abstract class TransportContract extends OptionalMethodsContract {
     private static final int WARM_UP = 3_000;
     private static final int MEASURED = 2_000;
     private static final int MAX_ROUNDS = 30;

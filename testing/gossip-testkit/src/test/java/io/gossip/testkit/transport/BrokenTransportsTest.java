@@ -25,6 +25,27 @@ class BrokenTransportsTest {
                 Arguments.of(BrokenTransports.Forgetful.class, "shouldKeepOrderAndBytesOfReliableMessages"),
                 Arguments.of(BrokenTransports.Littering.class, "shouldLeaveNoThreadAndNoFileBehind"),
                 Arguments.of(BrokenTransports.Reticent.class, "shouldCountWhatItDid"),
+                Arguments.of(
+                        BrokenOptionalMethods.ThrowingWatch.class,
+                        "shouldNotThrowFromOptionalMethodsBeforeOrAfterClose"),
+                Arguments.of(
+                        BrokenOptionalMethods.ThrowingKnock.class,
+                        "shouldNotThrowFromOptionalMethodsBeforeOrAfterClose"),
+                Arguments.of(
+                        BrokenOptionalMethods.ThrowingPollSigns.class,
+                        "shouldNotThrowFromOptionalMethodsBeforeOrAfterClose"),
+                Arguments.of(
+                        BrokenOptionalMethods.ThrowingReconnect.class, "shouldDeliverTheNextMessageAfterAReconnect"),
+                Arguments.of(BrokenOptionalMethods.ThrowingFlush.class, "shouldDeliverFlushedMessagesOnceAndInOrder"),
+                Arguments.of(BrokenOptionalMethods.KnockingTwice.class, "shouldReportAKnockAtALivePeerAtMostOnce"),
+                Arguments.of(
+                        BrokenOptionalMethods.WatchingForever.class,
+                        "shouldNotReportTheEndOfAPeerThatIsNoLongerWatched"),
+                Arguments.of(
+                        BrokenOptionalMethods.AcceptingRefusals.class, "shouldNotReportAKnockAtAClosedPeerAsAccepted"),
+                Arguments.of(
+                        BrokenOptionalMethods.EndingTwice.class,
+                        "shouldReportTheEndOfAWatchedPeerOnceIfItReportedTheConnection"),
                 Arguments.of(BrokenProviders.Careless.class, "shouldHaveANameInLowerCase"),
                 Arguments.of(BrokenProviders.Careless.class, "shouldBeRegisteredAsAService"),
                 Arguments.of(BrokenProviders.Careless.class, "shouldRefuseAnUnknownOptionAndNameIt"),
