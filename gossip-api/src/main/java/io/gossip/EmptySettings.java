@@ -21,6 +21,10 @@ final class EmptySettings {
         origins.put(setting, origin);
     }
 
+    boolean contains(final ExternalSetting setting) {
+        return origins.containsKey(setting);
+    }
+
     void addAll(final EmptySettings others) {
         origins.putAll(others.origins);
     }

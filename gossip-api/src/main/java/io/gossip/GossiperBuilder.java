@@ -77,6 +77,9 @@ public final class GossiperBuilder {
     private boolean isConfigured;
     private boolean isOpenToAll;
     private boolean doSeedsGiveWay;
+    private boolean isBindDefault;
+    /** Whether seeds were set, even to an empty value. Pods whose template has lost its seeds must not each form a cluster. */
+    private boolean areSeedsSet;
 
     GossiperBuilder() {}
 
@@ -93,7 +96,7 @@ public final class GossiperBuilder {
      *
      * <p>Settings that no source provides get defaults for containers: the host name as id, port 7946 on all addresses, OPEN
      * membership unless {@link #members} are named, 5 minutes until failed members stop counting for the quorum, and 2 s for a
-     * graceful leave at JVM shutdown. docs/settings.md lists the names.
+     * graceful leave at JVM shutdown. Without any settings the node starts a cluster of one. docs/settings.md lists the names.
      *
      * @throws InvalidValueException when a setting is unknown or malformed; the message says which, its value and where it came from
      */
@@ -115,6 +118,7 @@ public final class GossiperBuilder {
             SettingLog.log(warning);
         }
         emptySettings.addAll(settings.empty());
+        areSeedsSet |= emptySettings.contains(ExternalSetting.SEEDS);
         isConfigured = true;
         // What is set from outside replaces what was set before, and gives way to what is set after.
         doSeedsGiveWay = true;
@@ -125,6 +129,7 @@ public final class GossiperBuilder {
         }
         if (bind.isEmpty()) {
             bind(new NodeAddress(BindAddress.ofAll(), AddressText.DEFAULT_PORT));
+            isBindDefault = true;
         }
         if (operations.forgetFailedAfter().isEmpty()) {
             forgetFailedAfter(CONFIGURED_FORGET);
@@ -260,6 +265,7 @@ public final class GossiperBuilder {
     private GossiperBuilder addSeeds(final List<SeedSource> added) {
         final List<SeedSource> all = new ArrayList<>(doSeedsGiveWay ? List.of() : operations.seedSources());
         all.addAll(added);
+        areSeedsSet = true;
         doSeedsGiveWay = false;
         operations = operations.withSeedSources(all);
         return this;
@@ -524,6 +530,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder bind(final NodeAddress value) {
         bind = Optional.of(AddressText.of(Arguments.notNull(value, "bind")));
+        isBindDefault = false;
         return this;
     }
 
@@ -535,6 +542,7 @@ public final class GossiperBuilder {
      */
     public GossiperBuilder bind(final String value) {
         bind = Optional.of(address(value, "bind"));
+        isBindDefault = false;
         return this;
     }
 
@@ -870,7 +878,8 @@ public final class GossiperBuilder {
                 ? operations
                 : operations.withDefaultByteBudgets();
         final Optional<IdleStrategy> idle = idleStrategy.isPresent() ? idleStrategy : namedIdleStrategy.create();
-        return idle.isPresent() ? budgeted.withIdleStrategy(idle.get()) : budgeted;
+        final NodeOperations idling = idle.isPresent() ? budgeted.withIdleStrategy(idle.get()) : budgeted;
+        return isBindDefault && !areSeedsSet ? idling.withStartAlone() : idling;
     }
 
     private MembershipMode modeToUse() {

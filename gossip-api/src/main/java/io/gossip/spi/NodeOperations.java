@@ -46,6 +46,7 @@ public final class NodeOperations {
     private Optional<String> formerClusterId = Optional.empty();
     private String zone = "";
     private boolean isOnlooker;
+    private boolean mayStartAlone;
     private Optional<IdleStrategy> idleStrategy = Optional.empty();
     private Optional<TransportProvider> transportProvider = Optional.empty();
 
@@ -71,6 +72,7 @@ public final class NodeOperations {
         copy.formerClusterId = formerClusterId;
         copy.zone = zone;
         copy.isOnlooker = isOnlooker;
+        copy.mayStartAlone = mayStartAlone;
         copy.idleStrategy = idleStrategy;
         copy.transportProvider = transportProvider;
         return copy;
@@ -377,6 +379,30 @@ public final class NodeOperations {
         return next;
     }
 
+    /**
+     * {@return whether a node that binds to a wildcard may choose its advertised address without seeds}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public boolean mayStartAlone() {
+        return mayStartAlone;
+    }
+
+    /**
+     * {@return a copy that may start alone}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public NodeOperations withStartAlone() {
+        final NodeOperations next = copy();
+        next.mayStartAlone = true;
+        return next;
+    }
+
     /** {@return how the node's thread waits for work; empty if it blocks in {@link Transport#await}} */
     public Optional<IdleStrategy> idleStrategy() {
         return idleStrategy;
@@ -429,6 +455,7 @@ public final class NodeOperations {
                 formerClusterId,
                 zone,
                 isOnlooker,
+                mayStartAlone,
                 idleStrategy,
                 transportProvider);
     }
@@ -452,6 +479,6 @@ public final class NodeOperations {
                 + messageLimits + " http=" + http + " voters=" + voters + " dutyTime=" + dutyTime
                 + " maxByteBudget=" + maxByteBudget + " zone=" + zone + " onlooker=" + isOnlooker + " idleStrategy="
                 + idleStrategy + " transportProvider=" + transportProvider + " memberDomains=" + memberDomains
-                + " formerClusterId=" + formerClusterId;
+                + " formerClusterId=" + formerClusterId + " mayStartAlone=" + mayStartAlone;
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
@@ -58,6 +59,9 @@ final class BoundSettings {
             "gossip.key-file", "gossip.keys",
             "gossip.cluster-id", "gossip.cluster-id",
             "gossip.durable-directory", "gossip.durable-directory");
+
+    /** Unlike an empty value, this replaces the list of an earlier source. */
+    private static final String EMPTY_LIST = ",";
 
     private final List<ConfigurationProperty> found = new ArrayList<>();
     private final Set<String> spellings = new HashSet<>();
@@ -129,7 +133,7 @@ final class BoundSettings {
     }
 
     /**
-     * {@return the properties for the node to read: the system properties that Spring Boot has not bound, the blank values and the store limits}
+     * {@return the properties for the node to read: the system properties that Spring Boot has not bound, and the values that builder calls cannot express}
      *
      * <p>A blank value usually comes from a placeholder such as <code>${KEY_FILE:}</code>, so placeholders are resolved first.
      */
@@ -141,6 +145,15 @@ final class BoundSettings {
                 properties.putIfAbsent(nodeName, "");
             }
         });
+        // Seeds that are present but empty keep the node from starting alone. Any others replace this value.
+        binder.bind("gossip.seeds", Bindable.listOf(String.class)).ifBound(seeds -> properties.put("gossip.seeds", ""));
+        // The builder's public methods can neither switch this off nor remove the file's transport options.
+        binder.bind("gossip.onlooker", Boolean.class).ifBound(is -> properties.put("gossip.onlooker", is.toString()));
+        if (found.stream()
+                .anyMatch(property -> TransportOptionBinder.isList(property.getName())
+                        && !resolved(property).isBlank())) {
+            properties.put("gossip.transport-options", EMPTY_LIST);
+        }
         for (final String name : GossipProperties.names()) {
             if (name.startsWith("max-")) {
                 addLimit(PREFIX.append(name), properties);

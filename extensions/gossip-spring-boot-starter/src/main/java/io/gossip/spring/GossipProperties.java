@@ -76,9 +76,7 @@ record GossipProperties(
         setList(seeds, builder::seeds);
         setList(members, builder::members);
         setList(memberDomains, builder::memberDomains);
-        if (Boolean.TRUE.equals(onlooker)) {
-            builder.onlooker();
-        }
+
         set(expectedMembers, builder::expectedMembers);
         duration("forget-failed-after", forgetFailedAfter).ifPresent(builder::forgetFailedAfter);
         duration("await-records", awaitRecords).ifPresent(builder::awaitRecords);

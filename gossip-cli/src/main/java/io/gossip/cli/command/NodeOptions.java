@@ -59,7 +59,7 @@ final class NodeOptions {
             names = "--advertise",
             paramLabel = "HOST[:PORT]",
             description =
-                    "The address, interface or network at which peers reach this agent. Required when binding to 0.0.0.0 "
+                    "The address, interface or network at which peers reach this agent. Required with --bind 0.0.0.0 "
                             + "without --join.")
     private Optional<String> advertise;
 
@@ -173,10 +173,10 @@ final class NodeOptions {
                 new DutySettings(voters, dutyTime));
     }
 
-    /** Only the names are shown, because a value may be a key. */
+    /** Only the names are shown, because a value may be a key. The builder applies the members' domains in any case. */
     private static void warnOfIgnored(final Map<String, String> environment, final Map<String, String> properties) {
         final List<String> names = SettingSources.ofProcess(environment, properties).stream()
-                .filter(entry -> !entry.value().isEmpty())
+                .filter(entry -> !entry.value().isEmpty() && !entry.sets("gossip.member-domains"))
                 .map(SettingSources.Entry::name)
                 .toList();
         if (!names.isEmpty()) {

@@ -79,11 +79,18 @@ class NodeOptionsTest {
     @Test
     void shouldNameTheVariablesThatItIgnoresWithoutTheirValues() {
         environment.putAll(Map.of(
-                "GOSSIP_REQUIRE_KEYS", "true",
-                "GOSSIP_KEYS", "secret",
-                "GOSSIP_CONFIG", "missing",
-                "GOSSIP_ZONE", "",
-                "GOSSIP_SERVICE_HOST", "10.96.0.7"));
+                "GOSSIP_REQUIRE_KEYS",
+                "true",
+                "GOSSIP_KEYS",
+                "secret",
+                "GOSSIP_CONFIG",
+                "missing",
+                "GOSSIP_ZONE",
+                "",
+                "GOSSIP_MEMBER_DOMAINS",
+                "a=main",
+                "GOSSIP_SERVICE_HOST",
+                "10.96.0.7"));
         final GossiperConfiguration configuration = configuration(settings("agent"));
         assertEquals(
                 List.of(

@@ -247,7 +247,12 @@ public final class Lifecycle {
                 operations,
                 memory,
                 surroundings.monotonicClock(),
-                new AdvertisedAddress(ownAddress, seeds, seedSources, configuration.joinTime()),
+                new AdvertisedAddress(
+                        ownAddress,
+                        seeds,
+                        seedSources,
+                        configuration.joinTime(),
+                        AdvertisedAddress.Fallback.of(configuration.node(), operations)),
                 keys,
                 transportCounters,
                 callbacks);

@@ -2,8 +2,11 @@ package io.gossip.core.shell.transport;
 
 import io.gossip.GossipException;
 import io.gossip.NodeAddress;
+import io.gossip.NodeConfig;
 import io.gossip.core.shell.address.OwnAddress;
 import io.gossip.core.shell.seeds.SeedFeed;
+import io.gossip.spi.NodeOperations;
+import io.gossip.spi.file.SettingLog;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,8 +20,31 @@ import java.util.Set;
  * @param seeds the seeds that were passed to the start
  * @param sources supplies further seeds
  * @param timeout how long to wait for the first results of the sources
+ * @param fallback what to advertise without seeds
  */
-public record AdvertisedAddress(OwnAddress own, List<NodeAddress> seeds, SeedFeed sources, Duration timeout) {
+public record AdvertisedAddress(
+        OwnAddress own, List<NodeAddress> seeds, SeedFeed sources, Duration timeout, Fallback fallback) {
+    /** The addresses that a node without seeds may advertise. */
+    public enum Fallback {
+        /** The address must be configured. */
+        NONE,
+        /** The machine's only address. */
+        MACHINE,
+        /** The machine's only address, or else loopback. */
+        MACHINE_OR_LOOPBACK;
+
+        /** Returns the choice for a node. Loopback is useless to one whose settings show that it has peers. */
+        public static Fallback of(final NodeConfig config, final NodeOperations operations) {
+            if (!operations.mayStartAlone()) {
+                return NONE;
+            }
+            final boolean hasPeers = config.expectedMembers() > 0
+                    || !operations.members().isEmpty()
+                    || !operations.voters().isEmpty();
+            return hasPeers ? MACHINE : MACHINE_OR_LOOPBACK;
+        }
+    }
+
     /** Signals that no route to a peer is known yet. */
     static final class NotYetException extends GossipException {
         private static final long serialVersionUID = 1L;
@@ -29,14 +55,17 @@ public record AdvertisedAddress(OwnAddress own, List<NodeAddress> seeds, SeedFee
     }
 
     /**
-     * Returns the address, or empty if it is configured or there are no seeds. In the latter case the transport reports a missing
+     * Returns the address, or empty if it is configured or there is no choice. In the latter case the transport reports a missing
      * address itself. May block.
      *
      * @throws NotYetException if the address cannot be determined yet
      */
     Optional<NodeAddress> derive() {
-        if (own.isConfigured() || (seeds.isEmpty() && !sources.hasSources())) {
+        if (own.isConfigured()) {
             return Optional.empty();
+        }
+        if (seeds.isEmpty() && !sources.hasSources()) {
+            return withoutSeeds();
         }
         sources.awaitAnswers(timeout.toNanos());
         final Set<NodeAddress> known = new LinkedHashSet<>(seeds);
@@ -47,5 +76,18 @@ public record AdvertisedAddress(OwnAddress own, List<NodeAddress> seeds, SeedFee
                     + own.bind + " seeds=" + known);
         }
         return found;
+    }
+
+    private Optional<NodeAddress> withoutSeeds() {
+        final Optional<NodeAddress> only = fallback == Fallback.NONE ? Optional.empty() : own.find(List.of());
+        if (only.isPresent() || fallback != Fallback.MACHINE_OR_LOOPBACK) {
+            return only;
+        }
+        // Both wildcards include IPv4, and other nodes on this machine bind to this address by default.
+        final String loopback = "127.0.0.1";
+        SettingLog.log(SettingLog.warning(
+                "this machine has several addresses or none, so the node advertises " + loopback,
+                "set advertise (environment: GOSSIP_ADVERTISE) if nodes on other machines are to join it"));
+        return Optional.of(new NodeAddress(loopback, 0));
     }
 }

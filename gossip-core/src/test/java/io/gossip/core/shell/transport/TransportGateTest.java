@@ -84,7 +84,11 @@ class TransportGateTest {
                 memory,
                 () -> 0,
                 new AdvertisedAddress(
-                        own, List.of(), new SeedFeed(List.of(), own, memory, lookups::add, random), Duration.ZERO),
+                        own,
+                        List.of(),
+                        new SeedFeed(List.of(), own, memory, lookups::add, random),
+                        Duration.ZERO,
+                        AdvertisedAddress.Fallback.NONE),
                 Optional.empty(),
                 new TransportCounters(),
                 lookups::add);

@@ -83,13 +83,20 @@ public interface ValueMergeLaws<T> extends ValueSubject<T> {
         });
     }
 
-    /** A merge does not modify its arguments, which other code may still read. */
+    /**
+     * A merge does not modify its arguments, which other code may still read. The full check needs a {@link #toJava} that shows the whole value.
+     * Without one, it detects only a modification that changes the result of {@link #isSame} for the two arguments.
+     */
     @Property
     default void mergeLeavesItsArguments(@ForAll("values") final T a, @ForAll("values") final T b) {
         final String before = toJava(a) + ", " + toJava(b);
         Counterexample.check("mergeLeavesItsArguments", List.of(before), () -> {
+            final boolean wereSame = isSame(a, b);
+            // Comparing may fill a cache that the text shows.
+            final String compared = toJava(a) + ", " + toJava(b);
             merge(a, b);
-            assertEquals(before, toJava(a) + ", " + toJava(b));
+            assertEquals(compared, toJava(a) + ", " + toJava(b));
+            assertEquals(wereSame, isSame(a, b), "the merge has changed whether its arguments are the same");
         });
     }
 

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A map that any node may change. Each node keeps the merge of all values that it has seen in its own record. Thread-safe. */
 final class MergedMap<T> implements PrefixListener<T> {
@@ -21,23 +22,39 @@ final class MergedMap<T> implements PrefixListener<T> {
         this.node = node;
         this.prefix = prefix;
         this.merge = merge;
-        node.subscribeToPrefix(prefix, this);
+        if (!node.moduleSupport().isOnlooker()) {
+            node.subscribeToPrefix(prefix, this);
+        }
     }
 
+    /** Merges all copies, because the listener may not have been called yet for values that have arrived. */
     Optional<T> get(final String name) {
+        return Stream.concat(own(name).stream(), node.values(prefix.key(name)).values().stream())
+                .reduce(merge);
+    }
+
+    /** Unlike {@code values}, this also works after the node has left. */
+    private Optional<T> own(final String name) {
         return node.value(node.nodeId(), prefix.key(name));
     }
 
     /** Returns a copy of the map. It scans the records of all members. */
     Map<String, T> getAll() {
-        return node.entries(prefix).getOrDefault(node.nodeId(), Map.of());
+        final Map<String, T> all = new HashMap<>();
+        for (final String key : node.storeKeys()) {
+            if (key.startsWith(prefix.text())) {
+                final String name = key.substring(prefix.text().length());
+                get(name).ifPresent(value -> all.put(name, value));
+            }
+        }
+        return all;
     }
 
     /** Merges in the result of a function of the current value. */
     synchronized void update(final String name, final Function<Optional<T>, T> change) {
-        // The listener may not have been called yet for values that have arrived.
-        node.values(prefix.key(name)).values().forEach(value -> mergeIn(name, value));
-        mergeIn(name, change.apply(get(name)));
+        final Optional<T> current = get(name);
+        final T changed = change.apply(current);
+        mergeIn(name, current.map(value -> merge.apply(value, changed)).orElse(changed));
     }
 
     /** Waits until another member has republished all values, and returns whether one has. Call this before {@code stop}. */
@@ -58,7 +75,7 @@ final class MergedMap<T> implements PrefixListener<T> {
     }
 
     private synchronized void mergeIn(final String name, final T value) {
-        final T own = get(name).orElse(null);
+        final T own = own(name).orElse(null);
         final T merged = own == null ? value : merge.apply(own, value);
         if (!merged.equals(own)) {
             node.updateSelf(prefix.key(name), merged);

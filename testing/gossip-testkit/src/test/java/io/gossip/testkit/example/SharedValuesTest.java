@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
 import io.gossip.KeyPrefix;
+import io.gossip.MembershipMode;
 import io.gossip.NodeAddress;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
@@ -15,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
@@ -32,7 +32,7 @@ class SharedValuesTest {
 
     private final Map<String, Application> running = new TreeMap<>();
     private VirtualCluster cluster;
-    private int starts;
+    private final Map<String, Integer> slots = new TreeMap<>();
 
     private record Application(VirtualNode host, MergedMap<Setting> settings, SharedCounter counter) {
         void set(final String text) {
@@ -61,7 +61,10 @@ class SharedValuesTest {
                 new Application(
                         host,
                         new MergedMap<>(host.gossiper(), KeyPrefix.of("setting/", Setting.CODEC), Setting::merge),
-                        new SharedCounter(host.gossiper(), "orders", new UUID(0, starts++))));
+                        new SharedCounter(
+                                host.gossiper(),
+                                "orders",
+                                slots.computeIfAbsent(host.id().value().replace("new-", ""), id -> slots.size()))));
     }
 
     private void restart(final String id) {
@@ -87,7 +90,7 @@ class SharedValuesTest {
         settings.update("limit", current -> Setting.after(current, System.currentTimeMillis(), "200"));
         String limit = settings.get("limit").map(Setting::text).orElse("100");
 
-        boolean isCopied = settings.handOver(Duration.ofSeconds(10)); // at shutdown
+        final boolean isCopied = settings.handOver(Duration.ofSeconds(10));
         node.stop();
 
         assertEquals("200", limit);
@@ -99,7 +102,7 @@ class SharedValuesTest {
         return LongStream.rangeClosed(1, 100);
     }
 
-    /** Each process writes just before it stops, and its successor counts before it has heard from any peer. */
+    /** Each process writes just before it stops, and its successor counts as soon as it has the members' records. */
     @ParameterizedTest
     @MethodSource("seeds")
     @Tag("long")
@@ -119,9 +122,11 @@ class SharedValuesTest {
             } else {
                 boot(cluster.add(next));
             }
-            running.get(next).counter.increment();
+
             final CompletableFuture<?> joined = cluster.node(next).gossiper().joinAsync(seeds);
             cluster.await("joined", joined::isDone, TIMEOUT);
+            assertTrue(cluster.node(next).gossiper().awaitRecords(TIMEOUT));
+            running.get(next).counter.increment();
         }
         awaitEverywhere("200 8");
     }
@@ -170,9 +175,73 @@ class SharedValuesTest {
     }
 
     @Test
+    void shouldNotConfirmAHandOverAfterTheLeaveOrOnTheLastMember() {
+        start(2, 1, 0);
+        running.values().forEach(application -> application.counter.increment());
+        awaitEverywhere("none 2");
+        final Application left = running.get("n1");
+        left.host.gossiper().stop();
+        left.counter.increment();
+        assertFalse(left.counter.handOver(TIMEOUT));
+        assertFalse(running.get("n0").counter.handOver(TIMEOUT));
+    }
+
+    @Test
+    void shouldReadAValueThatThisNodeHasNotRepublished() {
+        cluster = VirtualCluster.builder()
+                .failOnListenerError()
+                .nodes(3)
+                .membershipMode(MembershipMode.MANAGED)
+                .onlookers("n2")
+                .start();
+        boot(cluster.node("n0"));
+        boot(cluster.node("n2"));
+        running.get("n0").set("200");
+        awaitEverywhere("200 0");
+        assertTrue(cluster.node("n1").gossiper().awaitRecords(TIMEOUT));
+        cluster.run(Duration.ofSeconds(1));
+        boot(cluster.node("n1"));
+        assertEquals("200 0", running.get("n1").state());
+    }
+
+    @Test
+    @Tag("long")
+    void shouldKeepOneKeyForEachSlotThroughManyRollouts() {
+        start(6, 1, 0);
+        for (int i = 0; i < 6 * 20; i++) {
+            final String id = "n" + i % 6;
+            assertTrue(running.get(id).counter.handOver(TIMEOUT));
+            cluster.node(id).gossiper().stop();
+            restart(id);
+            cluster.await("joined", cluster.views()::allSeeTheLive, TIMEOUT);
+            assertTrue(cluster.node(id).gossiper().awaitRecords(TIMEOUT));
+            running.get(id).counter.increment();
+        }
+        awaitEverywhere("none 120");
+        assertEquals(
+                6,
+                cluster.node("n0").store().storeKeys().stream()
+                        .filter(key -> key.startsWith("counter/"))
+                        .count());
+    }
+
+    @Test
+    void shouldLoseOnlyTheCountsThatPrecedeTheRecords() {
+        start(3, 1, 0);
+        running.get("n2").counter.increment();
+        awaitEverywhere("none 1");
+        cluster.crash("n2");
+        restart("n2");
+        running.get("n2").counter.increment();
+        assertTrue(cluster.node("n2").gossiper().awaitRecords(TIMEOUT));
+        running.get("n2").counter.increment();
+        awaitEverywhere("none 2");
+    }
+
+    @Test
     void shouldKeepCountersApartWhenOneNameExtendsTheOther() {
         start(1, 1, 0);
-        new SharedCounter(cluster.node("n0").gossiper(), "orders/eu", new UUID(1, 0)).increment();
+        new SharedCounter(cluster.node("n0").gossiper(), "orders/eu", 0).increment();
         assertEquals(0, running.get("n0").counter.total());
     }
 

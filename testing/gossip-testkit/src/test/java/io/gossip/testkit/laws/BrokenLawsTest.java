@@ -126,4 +126,19 @@ class BrokenLawsTest {
         assertTrue(failed.size() >= 27, () -> "failed=" + failed);
         assertTrue(failed.containsAll(List.of("joinIsCommutative", "spoiledChunkIsRefused", "ownRecordIsTheView")));
     }
+
+    @Test
+    void shouldDetectAnOverwrittenArgumentThatHasNoText() {
+        final BrokenMerges.Quote low = new BrokenMerges.Quote(1);
+        final BrokenMerges.Quote high = new BrokenMerges.Quote(2);
+        final ValueMergeLaws<BrokenMerges.Quote> correct = new BrokenMerges.Overwriting() {
+            @Override
+            public BrokenMerges.Quote merge(final BrokenMerges.Quote a, final BrokenMerges.Quote b) {
+                return a.price >= b.price ? a : b;
+            }
+        };
+        correct.mergeLeavesItsArguments(low, high);
+        correct.mergeLeavesItsArguments(low, low);
+        assertThrows(AssertionError.class, () -> new BrokenMerges.Overwriting().mergeLeavesItsArguments(low, high));
+    }
 }

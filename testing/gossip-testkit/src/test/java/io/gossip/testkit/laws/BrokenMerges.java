@@ -67,4 +67,33 @@ final class BrokenMerges {
             return Arbitraries.integers().between(0, 9).set().ofMaxSize(3).map(TreeSet::new);
         }
     }
+
+    /** A mutable value without {@code toString} or {@code hashCode}. */
+    static final class Quote {
+        long price;
+
+        Quote(final long price) {
+            this.price = price;
+        }
+    }
+
+    /** Overwrites its first argument, whose text does not show that. */
+    static class Overwriting implements ValueMergeLaws<Quote> {
+        @Override
+        public Quote merge(final Quote a, final Quote b) {
+            a.price = b.price;
+            return a;
+        }
+
+        @Override
+        public boolean isSame(final Quote a, final Quote b) {
+            return a.price == b.price;
+        }
+
+        @Override
+        @Provide
+        public Arbitrary<Quote> values() {
+            return Arbitraries.longs().map(Quote::new);
+        }
+    }
 }

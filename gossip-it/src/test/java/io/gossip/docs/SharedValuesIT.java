@@ -1,0 +1,90 @@
+package io.gossip.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.it.process.JavaInstallation;
+import io.gossip.it.process.PrintingProcess;
+import io.gossip.it.process.UserClassPath;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compiles the classes that shared-values.md prints, and runs its service as processes that receive SIGTERM. */
+@Tag("long")
+@DisabledOnOs(OS.WINDOWS)
+class SharedValuesIT {
+    private static final Pattern CLASS = Pattern.compile("```java\n(import .*?)```", Pattern.DOTALL);
+
+    @TempDir
+    private Path folder;
+
+    private final List<PrintingProcess> started = new ArrayList<>();
+
+    @AfterEach
+    void kill() {
+        started.forEach(PrintingProcess::kill);
+    }
+
+    @Test
+    void shouldKeepTheLastRequestsOfEachProcess() throws Exception {
+        final Snippets classes = new Snippets(folder);
+        CLASS.matcher(Files.readString(Sources.ROOT.resolve("docs/shared-values.md")))
+                .results()
+                .forEach(block -> classes.add(block.group(1)));
+        classes.run();
+
+        final PrintingProcess first = start(0, "");
+        final String seed = first.printed("serving at ").get(0).substring("serving at ".length());
+        for (int i = 0; i < 2; i++) {
+            final PrintingProcess second = start(1, seed);
+            second.terminate();
+            assertEquals(1, second.printed("copied=true").size(), second::toString);
+        }
+        first.terminate();
+        assertEquals(List.of("total=30 copied=false"), first.printed("total="), first::toString);
+
+        final PrintingProcess fromDisk = start(0, "");
+        fromDisk.terminate();
+        assertEquals(List.of("total=40 copied=false"), fromDisk.printed("total="), fromDisk::toString);
+    }
+
+    private PrintingProcess start(final int slot, final String seed) throws IOException {
+        final List<String> command = new ArrayList<>(JavaInstallation.SHORT_LIVED);
+        command.add(0, JavaInstallation.current().launcher());
+        command.addAll(List.of(
+                "-cp", folder + File.pathSeparator + UserClassPath.udp(), "OrderService", Integer.toString(slot)));
+        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment()
+                .putAll(Map.of(
+                        "GOSSIP_NODE_ID",
+                        "shop-" + slot,
+                        "GOSSIP_BIND",
+                        "127.0.0.1:0",
+                        "GOSSIP_SEEDS",
+                        seed,
+                        "GOSSIP_EXPECTED_MEMBERS",
+                        "1",
+                        "GOSSIP_TOLERATED_PAUSE",
+                        "30s"));
+        if (slot == 0) {
+            builder.environment()
+                    .put("GOSSIP_DURABLE_DIRECTORY", folder.resolve("data").toString());
+        }
+        final PrintingProcess process = new PrintingProcess("shop-" + slot, builder.start(), line -> {}, () -> {});
+        started.add(process);
+        process.begin();
+        process.await("serving at ");
+        return process;
+    }
+}

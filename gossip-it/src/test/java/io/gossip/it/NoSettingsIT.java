@@ -1,0 +1,105 @@
+package io.gossip.it;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gossip.it.namespace.Namespaces;
+import io.gossip.it.namespace.NetworkNamespaces;
+import io.gossip.it.process.FinishedProcess;
+import io.gossip.it.process.JavaInstallation;
+import io.gossip.it.process.PrintingProcess;
+import io.gossip.it.process.UserClassPath;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The entry points without any settings, on machines with no, one and two addresses. */
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
+class NoSettingsIT {
+    private static final String HOST = "laptop";
+    private static final String ERROR = "bound to all addresses, so an advertise address is needed";
+
+    @BeforeAll
+    static void requireNamespaces() {
+        final Optional<String> obstacle = NetworkNamespaces.obstacle();
+        assumeTrue(obstacle.isEmpty(), obstacle::toString);
+    }
+
+    private static ProcessBuilder java(final Namespaces hosts, final int addresses, final String... arguments) {
+        hosts.add(HOST);
+        hosts.join(HOST, "v0", HOST, "v1");
+        hosts.ip(HOST, "link set v0 up");
+        hosts.ip(HOST, "link set v1 up");
+        for (int i = 0; i < addresses; i++) {
+            hosts.ip(HOST, "addr add 10.77." + i + ".5/24 dev v" + i);
+        }
+        final List<String> command = new ArrayList<>(hosts.commandPrefix(HOST));
+        command.add(JavaInstallation.current().launcher());
+        command.addAll(JavaInstallation.SHORT_LIVED);
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldStartAloneUnlessASettingShowsAMistake(final int addresses) {
+        try (Namespaces hosts = new Namespaces()) {
+            final FinishedProcess finished = FinishedProcess.run(java(
+                    hosts,
+                    addresses,
+                    "-cp",
+                    UserClassPath.udp(),
+                    NoSettingsProcess.class.getName(),
+                    "bind=0.0.0.0:7946",
+                    "seeds=",
+                    "seeds=,",
+                    "members=a,b",
+                    "expected-members=3",
+                    "voters=a"));
+            final String address = addresses == 1 ? "10.77.0.5:7946" : "127.0.0.1:7946";
+            final String withPeers = addresses == 1 ? address : ERROR;
+            assertEquals(
+                    List.of(address + " up=true", "joined=true", ERROR, ERROR, ERROR, withPeers, withPeers, withPeers),
+                    finished.output().lines().toList(),
+                    finished::errors);
+            assertEquals(addresses != 1, finished.errors().contains("set advertise"), finished::errors);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"agent, 127.0.0.1:", "agent --configured, 10.77.0.5:7946"})
+    void shouldStartAnAgent(final String arguments, final String address, @TempDir final Path folder)
+            throws IOException {
+        try (Namespaces hosts = new Namespaces()) {
+            final ProcessBuilder builder = java(
+                    hosts,
+                    1,
+                    "-Djava.io.tmpdir=" + folder,
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    "io.gossip.cli.GossipCommand");
+            builder.command().addAll(List.of(arguments.split(" ", -1)));
+            builder.environment().put("XDG_RUNTIME_DIR", folder.toString());
+            final PrintingProcess agent = new PrintingProcess(
+                    "agent", builder.redirectErrorStream(true).start(), line -> {}, () -> {});
+            agent.begin();
+            try {
+                agent.await(address);
+                assertTrue(agent.isRunning(), agent::toString);
+            } finally {
+                agent.terminate();
+            }
+        }
+    }
+}
