@@ -24,6 +24,9 @@ final class BlockingPublish<T> {
         if (Arguments.notNull(topic, "topic").codec() instanceof TextCodec<T> codec) {
             return run(node, Topic.utf8(topic.name()), codec.toText(value), timeout);
         }
+        if (topic.codec() instanceof BinaryCodec<T> codec) {
+            return run(node, Topic.bytes(topic.name()), codec.toBytes(value), timeout);
+        }
         final BlockingPublish<T> call = new BlockingPublish<>(node.messenger(), topic, value);
         // If the wait fails, a last attempt throws the exception that explains why.
         return node.await(store -> call.tryPublish(), timeout) ? call.number : call.messenger.publish(topic, value);

@@ -74,7 +74,23 @@ public interface ValueCodec<T> {
     }
 
     /**
-     * One direction of {@link #text}. An exception becomes the error of that value.
+     * Creates a codec from a serializer that works with byte arrays, such as Protobuf: {@code binary(Job::toByteArray, Job::parseFrom)}.
+     * Any thread may call the conversions.
+     *
+     * @param write makes the bytes, once for each write, event or message. They are copied. If a codec of yours delegates to this one, it
+     *     is called twice, and must return the same bytes
+     * @param read makes the value again from an array that it may keep; the bytes may come from a node of another version
+     * @param <T> type of the value
+     * @return a codec that stores exactly those bytes
+     * @throws InvalidValueException if an argument is null
+     */
+    static <T> ValueCodec<T> binary(
+            final Conversion<? super T, byte[]> write, final Conversion<byte[], ? extends T> read) {
+        return new BinaryCodec<>(Arguments.notNull(write, "write"), Arguments.notNull(read, "read"));
+    }
+
+    /**
+     * One direction of {@link #text} or {@link #binary}. An exception becomes the error of that value.
      *
      * @param <A> what it takes
      * @param <B> what it gives, never null

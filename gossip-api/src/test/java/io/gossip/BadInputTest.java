@@ -158,6 +158,7 @@ class BadInputTest {
                             BadInputTest.class.getClassLoader(),
                             new Class<?>[] {GossipStore.class},
                             (store, method, arguments) -> null)),
+            entry(BinaryCodec.class, ValueCodec.<Object>binary(value -> new byte[1], bytes -> bytes)),
             entry(TextCodec.class, ValueCodec.text(String::valueOf, text -> text)),
             entry(ForwardingModuleSupport.class, new ForwardingModuleSupport() {
                 @Override

@@ -95,6 +95,18 @@ class ValueCodecTest {
     }
 
     @Test
+    void shouldReportAFailedBinaryConversionAsAnErrorOfTheValue() {
+        final ValueCodec<Integer> failing = ValueCodec.binary(length -> new byte[length], bytes -> (int) bytes[0]);
+        final ValueCodec<Integer> silent = ValueCodec.binary(value -> null, bytes -> null);
+        for (final ValueCodec<Integer> codec : List.of(failing, silent)) {
+            final String message = assertThrows(InvalidValueException.class, () -> codec.encodedLength(-1))
+                    .getMessage();
+            assertTrue(message.contains("type=java.lang.Integer"), message);
+            assertThrows(CodecException.class, () -> decoded(codec, utf8("")));
+        }
+    }
+
+    @Test
     void shouldSayWhichTypeHasNoTextWhenWriting() {
         final ValueCodec<BigDecimal> broken = ValueCodec.text(
                 value -> {

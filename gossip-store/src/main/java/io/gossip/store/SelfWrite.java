@@ -1,5 +1,6 @@
 package io.gossip.store;
 
+import io.gossip.BinaryCodec;
 import io.gossip.InvalidValueException;
 import io.gossip.LimitExceededException;
 import io.gossip.StoreKey;
@@ -69,6 +70,8 @@ final class SelfWrite {
         }
         if (to.codec() instanceof TextCodec<T> text) {
             putValue(to, ValueCodec.utf8(), text.toText(value), limits);
+        } else if (to.codec() instanceof BinaryCodec<T> binary) {
+            putValue(to, ValueCodec.bytes(), binary.toBytes(value), limits);
         } else {
             putValue(to, to.codec(), value, limits);
         }
@@ -151,6 +154,9 @@ final class SelfWrite {
         }
         if (topic.codec() instanceof TextCodec<T> text) {
             return event(Topic.utf8(topic.name()), text.toText(value), limits);
+        }
+        if (topic.codec() instanceof BinaryCodec<T> binary) {
+            return event(Topic.bytes(topic.name()), binary.toBytes(value), limits);
         }
         final int length = topic.codec().encodedLength(value);
         if (length < 0) {

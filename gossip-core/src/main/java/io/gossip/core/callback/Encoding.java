@@ -1,5 +1,6 @@
 package io.gossip.core.callback;
 
+import io.gossip.BinaryCodec;
 import io.gossip.CodecException;
 import io.gossip.InvalidValueException;
 import io.gossip.LimitExceededException;
@@ -29,6 +30,9 @@ public final class Encoding {
     public static <T> byte[] encode(final ValueCodec<T> codec, final T value, final int maxLength, final String what) {
         if (codec instanceof TextCodec<T> text) {
             return encode(ValueCodec.utf8(), text.toText(value), maxLength, what);
+        }
+        if (codec instanceof BinaryCodec<T> binary) {
+            return encode(ValueCodec.bytes(), binary.toBytes(value), maxLength, what);
         }
         final int length = codec.encodedLength(value);
         if (length < 0) {

@@ -73,6 +73,20 @@ class ValueCodecProperties {
     }
 
     @Group
+    class Binary implements CodecLaws<BigInteger> {
+        @Override
+        public ValueCodec<BigInteger> codec() {
+            return ValueCodec.binary(BigInteger::toByteArray, BigInteger::new);
+        }
+
+        @Override
+        @Provide
+        public Arbitrary<BigInteger> values() {
+            return Arbitraries.bigIntegers();
+        }
+    }
+
+    @Group
     class Text implements CodecLaws<BigInteger> {
         @Override
         public ValueCodec<BigInteger> codec() {

@@ -16,12 +16,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Uses a gauge that falls at each conversion, as if another thread changed it. */
-class TextConversionTest {
-    private static final ValueCodec<AtomicLong> CODEC = ValueCodec.text(
-            gauge -> Long.toString(gauge.getAndDecrement()), text -> new AtomicLong(Long.parseLong(text)));
+class ValueConversionTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final VirtualCluster cluster = VirtualCluster.builder()
@@ -31,6 +30,14 @@ class TextConversionTest {
             .start();
     private final Gossiper node = cluster.node("a").gossiper();
 
+    static List<ValueCodec<AtomicLong>> codecs() {
+        return List.of(
+                ValueCodec.text(
+                        gauge -> Long.toString(gauge.getAndDecrement()), text -> new AtomicLong(Long.parseLong(text))),
+                ValueCodec.binary(
+                        gauge -> new byte[(int) gauge.getAndDecrement()], bytes -> new AtomicLong(bytes.length)));
+    }
+
     private void assertConvertsOnce(final Consumer<AtomicLong> call) {
         final AtomicLong gauge = new AtomicLong(100);
         call.accept(gauge);
@@ -38,19 +45,21 @@ class TextConversionTest {
         assertEquals(99, gauge.get());
     }
 
-    @Test
-    void shouldConvertOnceForEachWrite() {
-        final KeyPrefix<AtomicLong> keys = KeyPrefix.of("load/", CODEC);
+    @ParameterizedTest
+    @MethodSource("codecs")
+    void shouldConvertOnceForEachWrite(final ValueCodec<AtomicLong> codec) {
+        final KeyPrefix<AtomicLong> keys = KeyPrefix.of("load/", codec);
         assertConvertsOnce(gauge -> node.updateSelf(keys.key("plain"), gauge));
         assertConvertsOnce(gauge -> node.updateSelf(keys.key("ttl"), gauge, TIMEOUT));
         assertConvertsOnce(gauge -> node.updateSelf(batch -> batch.put(keys.key("batch"), gauge)));
         assertEquals("{a={batch=100, plain=100, ttl=100}}", node.entries(keys).toString());
     }
 
-    @Test
-    void shouldConvertOnceForEachEventRequestAndAnswer() {
-        final Topic<AtomicLong> topic = Topic.of("load", CODEC);
-        final Question<AtomicLong, AtomicLong> question = Question.of(topic, CODEC);
+    @ParameterizedTest
+    @MethodSource("codecs")
+    void shouldConvertOnceForEachEventRequestAndAnswer(final ValueCodec<AtomicLong> codec) {
+        final Topic<AtomicLong> topic = Topic.of("load", codec);
+        final Question<AtomicLong, AtomicLong> question = Question.of(topic, codec);
         final List<Long> received = new ArrayList<>();
         cluster.run(TIMEOUT);
         cluster.node("b")
