@@ -11,7 +11,7 @@ import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Replicates the own records of two stores over a channel that the caller provides. Each store has one instance for each peer. The
+ * Replicates the own records of two stores over a channel that the caller provides. A store has one instance for each peer or connection. The
  * reader of a record {@linkplain #writeDigest writes a digest}, the owner {@linkplain #writeDelta answers with a delta}, and the reader
  * {@linkplain #merge merges} it. Records of third stores are not relayed.
  *
@@ -21,6 +21,9 @@ import org.jspecify.annotations.NullMarked;
  * <p>All instances of one store must be used by one thread, which is then the store's merging thread. Any thread may read and write the
  * store meanwhile. No method waits for a writer, retains a buffer, or allocates in steady state. An instance keeps an array of up to
  * twice the length of its longest message.
+ *
+ * <p>An instance needs no closing. If it is dropped during a transfer, the store may keep a snapshot of its own record until a later
+ * exchange with that peer needs one, or until {@link Replica#release} is called.
  */
 @NullMarked
 @SuppressWarnings("exports") // the annotation is optional, so users are not made to depend on its module
@@ -39,6 +42,9 @@ public final class DeltaExchange {
     private final DeltaTransfer transfer;
     private final OwnerDigest digest = new OwnerDigest();
     private final ExchangeMessage message = new ExchangeMessage();
+
+    /** The space that was too small for the last delta, or 0. */
+    private int insufficientLength;
 
     /**
      * Creates this store's end of an exchange. The store holds the peer's record until {@link Replica#release} is called.
@@ -62,7 +68,7 @@ public final class DeltaExchange {
             throw new LimitExceededException("the store cannot hold another record, peer=" + peer + " maxOwners="
                     + store.limits().maxOwners() + ": raise the limit, or release a peer");
         }
-        this.transfer = replica.newTransfer();
+        this.transfer = replica instanceof PeerReplica own ? own.newTransferTo(peer) : replica.newTransfer();
     }
 
     /**
@@ -79,7 +85,7 @@ public final class DeltaExchange {
         if (!replica.digest(peerHash, digest)) {
             throw new LifecycleException("the peer has been released, peer=" + peer + ": create a new exchange");
         }
-        message.encodeDigest(digest);
+        message.encodeDigest(digest, replica instanceof PeerReplica own && own.isOverLimit(peerHash));
         return message.copyTo(buffer, offset);
     }
 
@@ -113,8 +119,13 @@ public final class DeltaExchange {
                 || digest.ownerHash() != selfHash) {
             return REFUSED;
         }
+        if (message.isReset() || maxLength <= insufficientLength) {
+            // The transfer may be sending a snapshot, which keeps an obstacle that the record no longer has.
+            transfer.reset();
+        }
         final CutOutcome outcome = transfer.cut(digest, message.deltaSink(maxLength));
         self.unpin();
+        insufficientLength = outcome == CutOutcome.NO_ROOM ? maxLength : 0;
         if (outcome == CutOutcome.NO_ROOM) {
             throw new LimitExceededException("the buffer is too small for the next entry, maxLength=" + maxLength
                     + " requiredLength=" + message.requiredLength() + ": pass a larger buffer");

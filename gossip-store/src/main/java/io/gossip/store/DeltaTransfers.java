@@ -1,5 +1,6 @@
 package io.gossip.store;
 
+import io.gossip.NodeId;
 import io.gossip.spi.Arguments;
 import io.gossip.store.memory.Memory;
 import java.util.ArrayList;
@@ -9,6 +10,10 @@ import java.util.List;
  * Creates {@link DeltaTransfer}s and holds the snapshots that they share. A transfer reads the visible version as long as it gains
  * on the owner's writes. If it does not, or if the owner purges tombstones, it continues from a {@link DeltaSnapshot}. Snapshots use
  * the memory of the replicas, and are dropped when a merge needs it. Merging thread only.
+ *
+ * <p>The transfer of a {@link DeltaExchange} knows its peer, because its user may drop it without notice. A transfer <em>supersedes</em>
+ * those of the same peer that have not been used since it was created, and frees their snapshots when it needs one. It follows the
+ * snapshots of the others, because they feed the same stage, which would never end if they raised its target in turn.
  */
 final class DeltaTransfers {
     /** A transfer that sends this many bytes for each byte that is written takes at most a seventh longer than a snapshot would. */
@@ -21,8 +26,12 @@ final class DeltaTransfers {
     private final List<DeltaSnapshot> snapshots = new ArrayList<>();
     // Freed snapshots without content, at most as many as were ever in use at once.
     private final List<DeltaSnapshot> spares = new ArrayList<>();
+    // The transfers that have both a peer and a snapshot.
+    private final List<Transfer> holders = new ArrayList<>();
     private final View view = new View();
     private long length;
+    // The number of transfers so far, which serves as a logical clock.
+    private long created;
 
     DeltaTransfers(final PeerReplica replica, final ChunkCutter cutter, final Memory memory, final long maxMemory) {
         this.replica = replica;
@@ -31,8 +40,22 @@ final class DeltaTransfers {
         this.maxLength = maxMemory / 2;
     }
 
-    DeltaTransfer create() {
-        return new Transfer();
+    DeltaTransfer create(final NodeId peerOrNull) {
+        return new Transfer(peerOrNull, ++created);
+    }
+
+    /** Frees the snapshots that only this peer's transfers use. */
+    void release(final NodeId peer) {
+        releaseUnusedSince(peer, Long.MAX_VALUE);
+    }
+
+    private void releaseUnusedSince(final NodeId peerOrNull, final long time) {
+        for (int i = holders.size() - 1; i >= 0; i--) {
+            final Transfer holder = holders.get(i);
+            if (holder.peer.equals(peerOrNull) && holder.usedAt < time) {
+                holder.end();
+            }
+        }
     }
 
     /** Frees all snapshots. Their transfers continue from the visible version. */
@@ -43,6 +66,12 @@ final class DeltaTransfers {
     }
 
     private final class Transfer implements DeltaTransfer {
+        /** Null if the user always resets the transfer. */
+        private final NodeId peer;
+
+        private final long createdAt;
+        private long usedAt;
+
         /** Null while chunks are cut from the visible version. */
         private DeltaSnapshot snapshot;
 
@@ -52,22 +81,30 @@ final class DeltaTransfers {
         private long purgeFloor;
         private int chunkLength;
 
+        Transfer(final NodeId peer, final long createdAt) {
+            this.peer = peer;
+            this.createdAt = createdAt;
+        }
+
         @Override
         public CutOutcome cut(final OwnerDigest asker, final ChunkSink sink) {
             Arguments.notNull(sink, "sink");
             final OwnerRecord owner =
                     replica.told(Arguments.notNull(asker, "asker").ownerHash());
             if (owner == null || !owner.show(view)) {
-                reset();
+                end();
                 return CutOutcome.NOTHING;
             }
-            final boolean mayContinue =
-                    isUnderWay && !asker.isComplete() && view.compareLife(asker.counter(), asker.nonce()) == 0;
+            usedAt = created;
+            final boolean mayContinue = !asker.isComplete() && view.compareLife(asker.counter(), asker.nonce()) == 0;
             use(mayContinue ? findSnapshot(owner, asker) : null);
+            if (snapshot != null) {
+                releaseUnusedSince(peer, createdAt);
+            }
             final CutOutcome outcome =
                     snapshot != null ? snapshot.cut(asker.frontier(), sink) : cutVisible(owner, asker, sink);
             if (outcome == CutOutcome.COMPLETE || outcome == CutOutcome.NOTHING) {
-                reset();
+                end();
             }
             return outcome;
         }
@@ -77,7 +114,15 @@ final class DeltaTransfers {
             if (snapshot != null && snapshot.continues(owner, asker, targetVersion)) {
                 return snapshot;
             }
-            for (int i = 0; i < snapshots.size(); i++) {
+            for (int i = 0; i < holders.size(); i++) {
+                final Transfer other = holders.get(i);
+                if (other.peer.equals(peer)
+                        && other.usedAt >= createdAt
+                        && other.snapshot.continues(owner, asker, targetVersion)) {
+                    return other.snapshot;
+                }
+            }
+            for (int i = 0; isUnderWay && i < snapshots.size(); i++) {
                 if (snapshots.get(i).continues(owner, asker, targetVersion)) {
                     return snapshots.get(i);
                 }
@@ -105,6 +150,7 @@ final class DeltaTransfers {
         }
 
         private void takeSnapshot(final OwnerRecord owner, final View source) {
+            releaseUnusedSince(peer, createdAt);
             final DeltaSnapshot next = spares.isEmpty() ? new DeltaSnapshot(memory) : spares.remove(spares.size() - 1);
             next.describe(owner, source, cutter.fromVersionExclusive());
             if (length + next.length <= maxLength && next.tryCopy(source)) {
@@ -115,6 +161,11 @@ final class DeltaTransfers {
         }
 
         private void use(final DeltaSnapshot next) {
+            if (peer != null && snapshot == null && next != null) {
+                holders.add(this);
+            } else if (snapshot != null && next == null) {
+                holders.remove(this);
+            }
             if (next != null) {
                 next.users++;
             }
@@ -127,10 +178,17 @@ final class DeltaTransfers {
             }
         }
 
+        /** Also resets the peer's other transfers, whose snapshots this one would follow. */
         @Override
         public void reset() {
+            release(peer);
+            end();
+        }
+
+        private void end() {
             use(null);
             isUnderWay = false;
+            targetVersion = 0;
         }
     }
 }

@@ -12,14 +12,14 @@ import org.agrona.MutableDirectBuffer;
  * Encodes and decodes one message of a {@link DeltaExchange}. The message is held in a private array, so that any kind of buffer can
  * carry it, and it cannot change after its checksum has been verified. Not thread-safe.
  *
- * <p>All numbers are little endian. A change of the layout needs a new format version.
+ * <p>All numbers are little endian. A change of the layout needs a new format version. Release 7 neither sets nor reads the flags of a digest.
  *
  * <pre>
  * offset  bytes  digest                 delta
  *      0      4  CRC-32C of all following bytes
  *      4      1  format version: 1
  *      5      1  type: 1                type: 2
- *      6      2  0                      flags ({@link ChunkFlags#RESET})
+ *      6      2  RESET after a refusal  flags ({@link ChunkFlags#RESET})
  *      8      8  hash of the record's owner
  *     16      8  generation counter
  *     24      8  generation nonce
@@ -59,8 +59,9 @@ final class ExchangeMessage implements ChunkSink, ChunkSource {
     private int entry;
     private int nextEntry;
 
-    void encodeDigest(final OwnerDigest digest) {
+    void encodeDigest(final OwnerDigest digest, final boolean isReset) {
         putHeader(DIGEST, digest.ownerHash(), digest.counter(), digest.nonce(), digest.frontier(), digest.floor());
+        bytes.putShort(FLAGS_OFFSET, (short) (isReset ? ChunkFlags.RESET : 0), ORDER);
         length = DIGEST_LENGTH;
     }
 

@@ -33,6 +33,9 @@ final class PeerRecord extends OwnerRecord {
     /** Whether each gossip round visits this record. */
     boolean isWatched;
 
+    /** Whether a chunk has exceeded a limit, and none has been accepted since. */
+    boolean isOverLimit;
+
     PeerRecord(final NodeId id, final long ownerHash, final Memory memory) {
         super(id, ownerHash, memory);
     }
@@ -95,6 +98,7 @@ final class PeerRecord extends OwnerRecord {
         counter = ofCounter;
         nonce = ofNonce;
         version = ofVersion;
+        isOverLimit = false;
         roundsUnpublished = 0;
     }
 
@@ -113,6 +117,7 @@ final class PeerRecord extends OwnerRecord {
         }
         stage.copy(next);
         isStaged = true;
+        isOverLimit = false;
         if (isProgress) {
             roundsWithoutProgress = 0;
         }

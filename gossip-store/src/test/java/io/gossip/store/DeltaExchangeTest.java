@@ -151,6 +151,89 @@ final class DeltaExchangeTest {
         assertConverged();
     }
 
+    /** Leaves a transfer whose snapshot ends with a value of 300 bytes. */
+    private StoreKey<byte[]> beginSnapshotWithLargeValue() {
+        final StoreKey<byte[]> large = StoreKey.bytes("large");
+        for (int i = 0; i < 2; i++) {
+            writeKeys(20, i);
+            owner.self().put(large, new byte[300]);
+            assertEquals(MergeOutcome.STAGED, roundTrip(350));
+        }
+        assertEquals(MergeOutcome.STAGED, roundTrip(350));
+        assertTrue(owner.replica().usedMemory() > 0);
+        return large;
+    }
+
+    @Test
+    void shouldAbandonASnapshotThatTheReaderHasRefused() {
+        reader = open(B, 5, LIMITS.withMaxValueLength(100));
+        atReader = new DeltaExchange(reader, A);
+        writeKeys(20, 0);
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(1_000));
+        final StoreKey<byte[]> large = StoreKey.bytes("large");
+        // The reader gets the first delta only at the second attempt, so the snapshot begins at its visible version.
+        for (int i = 0; i < 2; i++) {
+            writeKeys(20, i);
+            owner.self().put(large, new byte[300]);
+            writeKeys(15, i);
+            writeDelta(600);
+        }
+        assertEquals(MergeOutcome.REFUSED, roundTrip(600));
+        owner.self().remove(large);
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(1_000));
+        assertConverged();
+    }
+
+    @Test
+    void shouldAbandonASnapshotWhenTheBufferStaysTooSmall() {
+        owner.self().remove(beginSnapshotWithLargeValue());
+        assertThrows(LimitExceededException.class, () -> writeDelta(350));
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(350));
+        assertConverged();
+    }
+
+    @Test
+    void shouldFinishASnapshotWhenTheCallerEnlargesTheBuffer() {
+        beginSnapshotWithLargeValue();
+        writeKeys(100, 0);
+        assertThrows(LimitExceededException.class, () -> writeDelta(350));
+        assertThrows(LimitExceededException.class, () -> writeDelta(360));
+        assertEquals(MergeOutcome.PUBLISHED, roundTrip(400));
+    }
+
+    @Test
+    void shouldKeepOneSnapshotOfBrokenConnectionsUntilThePeerIsReleased() {
+        for (int connection = 0; connection < 20; connection++) {
+            final DeltaExchange sending = new DeltaExchange(owner, B);
+            final DeltaExchange receiving = new DeltaExchange(open(B, 5, LIMITS), A);
+            for (int i = 0; i < 3; i++) {
+                assertEquals(MergeOutcome.STAGED, busyRoundTrip(sending, receiving));
+            }
+            assertEquals(3_000, (double) owner.replica().usedMemory(), 100);
+        }
+        owner.replica().release(B);
+        assertEquals(0, owner.replica().usedMemory());
+    }
+
+    @Test
+    void shouldServeTwoReadersThatUseOneIdAtDifferentSpeeds() {
+        final DeltaExchange sending = new DeltaExchange(owner, B);
+        final DeltaExchange receiving = new DeltaExchange(open(B, 5, LIMITS), A);
+        int fast = 0;
+        int slow = 0;
+        for (int i = 0; i < 1_000; i++) {
+            fast += busyRoundTrip(sending, receiving) == MergeOutcome.PUBLISHED ? 1 : 0;
+            slow += i % 25 == 0 && busyRoundTrip(atOwner, atReader) == MergeOutcome.PUBLISHED ? 1 : 0;
+        }
+        assertTrue(fast >= 50 && slow >= 2, "a version takes ten deltas, fast=" + fast + " slow=" + slow);
+    }
+
+    private MergeOutcome busyRoundTrip(final DeltaExchange sending, final DeltaExchange receiving) {
+        writeKeys(100, 0);
+        return receiving.merge(
+                delta, 0, sending.writeDelta(digest, 0, receiving.writeDigest(digest, 0), delta, 0, 350));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {4, 5})
     void shouldReportARestartWithoutAHigherGeneration(final long counter) {
