@@ -2,6 +2,7 @@ package io.gossip.store;
 
 import io.gossip.Generation;
 import io.gossip.spi.annotation.Internal;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -14,14 +15,19 @@ import java.util.Map;
  * @see SelfWriter#copyAfter
  */
 public final class RecordCopy {
-    /** A larger buffer is not kept for the next copy. */
+    /** A larger buffer is held only weakly between copies, so it takes no heap that is needed otherwise. */
     private static final int MAX_KEPT_LENGTH = 256 << 10;
+
+    /** A copy does not keep a buffer alive that is more than this many times as large. */
+    private static final int MAX_OVERSIZE = 4;
 
     private static final String[] NO_KEYS = {};
     private static final long[] NO_TIMES = {};
 
     private final SelfRecord source;
-    private CopyBuffer entries = new CopyBuffer();
+    private CopyBuffer small = new CopyBuffer();
+    private WeakReference<CopyBuffer> large = new WeakReference<>(null);
+    private CopyBuffer entries = small;
     private Generation generation = Generation.NONE;
     private long version;
     private long purgeFloor;
@@ -55,9 +61,10 @@ public final class RecordCopy {
     @Internal
     @SuppressWarnings("InvalidBlockTag")
     public void clear() {
-        if (entries.buffer().capacity() > MAX_KEPT_LENGTH) {
-            entries = new CopyBuffer();
+        if (small.buffer().capacity() > MAX_KEPT_LENGTH) {
+            small = new CopyBuffer();
         }
+        entries = small;
         entries.clear();
         expiringKeys = NO_KEYS;
         timesLeftNs = NO_TIMES;
@@ -81,10 +88,25 @@ public final class RecordCopy {
         }
         version = view.version();
         purgeFloor = view.purgeFloor();
-        if (versionExclusive == 0) {
-            entries.reserve(view.header(ViewDescriptor.ENTRY_BYTES_OFFSET));
+        final int length = versionExclusive == 0
+                ? view.header(ViewDescriptor.ENTRY_BYTES_OFFSET)
+                : DeltaSnapshot.lengthOf(view, versionExclusive, version);
+        if (length > MAX_KEPT_LENGTH) {
+            entries = largeBuffer(length);
         }
+        entries.reserve(length);
         entries.addEntriesAfter(view, versionExclusive);
+    }
+
+    /** Replaces a buffer that is too small instead of enlarging it, which would need the heap for both. */
+    private CopyBuffer largeBuffer(final int length) {
+        CopyBuffer buffer = large.get();
+        if (buffer == null || buffer.buffer().capacity() < length) {
+            buffer = new CopyBuffer();
+            large = new WeakReference<>(buffer);
+        }
+        buffer.clear();
+        return buffer.buffer().capacity() / MAX_OVERSIZE > length ? new CopyBuffer() : buffer;
     }
 
     void addTimeLeft(final String key, final long leftNs) {
