@@ -1,5 +1,6 @@
 package io.gossip.store;
 
+import io.gossip.spi.annotation.Internal;
 import org.agrona.DirectBuffer;
 
 /**
@@ -22,6 +23,18 @@ public interface EntrySelector {
     /** {@return whether values are copied; if not, the selected entries are visited with empty values} */
     default boolean includesValues() {
         return true;
+    }
+
+    /**
+     * Returns whether a read of this node's record may omit the overwrites that are not folded yet. It does so only if overwrites keep
+     * interfering while another thread holds the writers' lock, and then reports an older version than earlier reads may have seen.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    default boolean acceptsFoldedVersion() {
+        return false;
     }
 
     /** {@return the number of version ranges, at least 1} */

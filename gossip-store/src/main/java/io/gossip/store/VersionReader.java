@@ -47,12 +47,17 @@ final class VersionReader {
     }
 
     /** Chooses a version and empties the copy. Returns false if nothing of the record is visible. */
-    @SuppressWarnings("ReferenceEquality")
     boolean nextAttempt() {
+        return nextAttempt(false);
+    }
+
+    /** Does the same for a caller that may {@linkplain EntrySelector#acceptsFoldedVersion accept the version of the log}. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean nextAttempt(final boolean acceptsFoldedVersion) {
         if (attempts < MAX_ATTEMPTS_WITHOUT_FOLD) {
             attempts++;
-        } else if (record instanceof SelfRecord own) {
-            own.tryFoldForReader();
+        } else if (record instanceof SelfRecord own && !own.tryFoldForReader() && acceptsFoldedVersion) {
+            requiredVersion = 0;
         }
         long latest;
         do {

@@ -293,7 +293,7 @@ final class ViewReader implements OwnerReader {
         final ThreadScratch scratch = ThreadScratch.take();
         try {
             final VersionReader reader = scratch.versionReader().begin(record);
-            while (reader.nextAttempt()) {
+            while (reader.nextAttempt(selector.acceptsFoldedVersion())) {
                 reader.addSelected(selector, scratch, slotHash);
                 if (reader.isValid()) {
                     reader.visit(viewVisitor);

@@ -53,6 +53,10 @@ final class WriteSignal {
         memory.keyListener().onOwnWrite();
     }
 
+    boolean hasProtocol() {
+        return hasProtocol;
+    }
+
     void onProtocolStarted() {
         hasProtocol = true;
     }

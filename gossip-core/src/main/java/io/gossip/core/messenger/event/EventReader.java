@@ -47,6 +47,12 @@ final class EventReader implements EntryVisitor, ViewVisitor {
             return length == EventDescriptor.KEY_LENGTH && buffer.getByte(offset) == 0;
         }
 
+        /** An event is never an overwrite, so the log has all of them. */
+        @Override
+        public boolean acceptsFoldedVersion() {
+            return true;
+        }
+
         @Override
         public long fromVersionExclusive(final int range) {
             return fromVersionExclusive;

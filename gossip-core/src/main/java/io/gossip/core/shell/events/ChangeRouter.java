@@ -54,7 +54,7 @@ final class ChangeRouter implements LifePredicate {
     ChangeRouter(final NodeMemory memory) {
         this.reader = memory.reader();
         this.liveRecords = memory.liveRecords();
-        this.scan = new RecordScan(reader, trie, signals);
+        this.scan = new RecordScan(memory, trie, signals);
     }
 
     /** Adds a subscription, and marks it for a full read. The caller signals it. */

@@ -1,5 +1,6 @@
 package io.gossip.core.shell.events;
 
+import io.gossip.core.node.NodeMemory;
 import io.gossip.store.EntryKind;
 import io.gossip.store.EntrySelector;
 import io.gossip.store.EntryVisitor;
@@ -11,6 +12,7 @@ import org.agrona.DirectBuffer;
 
 /** Passes the unrouted entries of a record to the subscriptions of their keys. It copies no values. Reused and not thread-safe. */
 final class RecordScan implements EntrySelector, ViewVisitor, EntryVisitor, Consumer<StoreSubscription> {
+    private final NodeMemory memory;
     private final OwnerReader reader;
     private final SubscriptionTrie<StoreSubscription> trie;
     private final SignalQueue signals;
@@ -20,8 +22,9 @@ final class RecordScan implements EntrySelector, ViewVisitor, EntryVisitor, Cons
     private long recordVersion;
     private long entryVersion;
 
-    RecordScan(final OwnerReader reader, final SubscriptionTrie<StoreSubscription> trie, final SignalQueue signals) {
-        this.reader = reader;
+    RecordScan(final NodeMemory memory, final SubscriptionTrie<StoreSubscription> trie, final SignalQueue signals) {
+        this.memory = memory;
+        this.reader = memory.reader();
         this.trie = trie;
         this.signals = signals;
     }
@@ -50,6 +53,12 @@ final class RecordScan implements EntrySelector, ViewVisitor, EntryVisitor, Cons
         return false;
     }
 
+    /** The protocol thread reports the remaining overwrites once they are folded. */
+    @Override
+    public boolean acceptsFoldedVersion() {
+        return memory.announcesFolds();
+    }
+
     @Override
     public long fromVersionExclusive(final int range) {
         return owner.version;
@@ -57,8 +66,10 @@ final class RecordScan implements EntrySelector, ViewVisitor, EntryVisitor, Cons
 
     @Override
     public void onView(final long counter, final long nonce, final long version, final int liveCount) {
-        isContinuation = owner.isLiveIn(counter, nonce) && version >= owner.version;
-        recordVersion = version;
+        // The own log can be behind the overwrites that an earlier scan has routed.
+        isContinuation =
+                owner.isLiveIn(counter, nonce) && (version >= owner.version || owner.id.equals(reader.selfId()));
+        recordVersion = Math.max(version, owner.version);
     }
 
     @Override
