@@ -10,14 +10,14 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.StringJoiner;
+import org.HdrHistogram.Histogram;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Saves the first program of a page outside the checkout, and runs it as a user does. */
+/** Saves the first program of a page or section outside the checkout, and runs it as a user does. */
 @Tag("long")
 @Tag("platform")
 class FirstProgramsIT {
@@ -28,27 +28,47 @@ class FirstProgramsIT {
     void shouldRunTheProgramOfTheReadme() throws IOException {
         assertPrints(
                 "a=primary",
-                "README.md",
+                page("README.md"),
                 ConsumerBuild.ROOT.resolve("gossip-cli/target/gossip.jar").toString());
     }
 
     @Test
     void shouldReplicateAStoreWithoutTheCore() throws Exception {
+        assertPrints(
+                "a is standby\na is primary",
+                page("docs/store-library.md"),
+                classPathOf(OwnerStore.class, NodeId.class, DirectBuffer.class));
+    }
+
+    @Test
+    void shouldReadThePercentilesOfACluster() throws Exception {
+        final String page = page("docs/store.md");
+        assertPrints(
+                "5 200",
+                page.substring(page.indexOf("## Percentiles")),
+                ConsumerBuild.ROOT.resolve("gossip-cli/target/gossip.jar")
+                        + File.pathSeparator
+                        + classPathOf(Histogram.class));
+    }
+
+    private static String classPathOf(final Class<?>... types) throws Exception {
         final StringJoiner classPath = new StringJoiner(File.pathSeparator);
-        for (final Class<?> type : List.of(OwnerStore.class, NodeId.class, DirectBuffer.class)) {
+        for (final Class<?> type : types) {
             classPath.add(Path.of(type.getProtectionDomain()
                             .getCodeSource()
                             .getLocation()
                             .toURI())
                     .toString());
         }
-        assertPrints("42", "docs/store-library.md", classPath.toString());
+        return classPath.toString();
+    }
+
+    private static String page(final String path) throws IOException {
+        return Files.readString(ConsumerBuild.ROOT.resolve(path));
     }
 
     private void assertPrints(final String expected, final String page, final String classPath) throws IOException {
-        Files.writeString(
-                directory.resolve("Main.java"),
-                ConsumerBuild.firstJava(Files.readString(ConsumerBuild.ROOT.resolve(page))));
+        Files.writeString(directory.resolve("Main.java"), ConsumerBuild.firstJava(page));
         final FinishedProcess run = FinishedProcess.run(new ProcessBuilder(
                         JavaInstallation.current().launcher(),
                         JavaInstallation.errorsOnly(),
@@ -57,6 +77,6 @@ class FirstProgramsIT {
                         classPath,
                         "Main.java")
                 .directory(directory.toFile()));
-        assertEquals(expected, run.output().strip(), run::errors);
+        assertEquals(expected.lines().toList(), run.output().strip().lines().toList(), run::errors);
     }
 }
