@@ -35,14 +35,14 @@ class MergeRules {
     /** Rule J: the version may not run further ahead of the known one than the limit. */
     boolean isVersionUnbelievable(final PeerRecord owner, final ChunkSource chunk, final long maxVersionJump) {
         final boolean isSameLife = owner.compareLife(chunk.counter(), chunk.nonce()) == 0;
-        final long known =
-                Math.max(isSameLife ? owner.version() : 0, heardVersion(owner, chunk.counter(), chunk.nonce()));
-        return chunk.targetVersion() - known > maxVersionJump;
+        return chunk.targetVersion() - (isSameLife ? owner.version() : 0) > maxVersionJump
+                && chunk.targetVersion() - heardVersion(owner, chunk.counter(), chunk.nonce()) > maxVersionJump;
     }
 
     /** Rule J: the counter may not run further ahead of the known one than 2^48. */
     boolean isCounterUnbelievable(final PeerRecord owner, final ChunkSource chunk) {
-        return chunk.counter() - Math.max(owner.counter(), heardCounter(owner)) > MAX_COUNTER_STEP;
+        return chunk.counter() - owner.counter() > MAX_COUNTER_STEP
+                && chunk.counter() - heardCounter(owner) > MAX_COUNTER_STEP;
     }
 
     /** Rule J: the owner's own direct word counts as known, so that a joiner need not start from 0. */

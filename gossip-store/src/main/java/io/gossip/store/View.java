@@ -367,7 +367,7 @@ final class View {
         final int keyLength = EntryDescriptor.keyLength(head);
         final int entryOffset = ViewDescriptor.entryOffset(row(row));
         final int last = EntryDescriptor.KEY_OFFSET - EntryDescriptor.KIND_OFFSET + keyLength - Long.BYTES;
-        final int bitsBehindKey = Byte.SIZE * Math.max(0, -last);
+        final int bitsBehindKey = last < 0 ? Byte.SIZE * -last : 0;
         if (EntryDescriptor.kind(head) != EntryKind.SET
                 || entryOffset >= length - EntryDescriptor.OVERHEAD - keyLength
                 || entry > from.capacity() - EntryDescriptor.OVERHEAD - keyLength
