@@ -18,6 +18,9 @@ final class Pacer {
     /** This much may always be in flight, as on an ordinary publication, whose window advances by quarters. */
     private static final int MIN_WINDOW_LENGTH = ORDINARY_WINDOW_LENGTH / 4 * 3;
 
+    /** Aeron's flow control could hold back more than this, and that delay would be taken for a queue on the link. */
+    private static final int MAX_WINDOW_LENGTH = WideBudget.TERM_LENGTH / 2 / 4 * 3;
+
     /** The queueing delay that a burst may cause. */
     private static final long BURST_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -63,7 +66,8 @@ final class Pacer {
     /** The window stops the sender behind a gap, which leaves the link to Aeron's retransmissions. */
     boolean allows(final long bytesInFlight, final long nowNs) {
         return bytesInFlight < MIN_WINDOW_LENGTH
-                || (tokensAt(nowNs) > 0 && bytesInFlight < bytesPerNs * (baseNs + BURST_NS));
+                || (tokensAt(nowNs) > 0
+                        && bytesInFlight < Math.min(MAX_WINDOW_LENGTH, bytesPerNs * (baseNs + BURST_NS)));
     }
 
     /** Returns whether a piece may be sent without reports, at no more than half the rate of an ordinary publication. */
