@@ -94,7 +94,7 @@ class SuspendedThreadIT {
         peer.close();
     }
 
-    /** The second column has the classes whose monitors that thread shares with the protocol thread, as docs/store.md says. */
+    /** The second column has the classes whose monitors that thread shares with the protocol thread, as docs/memory-and-latency.md says. */
     @ParameterizedTest
     @CsvSource({
         "overwriter, ''",
