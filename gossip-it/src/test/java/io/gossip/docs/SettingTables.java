@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class SettingTables {
     /** Where the manual says more, by setting. */
     private static final Map<String, String> MORE = Map.ofEntries(
-            Map.entry("byteBudget", "protocol.md#the-byte-budget"),
+            Map.entry("byteBudget", "flow-control.md#the-byte-budget"),
             Map.entry("configured", "#settings-from-outside"),
             Map.entry("countersFile", "monitoring.md#the-counters-file"),
             Map.entry("durableDirectory", "store.md#durability"),
