@@ -22,7 +22,10 @@ import java.util.concurrent.locks.LockSupport;
  *   <li>The pool's threads allocate nothing between tasks, so a full heap does not end them. They ignore interrupts.
  * </ol>
  *
- * Thread-safe. The starter's lock guards all mutable fields, and the caller of a package-private method holds it unless stated otherwise.
+ * <p>Futures often complete in bursts, and waking a thread costs more than most of their callbacks. Their pool therefore wakes one thread
+ * at a time, and queues further tasks meanwhile. That thread wakes the next before it runs its own task, so no task waits for another to finish.
+ *
+ * <p>Thread-safe. The starter's lock guards all mutable fields, and the caller of a package-private method holds it unless stated otherwise.
  */
 final class CallbackPool implements Executor {
     static final int MAX_RETAINED = 8;
@@ -38,6 +41,9 @@ final class CallbackPool implements Executor {
     private Worker idle;
     private int idleCount;
     private int threadCount;
+
+    /** The thread that is waking up, and that will find a thread for the queued tasks, or null. */
+    private volatile Worker waking;
 
     /** A task in the queue. */
     private static final class Waiting {
@@ -68,10 +74,11 @@ final class CallbackPool implements Executor {
             if (starter.isClosed()) {
                 throw new RejectedExecutionException("the node is closed");
             }
-            if (idle == null && starter.isPresent()) {
+            if (waking != null || (idle == null && starter.isPresent())) {
                 enqueue(new Waiting(task));
                 return;
             }
+            waking = kind == ListenerKind.FUTURE ? idle : null;
             chosen = idle == null ? null : handOver(task);
             needsOnlyWorker = chosen == null && threadCount == 0 && !starter.isNeeded();
             if (needsOnlyWorker) {
@@ -125,10 +132,34 @@ final class CallbackPool implements Executor {
         return worker.thread;
     }
 
+    /** Passes the queued tasks on to the next idle thread, or else to the starter. The caller must not hold the lock. */
+    private void wakeNext() {
+        Thread next = null;
+        synchronized (lock) {
+            waking = first == null || starter.isClosed() ? null : idle;
+            if (waking != null) {
+                next = handOver(pollOrNull());
+            } else if (first == null) {
+                return;
+            } else if (starter.isPresent()) {
+                final long nowNs = System.nanoTime();
+                starter.wakeWithin(growthDelayNs(nowNs), nowNs);
+                return;
+            }
+        }
+        if (next == null) {
+            starter.launchForFutures();
+        } else {
+            LockSupport.unpark(next);
+        }
+    }
+
     private void enqueue(final Waiting waiting) {
         if (first == null) {
             first = waiting;
-            starter.wakeWithin(growthDelayNs(waiting.queuedNs), waiting.queuedNs);
+            if (waking == null) {
+                starter.wakeWithin(growthDelayNs(waiting.queuedNs), waiting.queuedNs);
+            }
         } else {
             last.next = waiting;
         }
@@ -150,7 +181,7 @@ final class CallbackPool implements Executor {
 
     /** Returns the time until a waiting task is due for a new thread, or {@link Long#MAX_VALUE} if none waits. */
     long growthDelayNs(final long nowNs) {
-        return first == null ? Long.MAX_VALUE : policy.delayNs(threadCount, first.queuedNs, nowNs);
+        return first == null || waking != null ? Long.MAX_VALUE : policy.delayNs(threadCount, first.queuedNs, nowNs);
     }
 
     /** Takes the oldest waiting task, and counts the thread that the caller must start for it with {@link #startWorker}. */
@@ -238,6 +269,9 @@ final class CallbackPool implements Executor {
 
         /** A separate method, so that an idle thread holds no reference to its last task. */
         private void runTask() {
+            if (waking == this) {
+                wakeNext();
+            }
             final Runnable next = task;
             task = null;
             Thread.interrupted();

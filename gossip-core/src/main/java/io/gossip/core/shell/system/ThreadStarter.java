@@ -73,14 +73,7 @@ final class ThreadStarter {
                 return;
             }
         }
-        try {
-            final Agent agent = launch();
-            synchronized (lock) {
-                admit(agent);
-            }
-        } catch (final RuntimeException | Error e) {
-            // The node can run without it.
-        }
+        tryLaunch();
     }
 
     /** Ends the starter, and lets the idle threads time out. */
@@ -143,6 +136,37 @@ final class ThreadStarter {
         final Agent agent = new Agent();
         agent.thread = start(agent);
         return agent;
+    }
+
+    /** Launches the starter for futures that are already queued. If that fails, the caller runs them. */
+    void launchForFutures() {
+        if (!tryLaunch()) {
+            runQueuedFutures();
+        }
+    }
+
+    private boolean tryLaunch() {
+        try {
+            final Agent agent = launch();
+            synchronized (lock) {
+                admit(agent);
+            }
+            return true;
+        } catch (final RuntimeException | Error e) {
+            return false;
+        }
+    }
+
+    private void runQueuedFutures() {
+        for (Runnable future = pollFutureOrNull(); future != null; future = pollFutureOrNull()) {
+            future.run();
+        }
+    }
+
+    private Runnable pollFutureOrNull() {
+        synchronized (lock) {
+            return current == null ? pool(ListenerKind.FUTURE).pollOrNull() : null;
+        }
     }
 
     // The caller of the following methods holds the lock.
@@ -297,17 +321,9 @@ final class ThreadStarter {
             }
             // A listener may wait for a future, so the queued futures must not wait for that listener.
             if (pool.kind != ListenerKind.FUTURE) {
-                for (Runnable future = pollFutureOrNull(); future != null; future = pollFutureOrNull()) {
-                    future.run();
-                }
+                runQueuedFutures();
             }
             task.run();
-        }
-
-        private Runnable pollFutureOrNull() {
-            synchronized (lock) {
-                return current == null ? pool(ListenerKind.FUTURE).pollOrNull() : null;
-            }
         }
 
         private void park(final long delayNs) {
