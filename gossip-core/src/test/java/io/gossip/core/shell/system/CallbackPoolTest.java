@@ -35,7 +35,7 @@ class CallbackPoolTest {
             release.complete(null);
             assertTrue(haveStarted, "size=" + size);
             while (size < bursts && idleCount(starter, pool) == 0) {
-                Thread.sleep(1);
+                Thread.onSpinWait();
             }
         }
     }
