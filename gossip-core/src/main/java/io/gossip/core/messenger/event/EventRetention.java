@@ -5,6 +5,7 @@ import io.gossip.core.task.TimedTask;
 import io.gossip.store.EventLog;
 import io.gossip.store.SelfWriter;
 import java.util.ArrayDeque;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Releases the slots of this node's events once all members have replicated them, or after a timeout. It also clears the events
@@ -17,8 +18,8 @@ public final class EventRetention implements TimedTask {
     private static final long RETRY_NS = 1_000_000;
     /** The pause between two checks, per member, because a check costs as much as an event. A half-full log skips the pause. */
     private static final long PAUSE_NS_EACH = 10_000_000;
-    /** The pause after an urgent round, per member. It limits these queries to a tenth of the default {@code bytesPerSecond}. */
-    private static final long URGENT_PAUSE_NS_EACH = 2_000_000;
+    /** The pause after an urgent round lets the budget gain this much for each member, so that the queries use about a tenth of it. */
+    private static final long URGENT_PAUSE_BYTES_EACH = 1_024;
 
     private final SelfWriter self;
     private final EventLog events;
@@ -29,6 +30,8 @@ public final class EventRetention implements TimedTask {
     private final long keepNs;
     /** False under a low send rate, of which urgent rounds would take too much from the application's requests. */
     private final boolean mayBeUrgent;
+
+    private final long urgentPauseNsEach;
 
     private final ArrayDeque<Step> steps = new ArrayDeque<>();
 
@@ -73,6 +76,7 @@ public final class EventRetention implements TimedTask {
         this.heldNs = HELD_TICKS * tickNs;
         this.keepNs = limits.keepEvents().toNanos();
         this.mayBeUrgent = limits.bytesPerSecond() >= MessageLimits.defaults().bytesPerSecond();
+        this.urgentPauseNsEach = TimeUnit.SECONDS.toNanos(URGENT_PAUSE_BYTES_EACH) / limits.bytesPerSecond();
     }
 
     /** Notes that this node's latest writes are being disseminated. */
@@ -98,7 +102,7 @@ public final class EventRetention implements TimedTask {
         events.waitFor(round::awaited);
         replicationCheck.checkReplication(heldNs, round);
         earliestAskNs = nowNs + round.memberCount() * PAUSE_NS_EACH;
-        earliestCrowdedAskNs = nowNs + (round.isUrgent() ? round.memberCount() * URGENT_PAUSE_NS_EACH : 0);
+        earliestCrowdedAskNs = nowNs + (round.isUrgent() ? round.memberCount() * urgentPauseNsEach : 0);
     }
 
     private void hurryIfCrowded() {
