@@ -1,0 +1,171 @@
+package io.gossip.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.Generation;
+import io.gossip.NodeId;
+import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.spi.Lane;
+import io.gossip.spi.NioBuffer;
+import io.gossip.store.DeltaExchange;
+import io.gossip.store.KeyedHash;
+import io.gossip.store.MergeOutcome;
+import io.gossip.store.OwnerStore;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Prints the figures of "Sizing" in docs/operations.md, and checks its rules. The page gives the properties that select larger clusters.
+ * The memory of the JVM is only printed, because it depends on the garbage collector.
+ */
+@Tag("long")
+@Isolated("measures the memory of the JVM")
+class SizingSimulation {
+    private static final StoreKey<byte[]> KEY = StoreKey.bytes("load");
+    private static final int VALUE_LENGTH = Integer.getInteger("sizing.valueLength", 8);
+    private static final int OWNERS = Integer.getInteger("sizing.owners", 8);
+    private static final int KEY_LENGTH = 10;
+    private static final int IDLE_SECONDS = 10;
+    private static final int WRITE_SECONDS = 2;
+
+    // The constants of the page's rules.
+    private static final int MAX_IDLE_BYTES_PER_SECOND = 500;
+    private static final int BYTES_PER_WRITE = 200;
+    private static final int BYTES_PER_KEY = 60;
+    private static final int MEMORY_FACTOR = 2;
+
+    private record Memory(long heap, long direct) {
+        static Memory used() {
+            System.gc();
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200)); // another thread frees direct memory
+            System.gc();
+            return new Memory(
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
+                    ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                            .filter(pool -> pool.getName().equals("direct"))
+                            .mapToLong(BufferPoolMXBean::getMemoryUsed)
+                            .sum());
+        }
+
+        String growthPerNode(final int nodes) {
+            final Memory now = used();
+            return (now.heap - heap) / nodes / 1_000 + " kB of heap, " + (now.direct - direct) / nodes / 1_000
+                    + " kB of direct memory";
+        }
+    }
+
+    static Stream<Integer> sizes() {
+        return Stream.of(System.getProperty("sizing.nodes", "100").split(",", -1))
+                .map(Integer::valueOf);
+    }
+
+    @ParameterizedTest
+    @MethodSource("sizes")
+    void shouldSendEachWriteAboutOncePerNode(final int nodes) {
+        final Memory before = Memory.used();
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(nodes)
+                .keepsEvents(false)
+                .checkInterval(Duration.ofMillis(100))
+                .start();
+        final Duration start = cluster.await("all are UP", cluster.views()::allSeeTheLive, Duration.ofMinutes(1));
+        System.out.println(nodes + " nodes: all are UP after " + start.toMillis() + " ms");
+        cluster.run(Duration.ofSeconds(30));
+
+        final long idle =
+                bytesSentDuring(cluster, () -> cluster.run(Duration.ofSeconds(IDLE_SECONDS))) / nodes / IDLE_SECONDS;
+        System.out.println("  each node, idle: " + idle + " B/s, " + before.growthPerNode(nodes));
+
+        writeOnceASecond(cluster); // lets the send rates adapt
+        final long busy = bytesSentDuring(cluster, () -> writeOnceASecond(cluster)) / nodes / WRITE_SECONDS;
+        System.out.println("  each node, all write once a second: " + busy + " B/s, " + before.growthPerNode(nodes));
+
+        cluster.await("all writes have arrived", cluster.views()::allHoldTheSame, Duration.ofSeconds(5));
+        assertTrue(idle <= MAX_IDLE_BYTES_PER_SECOND, () -> "idle=" + idle);
+        final long estimate = (long) nodes * (KEY.name().length() + VALUE_LENGTH + BYTES_PER_WRITE);
+        assertEquals(1, (double) busy / estimate, 0.25, "the traffic relative to the page's estimate");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 49990", "1000, 990", "10000, 90"})
+    void shouldHoldRecordsOfOneMegabyteWithinTheEstimate(final int keys, final int valueLength) {
+        final StoreLimits limits = StoreLimits.defaults().withMaxKeysPerOwner(keys);
+        final NodeId readerId = NodeId.of("reader");
+        final NioBuffer channel = NioBuffer.allocate(128 * 1024);
+        final Memory before = Memory.used();
+        final OwnerStore reader = open(readerId, limits);
+        for (int i = 0; i < OWNERS; i++) {
+            final NodeId ownerId = NodeId.of("n" + i);
+            final OwnerStore owner = open(ownerId, limits);
+            final DeltaExchange atOwner = new DeltaExchange(owner, readerId);
+            final DeltaExchange atReader = new DeltaExchange(reader, ownerId);
+            final byte[] value = new byte[valueLength];
+            // The reader loads the whole record, and then follows an overwrite of every key in twenty steps.
+            for (int write = 1; write <= 2 * keys; write++) {
+                value[0] = (byte) (write / keys);
+                owner.self().put(StoreKey.bytes("key-" + (100_000 + write % keys)), value);
+                if (write >= keys && write % (keys / 20) == 0) {
+                    catchUp(atOwner, atReader, channel);
+                }
+            }
+        }
+        final long direct = Memory.used().direct() - before.direct();
+        System.out.println(OWNERS + " replicas of " + keys + " keys: " + direct / 1_000 + " kB of direct memory");
+
+        final long used = reader.replica().usedMemory();
+        final long data = (long) OWNERS * keys * (KEY_LENGTH + valueLength + BYTES_PER_KEY);
+        assertTrue(used <= MEMORY_FACTOR * data, () -> "used=" + used + " data=" + data);
+    }
+
+    private static long bytesSentDuring(final VirtualCluster cluster, final Runnable phase) {
+        final long before = bytesSent(cluster);
+        phase.run();
+        return bytesSent(cluster) - before;
+    }
+
+    private static long bytesSent(final VirtualCluster cluster) {
+        return cluster.totalTraffic(Lane.BEST_EFFORT)
+                .plus(cluster.totalTraffic(Lane.RELIABLE))
+                .bytesSent();
+    }
+
+    private static void writeOnceASecond(final VirtualCluster cluster) {
+        final Duration spacing = Duration.ofSeconds(1).dividedBy(cluster.nodes().size());
+        final byte[] value = new byte[VALUE_LENGTH];
+        for (int second = 0; second < WRITE_SECONDS; second++) {
+            Arrays.fill(value, (byte) (cluster.elapsed().toMillis() / 100));
+            for (final VirtualNode node : cluster.nodes()) {
+                node.store().updateSelf(KEY, value);
+                cluster.run(spacing);
+            }
+        }
+    }
+
+    private static OwnerStore open(final NodeId id, final StoreLimits limits) {
+        return OwnerStore.create(id, new Generation(1, 1), KeyedHash.of("sizing", "v1"), limits, 1);
+    }
+
+    private static void catchUp(final DeltaExchange atOwner, final DeltaExchange atReader, final NioBuffer channel) {
+        MergeOutcome outcome;
+        do {
+            final int digestLength = atReader.writeDigest(channel, 0);
+            final int deltaLength = atOwner.writeDelta(channel, 0, digestLength, channel, 0, channel.capacity());
+            outcome = atReader.merge(channel, 0, deltaLength);
+        } while (outcome == MergeOutcome.STAGED);
+        assertEquals(MergeOutcome.PUBLISHED, outcome);
+    }
+}
