@@ -17,11 +17,11 @@ import org.agrona.DirectBuffer;
  * method may be called from any thread. Reading a node's record gives one version of it, never a mix of two.
  *
  * <p>Replacing a value of up to 64 encoded bytes by another such value is lock-free, if neither has a time to live. All other writes share a
- * lock: new keys, longer values, times to live, deletions and batches. Overwrites wait while one of those runs. An overwrite also takes the
- * lock if there is no memory for the record's second log, if it is the first small write to a restored record, and in the rare case that the
- * table of overwrites has to be replaced, for example when more than 16 threads first write at once. Values of more than 8 bytes are
- * overwritten without the lock for at most 64 keys for each MiB of the JVM's maximum heap, and for four times as many in all stores together.
- * In a record of more than about 1 MiB that has had no value of up to 8 bytes, the first overwrite takes the lock.
+ * lock: new keys, longer values, times to live, deletions and batches. Overwrites wait while one of those runs. In a few cases, such as a
+ * shortage of memory, an overwrite takes the lock too; docs/memory-and-latency.md lists them.
+ *
+ * <p>Lock-free overwrites need a second log and a table on the heap, which the store reserves at the first write of a value of up to 64 bytes.
+ * A record of more than about 1 MiB that has had no value of up to 8 bytes reserves them only at its first overwrite, which takes the lock.
  */
 public interface GossipStore {
     /**

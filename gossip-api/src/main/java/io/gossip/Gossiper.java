@@ -106,8 +106,8 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * events from before this call, and then tells the members that this node has left. It reserves three gossip rounds for that, or
      * half of the time if that is less.
      *
-     * <p>The result is true if every member has confirmed both. Members that are leaving themselves do not count. Nor do members that
-     * are suspected or fail meanwhile, unless this node may be the one that is cut off. Members of older releases cannot confirm
+     * <p>The result is true if every member has acknowledged both. Members that are leaving themselves do not count. Nor do members that
+     * are suspected or fail meanwhile, unless this node may be the one that is cut off. Members of older releases cannot acknowledge
      * the leave, and count as told when it has been gossiped. The result is false if this node has seeds and has met no member, or
      * if only a minority that is leaving too has replied. With a time of zero, the result is whether no other member is up.
      *
@@ -122,8 +122,8 @@ public interface Gossiper extends GossipStore, AutoCloseable {
      * <p>A child process that another thread is starting holds this process's sockets for a moment. A start at the same port can then fail
      * with a {@link io.gossip.spi.TransportException}: start again.
      *
-     * @param leaveTimeout longest wait for the confirmations, 0 to 1 day
-     * @return whether the members confirmed the last writes and the leave in time; it is stopped in any case
+     * @param leaveTimeout longest wait for the acknowledgements, 0 to 1 day
+     * @return whether the members acknowledged the last writes and the leave in time; it is stopped in any case
      * @throws InvalidValueException when the time is null or out of range
      * @throws LifecycleException when it was not started, is stopped or closed, or on the thread that drives it
      */

@@ -181,7 +181,10 @@ public final class MessageLimits {
 
     /**
      * Sets the send rate. It is independent of {@link NodeConfig#byteBudget}, so messages and gossip do not delay each other. Unlike the
-     * default, it also bounds the requests of locks, elections and shards, which take precedence for a quarter of it.
+     * default, it also bounds the requests of locks, elections and shards, which get at least a quarter of the rate if they need it.
+     *
+     * <p>After an idle time, the node may send the bytes of one second in a burst. The requests of locks, elections and shards may
+     * exceed that burst by a sixteenth of its size. The application's messages then wait until the average is back within the rate.
      *
      * @param value 1,024 to 2^33 bytes a second
      * @throws InvalidValueException if it is out of range

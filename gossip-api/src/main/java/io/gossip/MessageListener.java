@@ -18,7 +18,7 @@ public interface MessageListener<T> {
     /**
      * Reports that events were lost because this node was disconnected or the listener was too slow. It is also called if a node that
      * joins cannot find out whether a publisher's retained events preceded the join. It is called before the next event, and
-     * as soon as a member has restarted without a leave that this node confirmed, because that member may have published events unnoticed.
+     * as soon as a member has restarted without a leave that this node acknowledged, because that member may have published events unnoticed.
      *
      * @param from the publisher
      * @param atMost the maximum number of lost events on all topics; 0 if it is unknown because the publisher has restarted

@@ -17,6 +17,6 @@ public interface Spread {
      */
     CompletableFuture<Boolean> reached(double share);
 
-    /** {@return members that have not confirmed it yet} */
+    /** {@return members that have not acknowledged it yet} */
     Set<NodeId> missing();
 }

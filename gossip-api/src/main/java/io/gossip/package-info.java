@@ -1,8 +1,9 @@
 /**
- * The API a user of the library compiles against: identities, statuses, keys and values, configuration records,
- * events, exceptions and the {@link io.gossip.GossipStore}. Everything here is either immutable or an interface.
- * Depends on the JDK and on the buffer interfaces of Agrona only; implementations are found through
- * {@link io.gossip.spi}.
+ * The API of the library. Start with {@link io.gossip.Gossiper}, which is a node of a cluster. It reads and writes replicated
+ * values as a {@link io.gossip.GossipStore}, and sends events and requests through its {@link io.gossip.Messenger}.
+ *
+ * <p>Ids, addresses, keys, limits and membership events are immutable, whereas the builders are mutable. The package depends
+ * only on the JDK and on interfaces of Agrona. Implementations are found through {@link io.gossip.spi}.
  *
  * <p>A value that can never be right is an {@link io.gossip.InvalidValueException} at once, which shows it: never a
  * {@code NullPointerException} from deep inside. Exceptions to this are {@code compareTo}, which fails on null as

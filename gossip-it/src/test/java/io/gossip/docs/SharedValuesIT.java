@@ -2,6 +2,7 @@ package io.gossip.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.PrintingProcess;
 import io.gossip.it.process.UserClassPath;
@@ -14,13 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles the classes that shared-values.md prints, and runs its service as processes that receive SIGTERM. */
+/** Compiles the classes that shared-values.md prints, and runs its programs. The processes of its service receive SIGTERM. */
 @Tag("long")
 @DisabledOnOs(OS.WINDOWS)
 class SharedValuesIT {
@@ -36,14 +38,23 @@ class SharedValuesIT {
         started.forEach(PrintingProcess::kill);
     }
 
-    @Test
-    void shouldKeepTheLastRequestsOfEachProcess() throws Exception {
+    @BeforeEach
+    void compile() throws Exception {
         final Snippets classes = new Snippets(folder);
         CLASS.matcher(Files.readString(Sources.ROOT.resolve("docs/shared-values.md")))
                 .results()
                 .forEach(block -> classes.add(block.group(1)));
         classes.run();
+    }
 
+    @Test
+    void shouldKeepAFeatureFlagThroughARollout() throws IOException {
+        final FinishedProcess run = FinishedProcess.run(java("FeatureFlags"));
+        assertEquals("new-checkout=true", run.output().strip(), run::errors);
+    }
+
+    @Test
+    void shouldKeepTheLastRequestsOfEachProcess() throws IOException {
         final PrintingProcess first = start(0, "");
         final String seed = first.printed("serving at ").get(0).substring("serving at ".length());
         for (int i = 0; i < 2; i++) {
@@ -59,12 +70,18 @@ class SharedValuesIT {
         assertEquals(List.of("total=40 copied=false"), fromDisk.printed("total="), fromDisk::toString);
     }
 
-    private PrintingProcess start(final int slot, final String seed) throws IOException {
+    private ProcessBuilder java(final String... arguments) {
         final List<String> command = new ArrayList<>(JavaInstallation.SHORT_LIVED);
         command.add(0, JavaInstallation.current().launcher());
-        command.addAll(List.of(
-                "-cp", folder + File.pathSeparator + UserClassPath.udp(), "OrderService", Integer.toString(slot)));
-        final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        command.addAll(
+                List.of(JavaInstallation.errorsOnly(), "-cp", folder + File.pathSeparator + UserClassPath.udp()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command);
+    }
+
+    private PrintingProcess start(final int slot, final String seed) throws IOException {
+        final ProcessBuilder builder =
+                java("OrderService", Integer.toString(slot)).redirectErrorStream(true);
         builder.environment()
                 .putAll(Map.of(
                         "GOSSIP_NODE_ID",

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gossip.NodeId;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
+import io.gossip.it.process.UserClassPath;
 import io.gossip.store.OwnerStore;
 import java.io.File;
 import java.io.IOException;
@@ -49,6 +50,17 @@ class FirstProgramsIT {
                 ConsumerBuild.ROOT.resolve("gossip-cli/target/gossip.jar")
                         + File.pathSeparator
                         + classPathOf(Histogram.class));
+    }
+
+    @Test
+    void shouldPublishABurstOfEvents() throws IOException {
+        final String page = page("docs/messages.md");
+        assertPrints("received all: true", page.substring(page.indexOf("## Publishing a burst")), UserClassPath.udp());
+    }
+
+    @Test
+    void shouldReactToALostQuorum() throws IOException {
+        assertPrints("working\npaused: SUSPECT_NOT_IN_QUORUM", page("docs/quorum.md"), UserClassPath.udp());
     }
 
     private static String classPathOf(final Class<?>... types) throws Exception {

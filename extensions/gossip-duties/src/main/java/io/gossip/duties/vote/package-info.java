@@ -47,7 +47,20 @@
  * <p>A requester draws its token from the {@code TokenClock}. If a voter refuses it as too low, the requester retries at once with a higher
  * one. A voter stores an upper bound one hour ahead of the tokens, and accepts none above the stored bound, so requests normally do not wait
  * for its disk. After a restart it accepts only tokens above its own and the other voters' bounds. Without a stored bound it also requires
- * {@code TokenClock.initialFloor}.
+ * {@code TokenClock.initialFloor}, which it derives from its wall clock.
+ *
+ * <p>If the voters have durable directories, tokens therefore always rise. Otherwise they can fall only if both of these happen:
+ *
+ * <ol>
+ *   <li>A voter restarts without a disk, and receives no current record of a voter that knows the latest tokens. For example, two of three
+ *       voters restart while the third is unreachable.
+ *   <li>Its wall clock has not passed a threshold. The threshold is the latest time that any voter's clock has ever shown at a start without a
+ *       stored bound, plus about one second for each restart of a voter since then.
+ * </ol>
+ *
+ * <p>The second condition holds after a clock was set back, or with a skew as large as the time between the restarts. It also holds after a
+ * single start with a clock that was ahead, even if that clock has been corrected, because the other voters inherit the high bound. If the
+ * clock was a day ahead, the condition holds for a day, and the voters report {@code tokens-ahead-of-clock}.
  *
  * <h2>Reservations and waiters</h2>
  *
