@@ -1,0 +1,114 @@
+package io.gossip.released;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.it.TransportUnderTest;
+import io.gossip.it.process.JavaInstallation;
+import io.gossip.it.process.PrintingProcess;
+import io.gossip.it.process.UserClassPath;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Three processes of release 7 are upgraded one by one and then rolled back, while each runs the {@link LoadProgram}. */
+@Tag("long")
+@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class RollingUpgradeIT {
+    private final Map<String, Member> running = new TreeMap<>();
+    private final List<Member> launched = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    private record Member(String classPath, Process process, PrintingProcess output) {}
+
+    @AfterEach
+    void killProcesses() {
+        launched.forEach(member -> member.output().kill());
+    }
+
+    @ParameterizedTest
+    @EnumSource(TransportUnderTest.class)
+    void shouldKeepWorkingDuringAnUpgradeAndARollback(final TransportUnderTest transport)
+            throws IOException, InterruptedException {
+        final List<Path> jars = ReleasedBuild.findOrSkip(Release.SEVENTH).jars();
+        final Path duties = jars.stream()
+                .filter(jar -> jar.getFileName().toString().startsWith("gossip-duties"))
+                .findFirst()
+                .orElseThrow();
+        final String released = UserClassPath.aeronOf(jars) + File.pathSeparator + duties;
+        final String current = UserClassPath.bothTransports() + File.pathSeparator + UserClassPath.duties();
+
+        for (final String id : LoadProgram.IDS) {
+            launch(id, transport, released);
+        }
+        awaitProgress();
+        for (final String classPath : List.of(current, released)) {
+            for (final String id : LoadProgram.IDS) {
+                stop(id);
+                launch(id, transport, classPath);
+                awaitProgress();
+            }
+        }
+        for (final Member member : running.values()) {
+            member.process().getOutputStream().write('\n');
+            member.process().getOutputStream().flush();
+        }
+        running.values().forEach(member -> member.output().await(LoadProgram.CONVERGED));
+        for (final String id : LoadProgram.IDS) {
+            stop(id);
+        }
+        for (final Member member : launched) {
+            System.out.println(member.output());
+            assertEquals(List.of(), member.output().printed(LoadProgram.VIOLATION));
+            // Release 7 lets so many requests overtake a delayed one that its own receivers refuse it.
+            if (member.classPath().equals(current)) {
+                assertEquals(List.of(), member.output().printed(LoadProgram.UNANSWERED));
+            }
+        }
+    }
+
+    private void launch(final String id, final TransportUnderTest transport, final String classPath)
+            throws IOException {
+        final List<String> command = new ArrayList<>(JavaInstallation.SHORT_LIVED);
+        command.add(0, JavaInstallation.current().launcher());
+        command.addAll(transport.jvmFlags());
+        command.addAll(List.of("-Xmx128m", "-cp", classPath, LoadProgram.class.getName()));
+        command.addAll(List.of(id, transport.transportName(), folder.toString()));
+        running.values().stream()
+                .findFirst()
+                .ifPresent(seed -> command.add(
+                        seed.output().printed(LoadProgram.STARTED).get(0).substring(LoadProgram.STARTED.length())));
+        final Process process =
+                new ProcessBuilder(command).redirectErrorStream(true).start();
+        final Member member = new Member(classPath, process, new PrintingProcess(id, process, line -> {}, () -> {}));
+        launched.add(member);
+        running.put(id, member);
+        member.output().begin();
+        member.output().await(LoadProgram.STARTED);
+    }
+
+    private void stop(final String id) throws IOException, InterruptedException {
+        final Member member = running.remove(id);
+        member.process().getOutputStream().close();
+        assertEquals(0, member.process().waitFor(), member.output()::toString);
+    }
+
+    /** Waits for two reports of each member, because the first may count work from before the call. */
+    private void awaitProgress() {
+        final long nowNs = System.nanoTime();
+        for (final Member member : running.values()) {
+            member.output().await(LoadProgram.PROGRESS, member.output().await(LoadProgram.PROGRESS, nowNs));
+        }
+    }
+}
