@@ -12,8 +12,8 @@ import io.gossip.spi.Arguments;
  * @param maxKeysPerOwner the number of live keys that one node may have. <p>From 1 to 1,000,000. Tombstones use the remaining slots, and the
  *     oldest are purged when a write needs one
  * @param maxOwners the number of nodes in the cluster. Further nodes are refused with the problem {@code cluster-full}. <p>From 1 to 1,000,000,
- *     including this node. Members that have left gracefully give way, as they do for {@code maxUndeclaredOwners} and, if together they
- *     occupy at least 64 KiB, for {@code maxMemory}
+ *     including this node. Members that have left gracefully give way, as they do for {@code maxUndeclaredOwners} and, unless the gain
+ *     is negligible, for {@code maxMemory}
  * @param maxUndeclaredOwners in MANAGED membership, the number of nodes that may join before they are declared. Further undeclared nodes are
  *     refused with the problem {@code cluster-full}. <p>From 0 to {@code maxOwners}. Such nodes are hidden until they are declared. With 0, you
  *     must declare nodes before they join

@@ -119,7 +119,7 @@ public final class DeltaExchange {
                 || digest.ownerHash() != selfHash) {
             return REFUSED;
         }
-        if (message.isReset() || maxLength <= insufficientLength) {
+        if (message.isReset() || (maxLength <= insufficientLength && fitsEachEntry(maxLength))) {
             // The transfer may be sending a snapshot, which keeps an obstacle that the record no longer has.
             transfer.reset();
         }
@@ -135,6 +135,12 @@ public final class DeltaExchange {
             return 0;
         }
         return message.copyTo(buffer, offset);
+    }
+
+    /** Returns whether that space suffices for the current record. If not, the caller must offer more anyway, and the snapshot can wait. */
+    private boolean fitsEachEntry(final int maxLength) {
+        return replica instanceof PeerReplica own
+                && own.longestOwnEntry(digest) <= maxLength - ExchangeMessage.DELTA_HEADER_LENGTH;
     }
 
     /** A peer that is ahead would ignore this store's writes without any sign. */

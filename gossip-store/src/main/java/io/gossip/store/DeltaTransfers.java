@@ -13,7 +13,8 @@ import java.util.List;
  *
  * <p>The transfer of a {@link DeltaExchange} knows its peer, because its user may drop it without notice. A transfer <em>supersedes</em>
  * those of the same peer that have not been used since it was created, and frees their snapshots when it needs one. It follows the
- * snapshots of the others, because they feed the same stage, which would never end if they raised its target in turn.
+ * snapshots of the others, because they feed the same stage, which would never end if they raised its target in turn. A transfer that
+ * was superseded but then needs a snapshot again is merely slow, so it may stay unused for longer from then on.
  */
 final class DeltaTransfers {
     /** A transfer that sends this many bytes for each byte that is written takes at most a seventh longer than a snapshot would. */
@@ -52,7 +53,8 @@ final class DeltaTransfers {
     private void releaseUnusedSince(final NodeId peerOrNull, final long time) {
         for (int i = holders.size() - 1; i >= 0; i--) {
             final Transfer holder = holders.get(i);
-            if (holder.peer.equals(peerOrNull) && holder.usedAt < time) {
+            if (holder.peer.equals(peerOrNull) && holder.usedAt + holder.allowedIdle < time) {
+                holder.isSuperseded = time != Long.MAX_VALUE;
                 holder.end();
             }
         }
@@ -71,6 +73,12 @@ final class DeltaTransfers {
 
         private final long createdAt;
         private long usedAt;
+        /** The longest logical time between two uses. */
+        private long longestIdle;
+        /** The logical time after its last use for which this transfer is not superseded. */
+        private long allowedIdle;
+        /** Whether this transfer has lost its snapshot to a newer one, and has had none since. */
+        private boolean isSuperseded;
 
         /** Null while chunks are cut from the visible version. */
         private DeltaSnapshot snapshot;
@@ -84,6 +92,7 @@ final class DeltaTransfers {
         Transfer(final NodeId peer, final long createdAt) {
             this.peer = peer;
             this.createdAt = createdAt;
+            this.usedAt = createdAt;
         }
 
         @Override
@@ -95,6 +104,7 @@ final class DeltaTransfers {
                 end();
                 return CutOutcome.NOTHING;
             }
+            longestIdle = Math.max(longestIdle, created - usedAt);
             usedAt = created;
             final boolean mayContinue = !asker.isComplete() && view.compareLife(asker.counter(), asker.nonce()) == 0;
             use(mayContinue ? findSnapshot(owner, asker) : null);
@@ -150,6 +160,9 @@ final class DeltaTransfers {
         }
 
         private void takeSnapshot(final OwnerRecord owner, final View source) {
+            if (isSuperseded) {
+                allowedIdle = longestIdle;
+            }
             releaseUnusedSince(peer, createdAt);
             final DeltaSnapshot next = spares.isEmpty() ? new DeltaSnapshot(memory) : spares.remove(spares.size() - 1);
             next.describe(owner, source, cutter.fromVersionExclusive());
@@ -168,6 +181,7 @@ final class DeltaTransfers {
             }
             if (next != null) {
                 next.users++;
+                isSuperseded = false;
             }
             final DeltaSnapshot previous = snapshot;
             snapshot = next;

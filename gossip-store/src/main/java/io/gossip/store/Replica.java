@@ -186,11 +186,13 @@ public interface Replica {
     }
 
     /**
-     * Makes the next merge that needs more direct memory ask the JVM, even if that has refused recently.
+     * Returns the length of the last block for which there was no memory.
      *
      * @hidden
      */
     @SuppressWarnings("InvalidBlockTag")
     @Internal
-    default void recheckSystemMemory() {}
+    default int refusedLength() {
+        return 0;
+    }
 }

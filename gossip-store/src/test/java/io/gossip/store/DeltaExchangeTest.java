@@ -228,6 +228,35 @@ final class DeltaExchangeTest {
         assertTrue(fast >= 50 && slow >= 2, "a version takes ten deltas, fast=" + fast + " slow=" + slow);
     }
 
+    @Test
+    void shouldServeASlowReaderWhenOthersWithItsIdComeAndGo() {
+        int published = 0;
+        for (int i = 0; i < 40; i++) {
+            published += busyRoundTrip(atOwner, atReader) == MergeOutcome.PUBLISHED ? 1 : 0;
+            final DeltaExchange sending = new DeltaExchange(owner, B);
+            final DeltaExchange receiving = new DeltaExchange(open(B, 5, LIMITS), A);
+            assertTrue(
+                    IntStream.range(0, 20).anyMatch(k -> busyRoundTrip(sending, receiving) == MergeOutcome.PUBLISHED));
+        }
+        assertTrue(published >= 2, "a version takes ten deltas, published=" + published);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFinishASnapshotWhenTheSpaceIsOftenTooSmall(final boolean isOnOtherChannel) {
+        final DeltaExchange cramped = isOnOtherChannel ? new DeltaExchange(owner, B) : atOwner;
+        int published = 0;
+        for (int i = 0; i < 100; i++) {
+            published += busyRoundTrip(atOwner, atReader) == MergeOutcome.PUBLISHED ? 1 : 0;
+            for (int attempt = 0; attempt < 2; attempt++) {
+                assertThrows(
+                        LimitExceededException.class,
+                        () -> cramped.writeDelta(digest, 0, atReader.writeDigest(digest, 0), delta, 0, 70));
+            }
+        }
+        assertTrue(published >= 5, "a version takes ten deltas, published=" + published);
+    }
+
     private MergeOutcome busyRoundTrip(final DeltaExchange sending, final DeltaExchange receiving) {
         writeKeys(100, 0);
         return receiving.merge(

@@ -21,7 +21,7 @@ public final class RefusalBackoff {
     /** Attempts for records that keep changing take about 32 kB/s together, unless that would exceed the longest pause. */
     private static final long PAUSE_NS_PER_BYTE = TimeUnit.SECONDS.toNanos(1) / 32_000;
 
-    /** A shortage of direct memory often ends with the next garbage collection, so only a longer one causes pauses and evictions. */
+    /** A shortage of direct memory often ends with the next garbage collection, so only a longer one pauses the requests. */
     private static final long TRANSIENT_SHORTAGE_NS = TimeUnit.SECONDS.toNanos(30);
 
     /** The store has its own backoff of up to 30 s before it asks the JVM again, to which this pause adds. */
@@ -138,16 +138,6 @@ public final class RefusalBackoff {
     /** Returns whether no record is refused. */
     public boolean isEmpty() {
         return refusals.isEmpty();
-    }
-
-    /** Returns whether any record has lacked direct memory for 30 s. Any counts, because each owner may stay for less than that. */
-    public boolean isShortageLasting(final long nowNs) {
-        for (final Refusal refusal : refusals.values()) {
-            if (refusal.isShortageLasting(nowNs)) {
-                return true;
-            }
-        }
-        return false;
     }
 
     /**

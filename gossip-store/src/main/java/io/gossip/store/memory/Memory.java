@@ -48,6 +48,7 @@ public final class Memory {
     private long sharedReserved;
     private long peakReserved;
     private boolean isAtLimit;
+    private int refusedLength;
     private boolean mayGrow = true;
     private WeakReference<Segment> releasedHeapSegment = NO_SEGMENT;
 
@@ -73,11 +74,6 @@ public final class Memory {
     /** Counts a gossip round, which bounds the time for which a refusal of the JVM is remembered. */
     public void onRound() {
         system.onRound();
-    }
-
-    /** Passes the next request for direct memory to the JVM, even if that has refused recently. */
-    public void endBackoff() {
-        system.endBackoff();
     }
 
     /** For tests: treats each request for direct memory as refused by the JVM while the condition holds. */
@@ -173,6 +169,7 @@ public final class Memory {
         }
         final long block = findOrGrow(size);
         if (block == NONE) {
+            refusedLength = length;
             return NONE;
         }
         final ByteBuffer buffer = segments.of(block);
@@ -415,6 +412,11 @@ public final class Memory {
     /** @return why there was no block the last time: the limit is reached, or else the system has no memory; the allocating thread */
     public boolean isAtLimit() {
         return isAtLimit;
+    }
+
+    /** Returns the length of the last block that could not be allocated. For the allocating thread. */
+    public int refusedLength() {
+        return refusedLength;
     }
 
     /** @return bytes taken from the system; the allocating thread */

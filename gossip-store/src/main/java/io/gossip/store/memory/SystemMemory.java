@@ -47,10 +47,6 @@ final class SystemMemory {
         roundsLeft = Math.max(0, roundsLeft - 1);
     }
 
-    void endBackoff() {
-        roundsLeft = 0;
-    }
-
     /** @return whether the JVM has recently refused that many bytes, or fewer */
     boolean wasRefused(final long length) {
         return length >= refusedLength;

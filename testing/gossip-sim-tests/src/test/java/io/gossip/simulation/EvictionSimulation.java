@@ -79,12 +79,11 @@ class EvictionSimulation {
         assertEquals(10, IntStream.range(0, 10).filter(i -> holds("job" + i)).count());
     }
 
-    /** The store still remembers the longer shortages when 30 s have passed. */
     @ParameterizedTest
     @ValueSource(ints = {1, 20, 29})
-    void shouldEvictNothingWhenDirectMemoryIsBrieflyShort(final int seconds) {
+    void shouldKeepSmallResultsWhenDirectMemoryIsBrieflyShort(final int seconds) {
         start(65_536);
-        runJob("job", 4, PART_LENGTH);
+        runJob("job", 1, 1_000);
         isShort = true;
         add("large", 30, PART_LENGTH);
         cluster.run(ofSeconds(seconds - 1));
@@ -95,24 +94,27 @@ class EvictionSimulation {
         assertTrue(holds("job"));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldEvictWhenDirectMemoryStaysShort(final boolean areOwnersShortLived) {
+    @Test
+    void shouldLoadEachResultAtOnceWhenEarlierJobsHaveFilledTheDirectMemory() {
         start(65_536);
-        runJob("job", 4, PART_LENGTH);
+        IntStream.range(0, 10).forEach(i -> runJob("old" + i, 1, PART_LENGTH));
         isShort = true;
+        assertResultsArrive(20, PART_LENGTH);
+    }
 
-        if (areOwnersShortLived) {
-            IntStream.range(0, 3).forEach(i -> {
-                runJob("large" + i, 30, PART_LENGTH);
-                cluster.run(ofSeconds(12));
-            });
-        } else {
-            add("large", 30, PART_LENGTH);
-            cluster.run(ofSeconds(35));
+    @Test
+    void shouldLoadEachSmallResultWhenLiveMembersNearlyFillTheStore() {
+        start(1_024);
+        IntStream.range(0, 20).forEach(i -> add("pod" + i, 1, PART_LENGTH));
+        assertResultsArrive(30, 2_000);
+    }
+
+    private void assertResultsArrive(final int jobs, final int length) {
+        for (int i = 0; i < jobs; i++) {
+            runJob("job" + i, 1, length);
+            assertTrue(holds("job" + i), "job" + i);
         }
-
-        assertFalse(holds("job"));
+        assertFalse(holds("job0"), "the memory has run out");
     }
 
     @ParameterizedTest
