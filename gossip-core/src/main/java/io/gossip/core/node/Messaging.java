@@ -71,7 +71,8 @@ final class Messaging {
         // Confirming events that are held back would let their publisher reuse the slots.
         if (!isForSelf
                 || letter.kind() != LetterKind.HELD
-                || !boundaryClient.isHolding(letter.way().source())) {
+                || !(dispatcher.hasUnread()
+                        || boundaryClient.isHolding(letter.way().source()))) {
             unicast.onLetter(letter, neighbor, nowNs);
         }
     }

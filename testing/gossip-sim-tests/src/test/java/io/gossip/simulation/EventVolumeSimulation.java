@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.BackPressureException;
 import io.gossip.MembershipMode;
 import io.gossip.Message;
+import io.gossip.MessageLimits;
 import io.gossip.MessageListener;
 import io.gossip.NodeId;
 import io.gossip.NodeUpdate;
@@ -19,6 +20,7 @@ import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -180,6 +182,127 @@ class EventVolumeSimulation {
             cluster.run(Duration.ofNanos(100_000));
         }
         assertTrue(received.get() >= 5_000, "events in half a second: " + received);
+    }
+
+    @Test
+    void shouldFreeSlotsSoonerWhenBytesPerSecondIsRaised() {
+        final long defaultRate = MessageLimits.defaults().bytesPerSecond();
+        assertEquals(8, millisPerRound(defaultRate), 0.5, "2 ms for each of four peers");
+        assertEquals(2, millisPerRound(4 * defaultRate), 0.5);
+        assertTrue(millisPerRound(defaultRate / 2) >= 10, "no round is urgent");
+    }
+
+    /** Returns the median wait for a single slot, because an equal root hash frees it early now and then. */
+    private static double millisPerRound(final long bytesPerSecond) {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(5)
+                .link(LinkModel.fixed(Duration.ofNanos(100_000)))
+                .checkInterval(Duration.ofNanos(100_000))
+                .messageLimits(MessageLimits.defaults().withEventSlots(1).withBytesPerSecond(bytesPerSecond))
+                .start();
+        cluster.run(Duration.ofSeconds(12));
+        final long[] waitsNs = new long[21];
+        for (int i = 0; i < waitsNs.length; i++) {
+            final Duration before = cluster.elapsed();
+            publish(cluster.node("n0"), i, i);
+            waitsNs[i] = cluster.elapsed().minus(before).toNanos();
+        }
+        Arrays.sort(waitsNs);
+        return waitsNs[waitsNs.length / 2] / 1e6;
+    }
+
+    /** The receiver polls every 3 ms, so the transfers of all publishers end in the same duty cycle. */
+    @Test
+    @Tag("long")
+    void shouldDeliverEveryEventWhenOneDutyCycleMergesMoreThanAQueueHolds() {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(6)
+                .link(LinkModel.fixed(Duration.ofNanos(200_000)))
+                .messageLimits(MessageLimits.defaults().withEventBytes(4 << 20))
+                .start();
+        cluster.run(Duration.ofSeconds(12));
+        final Topic<byte[]> topic = Topic.bytes("payload");
+        final AtomicInteger received = new AtomicInteger();
+        cluster.node("n0").messenger().subscribe(topic, message -> received.incrementAndGet());
+        for (int i = 1; i <= 5; i++) {
+            cluster.node("n" + i).store().updateSelf(batch -> range(1, 60)
+                    .forEach(k -> batch.publish(topic, new byte[60_000])));
+        }
+        for (int i = 0; i < 1_000; i++) {
+            cluster.pause("n0");
+            cluster.run(Duration.ofMillis(3));
+            cluster.resume("n0");
+            cluster.run(Duration.ofNanos(1_000));
+        }
+        assertEquals(5 * 60, received.get());
+    }
+
+    /** Release 7 refuses events in a fifth of such runs. */
+    @Test
+    @Tag("long")
+    void shouldRarelyRefuseEventsWhenADistantPublisherOnANarrowLinkMeetsABriefOutage() {
+        final long refusing = LongStream.rangeClosed(1, 60)
+                .filter(EventVolumeSimulation::refusesAfterOutage)
+                .count();
+        assertTrue(refusing <= 60 / 5, "runs with refusals: " + refusing);
+    }
+
+    private static boolean refusesAfterOutage(final long seed) {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().nodes(5).seed(seed).keepsEvents(false).start();
+        cluster.link(LinkModel.lan().withLatency(Duration.ofMillis(40), Duration.ofMillis(44)));
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(453));
+        cluster.run(Duration.ofSeconds(20));
+        for (int millis = 0; millis < 12_000; millis += 20) {
+            if (millis == 3_000) {
+                cluster.partition("n4");
+            } else if (millis == 3_300) {
+                cluster.heal();
+            }
+            if (!tryPublish(cluster.node("n0"))) {
+                return true;
+            }
+            cluster.run(Duration.ofMillis(20));
+        }
+        return false;
+    }
+
+    /** Release 7 falls behind in one of twenty such runs. If all queries are answered early, a quarter of them do. */
+    @Test
+    @Tag("long")
+    void shouldRarelyFallBehindWhenThreePublishersFillANarrowLink() {
+        final long behind = LongStream.rangeClosed(1, 60)
+                .filter(EventVolumeSimulation::fallsBehind)
+                .count();
+        assertTrue(behind <= 60 / 6, "runs that end with a backlog: " + behind);
+    }
+
+    private static boolean fallsBehind(final long seed) {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().nodes(3).seed(seed).keepsEvents(false).start();
+        cluster.link(LinkModel.lan().withLatency(Duration.ofNanos(200_000), Duration.ofNanos(220_000)));
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(365));
+        cluster.run(Duration.ofSeconds(20));
+        final int[] backlogs = new int[3];
+        for (int millis = 0; millis < 12_000; millis += 2) {
+            for (int i = 0; i < backlogs.length; i++) {
+                backlogs[i] += millis % 20 == 0 ? 1 : 0;
+                while (backlogs[i] > 0 && tryPublish(cluster.node("n" + i))) {
+                    backlogs[i]--;
+                }
+            }
+            cluster.run(Duration.ofMillis(2));
+        }
+        return Arrays.stream(backlogs).sum() > 0;
+    }
+
+    private static boolean tryPublish(final VirtualNode node) {
+        try {
+            node.messenger().publish(Topic.bytes("t"), new byte[20]);
+            return true;
+        } catch (final BackPressureException e) {
+            return false;
+        }
     }
 
     /** Publishes 200 events a second, and returns the messages of the exceptions. */

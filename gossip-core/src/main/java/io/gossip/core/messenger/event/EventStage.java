@@ -8,6 +8,9 @@ import java.util.List;
  * for lack of memory can be repeated, and then neither loses nor repeats an event. Not thread-safe, except for {@link #isEmpty}.
  */
 final class EventStage {
+    /** Small batches are moved together up to this length, so that the listeners are woken less often. */
+    private static final int PORTION_LENGTH = 1 << 20;
+
     private volatile Step first;
     private Step last;
     private long length;
@@ -17,6 +20,7 @@ final class EventStage {
 
     private abstract static class Step {
         private Step next;
+        long length;
 
         abstract void run();
     }
@@ -61,11 +65,12 @@ final class EventStage {
         spare.owner = owner;
         spare.events = events;
         spare.targets = targets;
+        for (int i = 0; i < events.size(); i++) {
+            spare.length += events.get(i).heapLength();
+        }
+        length += spare.length;
         add(spare);
         spare = null;
-        for (int i = 0; i < events.size(); i++) {
-            length += events.get(i).heapLength();
-        }
     }
 
     /** Stages the replay of an owner's retained events, up to the current read position, for a new subscription. */
@@ -91,11 +96,24 @@ final class EventStage {
 
     /** Moves everything to the queues of the subscriptions, without waking their listeners. */
     void flush() {
-        for (Step step = first; step != null; step = step.next) {
+        while (!isEmpty()) {
+            flushPortion();
+        }
+    }
+
+    /** Does the same for the oldest batch, and for small ones that follow it. */
+    void flushPortion() {
+        long moved = 0;
+        for (Step step = first;
+                step != null && (moved == 0 || moved + step.length <= PORTION_LENGTH);
+                step = step.next) {
             step.run();
+            moved += step.length;
+            length -= step.length;
             first = step.next;
         }
-        last = null;
-        length = 0;
+        if (isEmpty()) {
+            last = null;
+        }
     }
 }

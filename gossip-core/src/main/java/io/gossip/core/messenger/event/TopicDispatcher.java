@@ -13,6 +13,7 @@ import io.gossip.spi.Arguments;
 import io.gossip.store.OwnerReader;
 import io.gossip.store.SelfWriter;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -34,6 +35,8 @@ public final class TopicDispatcher {
 
     /** Whether events of peers were queued without waking the listeners. Protocol thread only. */
     private boolean hasUnsignalled;
+    /** The peers whose events stay in their records until the end of the duty cycle, because the stage is full. Protocol thread only. */
+    private final Set<NodeId> unread = new LinkedHashSet<>();
 
     /** Its lock keeps each owner's events in order, and guards the following fields. No application code runs under it. */
     private final EventReader events;
@@ -152,22 +155,39 @@ public final class TopicDispatcher {
      */
     public void read(final NodeId peer) {
         synchronized (events) {
-            if (isListening() && !held.contains(peer)) {
-                if (peerStage.isFull()) {
-                    hasUnsignalled = true;
-                    peerStage.flush();
-                }
-                peerStage.read(events, peer, subscriptions.snapshot());
+            if (peerStage.isFull()) {
+                unread.add(peer);
+            } else {
+                stage(peer);
             }
         }
     }
 
-    /** Passes the events that were {@linkplain #read read} to the listeners. The view must have been published. Protocol thread only. */
+    private void stage(final NodeId peer) {
+        if (isListening() && !held.contains(peer)) {
+            peerStage.read(events, peer, subscriptions.snapshot());
+        }
+    }
+
+    /** Returns whether merged events are left for the next {@link #deliver} to read, and must not be acknowledged yet. Protocol thread only. */
+    public boolean hasUnread() {
+        return !unread.isEmpty();
+    }
+
+    /**
+     * Passes the events that were {@linkplain #read read} to the listeners. It does so in portions, so that a listener on this thread empties
+     * its queue in between. The view must have been published. Protocol thread only.
+     */
     public void deliver() {
-        if (hasUnsignalled || !peerStage.isEmpty()) {
+        while (hasUnsignalled || !peerStage.isEmpty() || hasUnread()) {
             hasUnsignalled = true;
             synchronized (events) {
-                peerStage.flush();
+                if (peerStage.isEmpty() && hasUnread()) {
+                    final NodeId peer = unread.iterator().next();
+                    stage(peer);
+                    unread.remove(peer);
+                }
+                peerStage.flushPortion();
             }
             signalAll();
             hasUnsignalled = false;

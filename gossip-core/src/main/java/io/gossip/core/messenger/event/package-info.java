@@ -41,7 +41,8 @@
  *     <td>They survive a stop and start. A new process of the receiver asks for the boundary of its join. The position of an
  *         undeclared member waits for its declaration.
  * <tr><td>{@code EventStage}<td>One duty cycle, and 8 MiB plus one read
- *     <td>The events move to the subscriptions' queues before the cycle ends.
+ *     <td>Further events stay in their records until the cycle ends. No query is acknowledged meanwhile, although an equal root
+ *         hash still frees the slots.
  *     <td>It is flushed when the node stops.
  * <tr><td>Events in a {@code MessageSubscription}<td>8 MiB
  *     <td>Further events are added to one gap for each publisher, and reported by {@code onMissed}.
