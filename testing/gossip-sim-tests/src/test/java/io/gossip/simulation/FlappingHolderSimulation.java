@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FlappingHolderSimulation {
     private static final String SUSPENDED = "duty-offers-suspended";
     private static final List<String> WORKERS = List.of("n3", "n4", "n5");
+    private static final LinkModel SLOW_BUT_TIMELY = LinkModel.fixed(Duration.ofMillis(100));
 
     private final LeaseCluster leases = new LeaseCluster(6, Seeds.few(1)[0]);
     private final TermLog terms = new TermLog();
@@ -53,14 +54,13 @@ class FlappingHolderSimulation {
     }
 
     @Test
-    void shouldMoveShardsAFewTimesAndReturnWithinAMinute() {
+    void shouldMoveShardsAFewTimesAndReturnSoonAfterTheLinkHasRecovered() {
         flapForTwoMinutes();
         final int moves = terms.pollBegun();
         assertTrue(moves <= 16, moves + " moves");
-        leases.run(5);
         assertTrue(leases.problems("n5").contains(SUSPENDED));
         assertTrue(leases.health("n5").ready());
-        leases.run(55);
+        leases.run(6);
         assertEquals(2, heldByLast());
         assertFalse(leases.problems("n5").contains(SUSPENDED));
     }
@@ -70,6 +70,7 @@ class FlappingHolderSimulation {
         final TermLog own = new TermLog();
         leases.duties("n5").offer("own", own);
         flapForTwoMinutes();
+        sendFromLast(SLOW_BUT_TIMELY);
         leases.run(6);
         assertEquals(1, own.held());
         assertEquals(0, heldByLast());
@@ -77,6 +78,38 @@ class FlappingHolderSimulation {
         leases.cluster.crash("n4");
         leases.run(6);
         assertEquals(6, heldByLast());
+    }
+
+    @Test
+    void shouldReturnWithinAMinuteWhenTheLinkStaysSlowerThanBefore() {
+        flapForTwoMinutes();
+        sendFromLast(SLOW_BUT_TIMELY);
+        leases.run(5);
+        assertTrue(leases.problems("n5").contains(SUSPENDED));
+
+        leases.run(55);
+        assertEquals(2, heldByLast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldReturnAtOnceAfterEachPauseOrPartition(final boolean isPause) {
+        for (int i = 0; i < 4; i++) {
+            if (isPause) {
+                leases.cluster.pause("n5");
+                leases.run(4 + i);
+                leases.cluster.resume("n5");
+            } else {
+                leases.cluster.partition("n5");
+                leases.run(4 + i);
+                leases.cluster.heal();
+            }
+            for (int second = 0; second < 8; second++) {
+                leases.run(1);
+                assertFalse(leases.problems("n5").contains(SUSPENDED));
+            }
+            assertEquals(2, heldByLast());
+        }
     }
 
     @ParameterizedTest

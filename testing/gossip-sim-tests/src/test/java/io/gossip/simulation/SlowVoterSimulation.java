@@ -3,6 +3,7 @@ package io.gossip.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.duties.DistributedLock;
 import io.gossip.duties.FencedLock;
 import io.gossip.duties.LockAttempt;
 import io.gossip.sim.network.LinkModel;
@@ -97,5 +98,21 @@ class SlowVoterSimulation {
         leases.cluster.link("n2", LinkModel.lan());
         leases.cluster.await("the waiter is served", slow::isDone, Duration.ofSeconds(1));
         assertEquals(LockAttempt.Outcome.ACQUIRED, slow.join().outcome());
+    }
+
+    @Test
+    void shouldKeepAShortTimeoutWhenTheRequesterWasCutOff() {
+        final LeaseCluster leases = withThirdVoterAt(600);
+        final DistributedLock lock = leases.duties("n2").lock("job", LeaseCluster.HOUR);
+        assertEquals(
+                LockAttempt.Outcome.VOTERS_UNREACHABLE,
+                leases.await(lock.acquireAsync(Duration.ofMillis(1))).outcome());
+        leases.run(6);
+        leases.cluster.link("n2", LinkModel.fixed(Duration.ofMillis(150)));
+
+        final CompletableFuture<LockAttempt> attempt = lock.acquireAsync(Duration.ofMillis(1));
+
+        leases.cluster.await("a result", attempt::isDone, Duration.ofMillis(500));
+        assertEquals(LockAttempt.Outcome.ACQUIRED, attempt.join().outcome());
     }
 }

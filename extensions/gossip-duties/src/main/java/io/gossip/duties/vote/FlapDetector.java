@@ -13,11 +13,15 @@ import java.util.concurrent.TimeUnit;
  * a candidate again, and healthy members would hand their shards over to it.
  *
  * <p>A loss is judged shortly after the member has reached the voters again, when its copies of the other records are current. It is put down to
- * an outage if a majority of the voters was down, if one was starting, or if the other members have lost all their leases too. Not thread-safe.
+ * an outage if a majority of the voters was down, if one was starting, or if the other members have lost all their leases too. A member whose
+ * rounds are prompt again has recovered from a pause or a partition, and is not flapping however often that happens. Not thread-safe.
  */
 final class FlapDetector {
     /** The member counts as healthy when a majority has answered all its rounds for this long. */
     private static final long RECOVERY_NS = TimeUnit.SECONDS.toNanos(45);
+
+    /** It also counts as healthy after this many prompt rounds without a missed one. */
+    private static final int RECOVERY_ROUNDS = 3;
 
     private static final long RECORD_DELAY_NS = TimeUnit.SECONDS.toNanos(1);
 
@@ -60,6 +64,9 @@ final class FlapDetector {
      * @param others their records without this member's, which must not change afterwards
      */
     boolean review(final Set<NodeId> up, final Map<NodeId, DutyRecord> others, final long nowNs) {
+        if (health.promptRounds() >= RECOVERY_ROUNDS) {
+            flappingUntilNs = Math.min(flappingUntilNs, nowNs);
+        }
         if (up.stream()
                         .filter(id -> voters.contains(Ballot.shortHash(id.value())))
                         .count()
@@ -73,7 +80,7 @@ final class FlapDetector {
                 witnesses = others;
                 witnessedNs = nowNs;
             }
-        } else if (!health.isUnreachable()) {
+        } else if (health.hasAnsweredSince(lossNs)) {
             judgementNs = Math.min(judgementNs, nowNs + RECORD_DELAY_NS);
         }
         return nowNs >= judgementNs && judge(others, nowNs);
@@ -82,7 +89,8 @@ final class FlapDetector {
     private boolean judge(final Map<NodeId, DutyRecord> others, final long nowNs) {
         final boolean isOutage = Math.max(outageNs, health.startingNs()) >= lossNs - leaseNs
                 || (listsLease(witnesses) && !hasSurvivingLease(others));
-        final boolean isRepeated = !isOutage && previousLossNs >= lossNs - WINDOW_LEASES * leaseNs;
+        final boolean isRepeated =
+                !isOutage && health.promptRounds() == 0 && previousLossNs >= lossNs - WINDOW_LEASES * leaseNs;
         previousLossNs = isOutage ? previousLossNs : nowNs;
         flappingUntilNs = isRepeated ? nowNs + RECOVERY_NS : flappingUntilNs;
         lossNs = Holder.NEVER;

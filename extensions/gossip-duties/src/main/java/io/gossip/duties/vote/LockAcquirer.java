@@ -137,6 +137,7 @@ final class LockAcquirer {
             final LockFields fields = fields(ready.iterator().next(), token, nowNs);
             final List<Lease> batch = new ArrayList<>();
             int length = 0;
+            boolean hasTimeToProbe = true;
             for (final LockLease lock : ready) {
                 length += BallotFactory.length(lock.part());
                 if (!batch.isEmpty()
@@ -150,10 +151,11 @@ final class LockAcquirer {
                 lock.ticket = fields.ticket();
                 lock.isNotified = false;
                 lock.state = State.ASKING;
+                hasTimeToProbe &= lock.deadlineNs - nowNs >= graceNs;
                 batch.add(lock);
             }
             batch.forEach(ready::remove);
-            if (rounds.health.isCutOff(nowNs)) {
+            if (hasTimeToProbe && rounds.health.isCutOff(nowNs)) {
                 rounds.probe(batch, nowNs);
             } else {
                 rounds.acquireLocks(batch, fields, nowNs);

@@ -220,7 +220,11 @@ final class VoteRounds {
         }
         // A retransmitted acquisition can get two replies from one voter.
         if (round.kind != Kind.ACQUIRE || !round.hasAnswered(voter)) {
+            final boolean hadMajority = round.hasMajorityAnswered();
             round.onReply(voter, reply, ballots.times().renewalNs(), nowNs);
+            if (!hadMajority && round.hasMajorityAnswered()) {
+                health.onMajorityAnswered(round, nowNs);
+            }
             tokens.observe(reply.highestToken(), nowNs);
             if (reply.verdict() == Verdict.MISMATCH) {
                 renewByName(round, number, voter);

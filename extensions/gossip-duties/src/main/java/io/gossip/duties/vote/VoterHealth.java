@@ -1,9 +1,14 @@
 package io.gossip.duties.vote;
 
+import java.util.concurrent.TimeUnit;
+
 /** What one member has observed of the voters' availability. It affects when the member asks and waits, and never safety. Not thread-safe. */
 final class VoterHealth {
     /** For this many reply limits after its last timeout, a voter is expected to miss the next limit too. */
     private static final int OVERDUE_TIMEOUTS = 3;
+
+    /** A round is prompt if its majority takes at most this much longer than that of the fastest round. */
+    private static final long PROMPT_MARGIN_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private final DutyTimes times;
     private final long[] repliedNs;
@@ -13,6 +18,10 @@ final class VoterHealth {
 
     private long missedNs = Long.MIN_VALUE;
     private long startingNs = Long.MIN_VALUE;
+    private long fastestNs = Long.MAX_VALUE;
+    private long promptSentNs = Long.MIN_VALUE;
+    private long promptRounds;
+    private long answeredSentNs = Long.MIN_VALUE;
 
     VoterHealth(final DutyTimes times, final int voterCount) {
         this.times = times;
@@ -28,12 +37,34 @@ final class VoterHealth {
         }
     }
 
+    void onMajorityAnswered(final Round round, final long nowNs) {
+        final long tookNs = nowNs - round.sentNs;
+        answeredSentNs = Math.max(answeredSentNs, round.sentNs);
+        fastestNs = Math.min(fastestNs, tookNs);
+        if (tookNs - fastestNs <= PROMPT_MARGIN_NS) {
+            promptSentNs = Math.max(promptSentNs, round.sentNs);
+            promptRounds++;
+        }
+    }
+
+    /** Returns whether a majority has answered a round that was sent at or after the time. */
+    boolean hasAnsweredSince(final long timeNs) {
+        return answeredSentNs >= timeNs;
+    }
+
+    /** Returns how many rounds have been prompt since the last one that no majority answered. */
+    long promptRounds() {
+        return promptRounds;
+    }
+
     void onRoundClosed(final Round round, final long nowNs) {
         if (round.hasMajorityAnswered()) {
             unreachableSinceNs = Holder.NEVER;
         } else {
             unreachableSinceNs = Math.min(unreachableSinceNs, round.sentNs);
             missedNs = nowNs;
+            // The last round of an outage can time out after a later one has been answered.
+            promptRounds = round.sentNs < promptSentNs ? promptRounds : 0;
         }
         // A request to a voter that is down fails at once, which says nothing about its speed when it returns.
         final boolean hasTimedOut = nowNs - round.sentNs >= times.timeoutNs();
