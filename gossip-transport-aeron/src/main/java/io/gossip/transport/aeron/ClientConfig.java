@@ -78,9 +78,12 @@ record ClientConfig(
     /**
      * Returns the parameters that let a subscription's window cover half of the longest term, each with its leading separator. Aeron refuses
      * a window that exceeds the socket's buffer, so the buffer grows with it. A window or a buffer that the user has chosen is kept.
+     *
+     * <p>Wide publications count only with an embedded driver. On another one, the application may subscribe to the same endpoint, and
+     * the driver refuses a subscription that does not fit the socket's buffer.
      */
-    String windowParameters(final int configuredTermLength) {
-        final int termLength = isTermFixed ? configuredTermLength : WideBudget.TERM_LENGTH;
+    String windowParameters(final int configuredTermLength, final boolean isEmbedded) {
+        final int termLength = isTermFixed || !isEmbedded ? configuredTermLength : WideBudget.TERM_LENGTH;
         final Map<String, String> given = parse(channelParameters);
         if (termLength / 2 <= AERON_WINDOW_LENGTH
                 || given.containsKey(WINDOW)

@@ -42,11 +42,12 @@ record LaneTraits(
             AeronCounter bytesLost,
             AeronCounter overlong) {}
 
-    static LaneTraits bestEffort(final AeronTransportConfig config, final ClientConfig client) {
+    static LaneTraits bestEffort(
+            final AeronTransportConfig config, final ClientConfig client, final boolean isEmbedded) {
         return new LaneTraits(
                 Lane.BEST_EFFORT,
                 client.packetStreamId(),
-                "|reliable=false" + client.windowParameters(config.streams().termLength()),
+                "|reliable=false" + client.windowParameters(config.streams().termLength(), isEmbedded),
                 client.channelSuffix(),
                 config.maxPacketLength(),
                 HELD_PACKETS_LENGTH,
@@ -61,11 +62,11 @@ record LaneTraits(
                         AeronCounter.PACKETS_OVERLONG));
     }
 
-    static LaneTraits reliable(final AeronTransportConfig config, final ClientConfig client) {
+    static LaneTraits reliable(final AeronTransportConfig config, final ClientConfig client, final boolean isEmbedded) {
         return new LaneTraits(
                 Lane.RELIABLE,
                 client.messageStreamId(),
-                client.windowParameters(config.streams().termLength()),
+                client.windowParameters(config.streams().termLength(), isEmbedded),
                 client.channelSuffix(),
                 config.maxReliableLength(),
                 config.streams().queueLength(),

@@ -137,8 +137,10 @@ final class Opening {
         return new NodeResources(
                 config,
                 client,
-                new IncomingLane(config, LaneTraits.bestEffort(config, client), counters, gate, resolver, senders),
-                new IncomingLane(config, LaneTraits.reliable(config, client), counters, gate, resolver, senders),
+                new IncomingLane(
+                        config, LaneTraits.bestEffort(config, client, isEmbedded()), counters, gate, resolver, senders),
+                new IncomingLane(
+                        config, LaneTraits.reliable(config, client, isEmbedded()), counters, gate, resolver, senders),
                 tcp,
                 replies,
                 history,

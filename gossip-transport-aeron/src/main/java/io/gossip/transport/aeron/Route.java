@@ -27,9 +27,13 @@ record Route(String channel, int streamId, boolean isIpc, LocalReceiver receiver
         return overNetwork(address, parts, lengths(parts.config().termLength(), mtu));
     }
 
-    /** Returns the route of a {@link WidePublication}, whose session id the receiver knows in advance. */
+    /** Returns the route of a {@link WidePublication}, whose session id the receiver knows in advance. An embedded driver recognises it by its term id. */
     static Route wide(final InetSocketAddress address, final OutgoingParts parts, final int mtu, final int sessionId) {
-        return overNetwork(address, parts, lengths(WideBudget.TERM_LENGTH, mtu) + "|session-id=" + sessionId);
+        return overNetwork(
+                address,
+                parts,
+                lengths(WideBudget.TERM_LENGTH, mtu) + "|session-id=" + sessionId + "|init-term-id=" + sessionId
+                        + "|term-id=" + sessionId + "|term-offset=0");
     }
 
     private static Route overNetwork(

@@ -13,8 +13,11 @@ final class WideBudget {
 
     static final long LOG_LENGTH = (long) LogBufferDescriptor.PARTITION_COUNT * TERM_LENGTH;
 
-    /** The space that is left for about 120 ordinary publications and images. */
-    private static final long RESERVE_LENGTH = 24 << 20;
+    /**
+     * The free space that each log buffer requires, so that those of one direction take less than a tenth of it. Ordinary publications,
+     * those of the application, and drivers that start later fail if they find no room.
+     */
+    private static final long RESERVE_LENGTH = 64 << 20;
 
     private final LongSupplier usableSpace;
     private final AeronCounters counters;
@@ -32,8 +35,8 @@ final class WideBudget {
      * @param pending how many of them the driver may not have created yet
      */
     boolean admits(final int count, final int pending) {
-        final boolean hasRoom =
-                count < MAX_COUNT && usableSpace.getAsLong() - (pending + 1) * LOG_LENGTH >= RESERVE_LENGTH;
+        final boolean hasRoom = count < MAX_COUNT
+                && usableSpace.getAsLong() - (pending + 1) * LOG_LENGTH >= (count + 1) * RESERVE_LENGTH;
         if (!hasRoom) {
             counters.increment(AeronCounter.WIDENINGS_REFUSED);
         }

@@ -106,6 +106,7 @@ final class WidePublication {
     private void onRead(final long position, final long nowNs) {
         if (position > readPosition) {
             readPosition = position;
+            stream.onWideProgress(nowNs);
             progressNs = nowNs;
         }
     }
@@ -168,9 +169,10 @@ final class WidePublication {
         }
     }
 
-    /** Returns whether a large message is still in flight, as it is for seconds on a lossy link. */
+    /** Returns whether a large message is still queued or in flight, as it is for seconds on a lossy or narrow link. */
     private boolean isCatchingUp(final long nowNs) {
-        return publication.position() - readPosition > Pacer.ORDINARY_WINDOW_LENGTH && nowNs - progressNs < LEASE_NS;
+        return stream.queuedLength() + publication.position() - readPosition > Pacer.ORDINARY_WINDOW_LENGTH
+                && nowNs - progressNs < LEASE_NS;
     }
 
     private void drain(final long nowNs) {

@@ -15,6 +15,9 @@ import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportException;
 import io.gossip.spi.TransportProvider;
 import io.gossip.testkit.transport.TransportPeer;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -179,5 +182,19 @@ class BorrowedClientTest {
             assertFalse(application.counters("gossip " + a.address()).isEmpty());
         }
         assertFalse(application.client().isClosed());
+    }
+
+    @Test
+    void shouldShareAPortToWhichTheApplicationHasSubscribed() throws IOException {
+        final NodeAddress address;
+        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+            address = new NodeAddress(ANY.host(), free.getLocalPort());
+        }
+        application.client().addSubscription("aeron:udp?endpoint=" + address, 10);
+
+        opened.add(new TransportPeer(
+                AeronTransportProvider.using(application.client()).open(TransportConfiguration.of(address))));
+
+        deliver(open(Map.of("ipc", "0")), opened.get(0));
     }
 }

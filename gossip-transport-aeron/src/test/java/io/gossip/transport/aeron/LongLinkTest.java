@@ -167,6 +167,27 @@ class LongLinkTest {
     }
 
     @Test
+    void shouldNotFloodTheLinkWhenAWidePublicationHasALongGap() {
+        final TransportPeer a = open();
+        final TransportPeer b = open();
+        repeat(() -> sendBulk(a, b), () -> widened(a) == 1 && delivered >= 6);
+        final Map<List<Integer>, Integer> copies = new HashMap<>();
+        relays.get(b)
+                .drop(frame -> frame.headerType() == DataHeaderFlyweight.HDR_TYPE_DATA
+                        && frame.frameLength() > 0
+                        && frame.streamId() == MESSAGE_STREAM_ID
+                        && copies.merge(List.of(frame.sessionId(), frame.termId(), frame.termOffset()), 1, Integer::sum)
+                                == 1);
+
+        sendBulk(a, b);
+        until(() -> delivered == sent);
+
+        // The first copy of each frame is lost, so two are needed.
+        final int total = copies.values().stream().mapToInt(Integer::intValue).sum();
+        assertTrue(total < 3 * copies.size(), total + " copies of " + copies.size() + " frames");
+    }
+
+    @Test
     void shouldHoldBackMessagesButNoPacketsWhileThePreviousPublicationHasAGap() {
         final TransportPeer a = open();
         final TransportPeer b = open();
@@ -273,7 +294,7 @@ class LongLinkTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"64, true", "24, false"})
+    @CsvSource({"128, true", "64, false", "24, false"})
     @EnabledOnOs(OS.LINUX)
     void shouldReplicateInLittleSharedMemory(final int mebibytes, final boolean isWidened) throws Exception {
         final List<String> command = new ArrayList<>(List.of(

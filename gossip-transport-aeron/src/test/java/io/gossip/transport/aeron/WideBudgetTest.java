@@ -10,10 +10,12 @@ class WideBudgetTest {
     @CsvSource({
         "1000, 3, 3, true, false",
         "1000, 4, 0, false, false",
-        "30, 1, 0, true, false",
-        "30, 1, 1, false, false",
-        "12, 0, 0, false, false",
-        "11, 0, 0, false, true"
+        "70, 0, 0, true, false",
+        "69, 0, 0, false, false",
+        "134, 1, 0, true, false",
+        "134, 1, 1, false, false",
+        "32, 0, 0, false, false",
+        "31, 0, 0, false, true"
     })
     void shouldLeaveSpaceForOrdinaryPublications(
             final long freeMebibytes,

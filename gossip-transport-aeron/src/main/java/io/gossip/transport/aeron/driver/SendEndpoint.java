@@ -5,6 +5,7 @@ import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.SetupFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -18,6 +19,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 final class SendEndpoint extends SendChannelEndpoint {
     private final HeartbeatFilter filter = new HeartbeatFilter();
     private final RetransmitBackoff backoff = new RetransmitBackoff();
+    private final SetupFlyweight setup = new SetupFlyweight();
     private final NanoClock clock;
     private final boolean isUnicast;
 
@@ -44,13 +46,27 @@ final class SendEndpoint extends SendChannelEndpoint {
         if (!filter.shouldSend(frame, clock.nanoTime())) {
             return frame.remaining();
         }
+        if (frame.remaining() == SetupFlyweight.HEADER_LENGTH) {
+            detectWidePublication(frame);
+        }
         return isUnicast ? send(frame, connectAddress) : super.send(frame);
+    }
+
+    /** Aeron shows an endpoint the parameters of a publication only in its setup frame. A wide one uses its session id as its first term id. */
+    private void detectWidePublication(final ByteBuffer frame) {
+        setup.wrap(frame, frame.position(), frame.remaining());
+        if (setup.headerType() == SetupFlyweight.HDR_TYPE_SETUP && setup.initialTermId() == setup.sessionId()) {
+            backoff.onWide(setup.sessionId(), setup.mtuLength());
+        }
     }
 
     @Override
     public void onNakMessage(
             final NakFlyweight nak, final UnsafeBuffer buffer, final int length, final InetSocketAddress source) {
-        if (backoff.shouldRetransmit(nak.sessionId(), nak.termId(), nak.termOffset(), clock.nanoTime())) {
+        final int allowed = backoff.lengthToRetransmit(
+                nak.sessionId(), nak.termId(), nak.termOffset(), nak.length(), clock.nanoTime());
+        if (allowed > 0) {
+            nak.length(allowed);
             super.onNakMessage(nak, buffer, length, source);
         }
     }
