@@ -60,9 +60,6 @@ final class BoundSettings {
             "gossip.cluster-id", "gossip.cluster-id",
             "gossip.durable-directory", "gossip.durable-directory");
 
-    /** Unlike an empty value, this replaces the list of an earlier source. */
-    private static final String EMPTY_LIST = ",";
-
     private final List<ConfigurationProperty> found = new ArrayList<>();
     private final Set<String> spellings = new HashSet<>();
     private final PlaceholdersResolver placeholders;
@@ -147,13 +144,8 @@ final class BoundSettings {
         });
         // Seeds that are present but empty keep the node from starting alone. Any others replace this value.
         binder.bind("gossip.seeds", Bindable.listOf(String.class)).ifBound(seeds -> properties.put("gossip.seeds", ""));
-        // The builder's public methods can neither switch this off nor remove the file's transport options.
+        // The builder's public methods cannot switch this off.
         binder.bind("gossip.onlooker", Boolean.class).ifBound(is -> properties.put("gossip.onlooker", is.toString()));
-        if (found.stream()
-                .anyMatch(property -> TransportOptionBinder.isList(property.getName())
-                        && !resolved(property).isBlank())) {
-            properties.put("gossip.transport-options", EMPTY_LIST);
-        }
         for (final String name : GossipProperties.names()) {
             if (name.startsWith("max-")) {
                 addLimit(PREFIX.append(name), properties);

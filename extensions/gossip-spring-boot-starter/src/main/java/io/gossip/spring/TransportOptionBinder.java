@@ -53,11 +53,6 @@ final class TransportOptionBinder {
         return options;
     }
 
-    /** Returns whether a property sets the options as a list. */
-    static boolean isList(final ConfigurationPropertyName name) {
-        return name.equals(NAME) || name.equals(NAME.append("[0]"));
-    }
-
     /** Returns the properties of a source that set one option each. */
     static List<ConfigurationProperty> mapEntries(final ConfigurationPropertySource source) {
         return source instanceof IterableConfigurationPropertySource named

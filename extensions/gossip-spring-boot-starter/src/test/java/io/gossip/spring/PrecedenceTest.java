@@ -77,8 +77,10 @@ class PrecedenceTest {
         for (final Source later :
                 EnumSet.range(Source.VARIABLE, hasSpring ? Source.ARGUMENT : Source.SYSTEM_PROPERTY)) {
             for (final Source earlier : EnumSet.complementOf(EnumSet.range(later, Source.ARGUMENT))) {
+                // Spring's options are added to those of the file.
+                final boolean isMerged = hasSpring && earlier == Source.FILE && setting.equals("transport-options");
                 assertEquals(
-                        expected,
+                        isMerged ? effect(setting, Map.of(Source.FILE, loser + "," + winner), true) : expected,
                         effect(setting, Map.of(earlier, loser, later, winner), hasSpring),
                         later + " over " + earlier + ", spring=" + hasSpring);
             }
