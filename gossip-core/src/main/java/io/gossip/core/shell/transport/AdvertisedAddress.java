@@ -58,14 +58,15 @@ public record AdvertisedAddress(
      * Returns the address, or empty if it is configured or there is no choice. In the latter case the transport reports a missing
      * address itself. May block.
      *
+     * @param isRequired whether the transport has refused to open without an address
      * @throws NotYetException if the address cannot be determined yet
      */
-    Optional<NodeAddress> derive() {
+    Optional<NodeAddress> derive(final boolean isRequired) {
         if (own.isConfigured()) {
             return Optional.empty();
         }
         if (seeds.isEmpty() && !sources.hasSources()) {
-            return withoutSeeds();
+            return isRequired ? withoutSeeds() : Optional.empty();
         }
         sources.awaitAnswers(timeout.toNanos());
         final Set<NodeAddress> known = new LinkedHashSet<>(seeds);

@@ -53,6 +53,7 @@ public final class TransportGate extends TransportLayer implements Gate {
     private final Optional<NodeKeys> keys;
     private final TransportCounters counters;
     private final Executor lookups;
+    private volatile boolean isAddressRequired;
     private final Transport offline;
     private final Object lock = new Object();
     private boolean isClosed;
@@ -117,7 +118,7 @@ public final class TransportGate extends TransportLayer implements Gate {
             final TransportProvider provider = operations.transportProvider().isPresent()
                     ? operations.transportProvider().get()
                     : findProvider();
-            final Transport opened = provider.open(mayBlock ? transportConfiguration() : prepareInBackground(provider));
+            final Transport opened = openWith(provider, mayBlock);
             if (opened == null) {
                 throw new GossipException("the provider opened no transport, transport='" + provider.name() + "'");
             }
@@ -128,6 +129,19 @@ public final class TransportGate extends TransportLayer implements Gate {
         } catch (final RuntimeException | Error e) {
             memory.counters().increment(NodeCounter.TRANSPORT_OPENS_FAILED);
             throw e;
+        }
+    }
+
+    /** A transport may know its own address, so a node without seeds chooses one only after the transport has refused the wildcard. */
+    private Transport openWith(final TransportProvider provider, final boolean mayBlock) {
+        try {
+            return provider.open(mayBlock ? transportConfiguration() : prepareInBackground(provider));
+        } catch (final InvalidValueException e) {
+            if (isAddressRequired || !operations.mayStartAlone()) {
+                throw e;
+            }
+            isAddressRequired = true;
+            return openWith(provider, mayBlock);
         }
     }
 
@@ -156,8 +170,9 @@ public final class TransportGate extends TransportLayer implements Gate {
     }
 
     private TransportConfiguration transportConfiguration() {
-        final Optional<NodeAddress> address =
-                configuration.advertise().isPresent() ? configuration.advertise() : advertised.derive();
+        final Optional<NodeAddress> address = configuration.advertise().isPresent()
+                ? configuration.advertise()
+                : advertised.derive(isAddressRequired);
         return new TransportConfiguration(configuration.bind(), address, configuration.transportOptions());
     }
 

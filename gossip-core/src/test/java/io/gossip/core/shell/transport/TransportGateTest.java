@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.AgentMode;
 import io.gossip.GossipException;
 import io.gossip.Gossiper;
 import io.gossip.GossiperConfiguration;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
@@ -140,5 +142,20 @@ class TransportGateTest {
     void shouldFailToGiveTheEnvelopeLengthWhenShut() {
         final GossipException error = assertThrows(GossipException.class, gate::envelopeLength);
         assertEquals("not open, address=" + NAMED.bind(), error.getMessage());
+    }
+
+    @Test
+    void shouldLeaveTheAddressOfANodeWithoutSeedsToATransportThatKnowsIt() {
+        try (Gossiper node = Gossiper.builder()
+                .configured(Map.of("HOSTNAME", "a"), Map.of())
+                .transportProvider(provider)
+                .agentMode(AgentMode.INVOKER)
+                .build()) {
+            node.start();
+
+            assertEquals(
+                    List.of(Optional.empty()),
+                    opened.stream().map(TransportConfiguration::advertise).toList());
+        }
     }
 }
