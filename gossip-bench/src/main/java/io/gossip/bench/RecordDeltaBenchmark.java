@@ -62,11 +62,12 @@ public class RecordDeltaBenchmark {
         public String record;
 
         /** The number of owners, each of which has such a record. */
-        @Param("64")
+        @Param("1")
         public int writers;
 
+        /** The length of a value. JMH applies a parameter to all benchmarks by name, and {@code valueLength} may exceed a packet. */
         @Param("64")
-        public int valueLength;
+        public int writeLength;
 
         /** The number of entries in a delta. */
         @Param("1")
@@ -91,7 +92,7 @@ public class RecordDeltaBenchmark {
                 throw new IllegalArgumentException("there are no such deltas, writers=" + writers + " entries="
                         + entries + "; use at least one writer, and 1 to " + keys.size() + " entries");
             }
-            entry = NioBuffer.allocate(Workload.KEY_LENGTH + valueLength);
+            entry = NioBuffer.allocate(Workload.KEY_LENGTH + writeLength);
             reader = new PacketReader(handler);
             hashes = Workload.hashes(Workload.owners(writers));
             versions = new long[writers];
@@ -103,7 +104,7 @@ public class RecordDeltaBenchmark {
                     whole.set(++versions[owner], key.name(), new byte[RecordShape.LARGE_VALUE_LENGTH]);
                 }
                 for (final StoreKey<?> key : keys) {
-                    whole.set(++versions[owner], key.name(), new byte[valueLength]);
+                    whole.set(++versions[owner], key.name(), new byte[writeLength]);
                 }
                 whole.end(count);
                 handler.onChunk(null, whole);
@@ -127,9 +128,9 @@ public class RecordDeltaBenchmark {
             for (int i = 0; i < entries; i++) {
                 final StoreKey<?> key = keys.get(i * part + random.nextInt(part));
                 key.putUtf8(entry, 0);
-                if (!sink.tryAdd(++versions[owner], EntryKind.SET, entry, 0, key.length(), entry, 0, valueLength)) {
+                if (!sink.tryAdd(++versions[owner], EntryKind.SET, entry, 0, key.length(), entry, 0, writeLength)) {
                     throw new IllegalArgumentException("a delta does not fit into a packet, entries=" + entries
-                            + " valueLength=" + valueLength + "; lower one of them");
+                            + " writeLength=" + writeLength + "; lower one of them");
                 }
             }
             sink.end(versions[owner]);

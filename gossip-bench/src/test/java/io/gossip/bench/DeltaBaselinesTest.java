@@ -1,15 +1,18 @@
 package io.gossip.bench;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.bench.baseline.PlainCopy;
 import io.gossip.bench.workload.DeltaCutter;
 import io.gossip.bench.workload.PacketQueue;
+import java.lang.reflect.Field;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jmh.annotations.Param;
 
 class DeltaBaselinesTest {
     @ParameterizedTest
@@ -32,7 +35,7 @@ class DeltaBaselinesTest {
         final RecordDeltaBenchmark.Sender sender = new RecordDeltaBenchmark.Sender();
         sender.record = "8";
         sender.writers = 4;
-        sender.valueLength = 64;
+        sender.writeLength = 64;
         sender.entries = 1;
         sender.setUp();
         final PacketQueue packets =
@@ -42,5 +45,20 @@ class DeltaBaselinesTest {
         assertEquals(benchmark.cut(sender), packets.totalLength());
         assertTrue(packets.count() < RecordDeltaBenchmark.DELTAS / 2);
         assertEquals(new PlainCopy(packets).checksum(), benchmark.checksumCut(sender));
+    }
+
+    @Test
+    void shouldMergeIntoARecordOf16MegabytesWithTheOtherParametersAtTheirDefaults() throws IllegalAccessException {
+        final RecordDeltaBenchmark.Receiver receiver = new RecordDeltaBenchmark.Receiver();
+        for (final Field field : RecordDeltaBenchmark.Writers.class.getFields()) {
+            final String first = field.getAnnotation(Param.class).value()[0];
+            field.set(receiver, field.getName().equals("record") ? "16MB" : Integer.valueOf(first));
+        }
+        receiver.setUp();
+        receiver.next();
+
+        new RecordDeltaBenchmark().merge(receiver);
+
+        assertDoesNotThrow(receiver::check);
     }
 }
