@@ -14,4 +14,9 @@ class PipeTransportTest extends TransportProviderContract {
     protected boolean supportsAdvertise() {
         return false;
     }
+
+    @Override
+    protected boolean testsOptionalMethods() {
+        return true;
+    }
 }

@@ -48,6 +48,11 @@ class AeronTransportContractTest {
     @Tag("platform")
     class MemoryTest extends TransportContract {
         @Override
+        protected boolean testsOptionalMethods() {
+            return true;
+        }
+
+        @Override
         protected Transport open() {
             return openAgain(new NodeAddress("127.0.0.1", 0));
         }
@@ -65,6 +70,11 @@ class AeronTransportContractTest {
 
     @Nested
     class NetworkTest extends TransportProviderContract {
+        @Override
+        protected boolean testsOptionalMethods() {
+            return true;
+        }
+
         @Override
         protected TransportProvider provider() {
             return new AeronTransportProvider();
@@ -86,6 +96,11 @@ class AeronTransportContractTest {
         abstract TransportProvider provider();
 
         abstract Map<String, String> options();
+
+        @Override
+        protected boolean testsOptionalMethods() {
+            return true;
+        }
 
         @Override
         protected Transport open() {

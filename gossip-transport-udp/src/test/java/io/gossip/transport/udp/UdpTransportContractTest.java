@@ -18,6 +18,11 @@ class UdpTransportContractTest {
     @Nested
     class Ipv4Test extends TransportProviderContract {
         @Override
+        protected boolean testsOptionalMethods() {
+            return true;
+        }
+
+        @Override
         protected TransportProvider provider() {
             return new UdpTransportProvider();
         }
@@ -30,6 +35,11 @@ class UdpTransportContractTest {
         @BeforeEach
         void assumeIpv6() {
             Ipv6.assumePresent();
+        }
+
+        @Override
+        protected boolean testsOptionalMethods() {
+            return true;
         }
 
         @Override
@@ -50,6 +60,11 @@ class UdpTransportContractTest {
         @BeforeEach
         void assumeIpv6() {
             Ipv6.assumePresent();
+        }
+
+        @Override
+        protected boolean testsOptionalMethods() {
+            return true;
         }
 
         @Override

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NodeAddress;
 import io.gossip.spi.Lane;
@@ -27,6 +28,17 @@ abstract class OptionalMethodsContract extends CloseContract {
     private static final int QUIET_STEPS = 100;
 
     private static final long QUIET_STEP_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    /** {@return whether to test the methods of {@link Transport} that have a default implementation} Return true if you override any of them. */
+    protected boolean testsOptionalMethods() {
+        return false;
+    }
+
+    /** Returns the first peer of a test, or skips the test. */
+    private TransportPeer firstPeer() {
+        assumeTrue(testsOptionalMethods(), "override testsOptionalMethods to run this test");
+        return peer();
+    }
 
     /** Collects the connection events of one transport. */
     private static final class Events implements SignHandler {
@@ -90,7 +102,7 @@ abstract class OptionalMethodsContract extends CloseContract {
 
     @Test
     public void shouldReportAKnockAtALivePeerAtMostOnce() {
-        final TransportPeer a = peer();
+        final TransportPeer a = firstPeer();
         final TransportPeer b = peerKnownTo(a);
 
         a.transport().knock(b.address());
@@ -101,7 +113,7 @@ abstract class OptionalMethodsContract extends CloseContract {
 
     @Test
     public void shouldNotReportAKnockAtAClosedPeerAsAccepted() {
-        final TransportPeer a = peer();
+        final TransportPeer a = firstPeer();
         final TransportPeer b = peerKnownTo(a);
         b.close();
         collectEvents(a, b);
@@ -117,7 +129,7 @@ abstract class OptionalMethodsContract extends CloseContract {
 
     @Test
     public void shouldReportTheEndOfAWatchedPeerOnceIfItReportedTheConnection() {
-        final TransportPeer a = peer();
+        final TransportPeer a = firstPeer();
         final TransportPeer b = peerKnownTo(a);
         final Set<NodeAddress> destinations = new HashSet<>(Set.of(b.address()));
         a.transport().watch(destinations);
@@ -143,7 +155,7 @@ abstract class OptionalMethodsContract extends CloseContract {
 
     @Test
     public void shouldNotReportTheEndOfAPeerThatIsNoLongerWatched() {
-        final TransportPeer a = peer();
+        final TransportPeer a = firstPeer();
         final TransportPeer b = peerKnownTo(a);
         a.transport().watch(Set.of(b.address()));
         collectEvents(a, b);
@@ -157,7 +169,7 @@ abstract class OptionalMethodsContract extends CloseContract {
 
     @Test
     public void shouldDeliverTheNextMessageAfterAReconnect() {
-        final TransportPeer a = peer();
+        final TransportPeer a = firstPeer();
         final TransportPeer b = peer();
         deliver(Lane.RELIABLE, a, b);
 
@@ -168,7 +180,7 @@ abstract class OptionalMethodsContract extends CloseContract {
 
     @Test
     public void shouldDeliverFlushedMessagesOnceAndInOrder() {
-        final TransportPeer a = peer();
+        final TransportPeer a = firstPeer();
         final TransportPeer b = peer();
         for (int i = 0; i < 3; i++) {
             final byte[] message = bytes(i, 100);
@@ -187,7 +199,7 @@ abstract class OptionalMethodsContract extends CloseContract {
 
     @Test
     public void shouldNotThrowFromOptionalMethodsBeforeOrAfterClose() {
-        final TransportPeer a = peer();
+        final TransportPeer a = firstPeer();
         final TransportPeer b = peer();
 
         callOptionalMethods(a.transport(), new NodeAddress(b.address().host(), 0));

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  *
  * What cannot hold for one of a kind (names, memory, files, threads) has a method here to override; a test that is left
  * out for it shows as skipped. Needs the engine of JUnit Jupiter on the class path. {@link TransportProviderContract} also tests the
- * provider.
+ * provider. The optional methods are tested only if {@code testsOptionalMethods} returns true.
  */
 @Isolated("inspects all threads of the JVM")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

@@ -58,7 +58,7 @@ public final class LawRun implements TestExecutionListener {
 
     @Override
     public void executionFinished(final TestIdentifier test, final TestExecutionResult result) {
-        if (test.isTest()) {
+        if (test.isTest() && result.getStatus() != TestExecutionResult.Status.ABORTED) {
             final boolean isPassed = result.getStatus() == TestExecutionResult.Status.SUCCESSFUL;
             (isPassed ? passed : failed).add(test.getDisplayName());
         }

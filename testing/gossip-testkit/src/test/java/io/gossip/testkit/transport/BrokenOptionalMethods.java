@@ -136,4 +136,19 @@ final class BrokenOptionalMethods {
             };
         }
     }
+
+    /** Was written before the contract could test the optional methods. */
+    static class NotOptedIn extends TransportContract {
+        private final ThrowingPollSigns broken = new ThrowingPollSigns();
+
+        @Override
+        protected Transport open() {
+            return broken.open();
+        }
+
+        @Override
+        protected Transport openAgain(final NodeAddress address) {
+            return broken.openAgain(address);
+        }
+    }
 }

@@ -1,10 +1,12 @@
 package io.gossip.testkit.transport;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.testkit.laws.LawRun;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -61,5 +63,12 @@ class BrokenTransportsTest {
     void shouldFailWhenTheTransportHasTheMistake(final Class<?> contract, final String test) {
         final LawRun run = LawRun.ofMethod(contract, test);
         assertFalse(run.failed().isEmpty(), () -> "noticed nothing, passed=" + run.passed());
+    }
+
+    @Test
+    void shouldNotTestTheOptionalMethodsUnlessTheSubclassAsksForIt() {
+        final LawRun run = LawRun.ofMethod(
+                BrokenOptionalMethods.NotOptedIn.class, "shouldNotThrowFromOptionalMethodsBeforeOrAfterClose");
+        assertTrue(run.failed().isEmpty(), () -> "failed=" + run.failed());
     }
 }

@@ -18,6 +18,11 @@ class VirtualTransportContractTest extends TransportContract {
     private int lastPort;
 
     @Override
+    protected boolean testsOptionalMethods() {
+        return true;
+    }
+
+    @Override
     protected Transport open() {
         lastPort++;
         return network.open(new NodeAddress("10.0.0.1", lastPort));
