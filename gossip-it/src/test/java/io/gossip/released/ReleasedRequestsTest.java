@@ -73,6 +73,7 @@ class ReleasedRequestsTest {
     @CsvSource({
         "true, 10, 3000, outage",
         "true, 10, 2000, loss",
+        "true, 10, 1500, remote cut",
         "true, 20000, 5, loss",
         "true, 20000, 5, outage",
         "true, 20000, 5, cut",
@@ -95,10 +96,13 @@ class ReleasedRequestsTest {
                 handled.add(request.value());
                 request.answer(request.value());
             });
+            if (fault.startsWith("remote")) {
+                cluster.link(LinkModel.fixed(Duration.ofMillis(75)));
+            }
             cluster.run(Duration.ofSeconds(12));
             switch (fault) {
                 case "loss" -> cluster.link(LinkModel.lan().withLoss(0.05));
-                case "cut" -> cluster.network().faults().cut(current.address(), oldAddress);
+                case "cut", "remote cut" -> cluster.network().faults().cut(current.address(), oldAddress);
                 default -> {
                     cluster.interfaceDown("n1");
                 }

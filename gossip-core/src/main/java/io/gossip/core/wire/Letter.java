@@ -117,6 +117,11 @@ public final class Letter {
         return isReceipt() && reason == ARRIVED_DIRECTLY;
     }
 
+    /** Returns whether this receipt of a query says that even a short response will be repeated without a poll. */
+    public boolean promisesResponse(final boolean isQueryLong) {
+        return isQueryLong ? isReceipt() : isDirectReceipt();
+    }
+
     /** Returns this response with a request for its receipt. */
     public Letter requestingReceipt() {
         return new Letter(kind, way, reason, 1, spreadUs, topic, value);

@@ -5,16 +5,29 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.MessageLimits;
 import io.gossip.NodeHealth;
+import io.gossip.NodeId;
+import io.gossip.Question;
+import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Many requests at once share packets, and wait for the budget instead of failing. */
 class RequestBurstSimulation {
+    private static final Question<String, String> OTHER = Question.utf8("other");
+    private static final Topic<String> NOTE = Topic.utf8("note");
+    private static final NodeId SERVER = NodeId.of("n1");
+
     private static long packets(final VirtualCluster cluster) {
         return cluster.totalTraffic(Lane.BEST_EFFORT).packetsSent();
     }
@@ -86,5 +99,84 @@ class RequestBurstSimulation {
             cluster.run(Duration.ofNanos(500_000));
         }
         load.assertAllAnswered();
+    }
+
+    @Test
+    void shouldSendAWholeBurstBeforeALaterMessageAndALeave() {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(3).link(LinkModel.fixed(Duration.ofMillis(2))));
+        final List<String> received = new ArrayList<>();
+        cluster.node("n1").messenger().answer(OTHER, request -> received.add(request.value()));
+        cluster.node("n1").messenger().subscribe(NOTE, note -> received.add(note.value()));
+
+        for (int i = 0; i < 500; i++) {
+            final var unused = cluster.node("n0").messenger().ask(SERVER, OTHER, "item", Duration.ofSeconds(5));
+        }
+        cluster.node("n0").messenger().tell(SERVER, NOTE, "commit");
+        cluster.leave("n0");
+        cluster.run(Duration.ofSeconds(1));
+
+        assertEquals(500, received.indexOf("commit"));
+    }
+
+    @ParameterizedTest(name = "requests of {0} bytes, answers of {1}")
+    @CsvSource({"20000, 1", "1, 20000"})
+    void shouldServeOtherQuestionsAndShorterTimeoutsWhenABacklogWaits(final int length, final int answerLength) {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(2));
+        final RequestLoad load = new RequestLoad(cluster).serve("n1", answerLength, 0);
+        cluster.node("n1").messenger().answer(OTHER, request -> request.answer("up"));
+        for (int i = 0; i < 150; i++) {
+            load.ask("n0", "n1", length, 30_000);
+        }
+
+        for (int i = 0; i < 10; i++) {
+            load.ask("n0", "n1", 1, 1_000);
+            final CompletableFuture<String> status =
+                    cluster.node("n0").messenger().ask(SERVER, OTHER, "", Duration.ofSeconds(30));
+            cluster.run(Duration.ofMillis(250));
+            assertEquals("up", status.getNow("open"));
+        }
+
+        load.assertAllAnswered();
+    }
+
+    @ParameterizedTest(name = "{0} clients, handler of {1} ms")
+    @CsvSource({"8, 0, 0", "1, 0, 0", "8, 1000, 176", "1, 1000, 688"})
+    void shouldRefuseABurstThatIsReadAtOnceOnlyWhenTheHandlerIsSlow(
+            final int clients, final int handlerMillis, final int refused) {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(clients + 1));
+        final RequestLoad load = new RequestLoad(cluster).serve("n0", 1, handlerMillis);
+        cluster.pause("n0");
+        for (int i = 0; i < 1_200; i++) {
+            load.ask("n" + (1 + i % clients), "n0", 1, 5_000);
+        }
+        cluster.run(Duration.ofMillis(3));
+        cluster.resume("n0");
+
+        load.awaitEnd();
+
+        assertEquals(refused, load.count("BUSY"));
+        assertEquals(1_200 - refused, load.count(RequestLoad.ANSWERED));
+    }
+
+    @Test
+    void shouldLoseTheCopiesOfAOneWayMessageIndependently() {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(2));
+        final Set<String> received = new HashSet<>();
+        cluster.node("n1").messenger().subscribe(NOTE, note -> received.add(note.value()));
+        cluster.link(LinkModel.lan().withLoss(0.1));
+
+        for (int i = 0; i < 500; i++) {
+            for (int copy = 0; copy < 3; copy++) {
+                cluster.node("n0").messenger().tell(SERVER, NOTE, "note " + i);
+            }
+            cluster.run(Duration.ofMillis(2));
+        }
+
+        // One in a thousand is lost on average, and one in ten if the copies share a datagram.
+        assertTrue(received.size() >= 490, "received=" + received.size());
     }
 }

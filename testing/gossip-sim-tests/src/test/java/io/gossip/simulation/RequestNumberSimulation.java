@@ -105,4 +105,23 @@ class RequestNumberSimulation {
         }
         load.assertAllAnswered();
     }
+
+    @Test
+    void shouldDeliverTheFirstMessageOfAProcessWhenOnlyRequestsHaveUsedItsNumber() {
+        final List<String> notes = new ArrayList<>();
+        cluster.node("server").messenger().subscribe(NOTE, note -> notes.add(note.value()));
+        final VirtualNode client = cluster.node("client");
+        final long counter =
+                client.store().localNodeInfo(client.id()).generation().counter();
+        leaveAfter(34_000);
+        cluster.stepClock("client", Duration.ofMillis(counter + 1 - client.epochMs()));
+        cluster.restart("client");
+        awaitJoin();
+        cluster.link(LinkModel.lan().withDuplication(1));
+
+        client.messenger().tell(NodeId.of("server"), NOTE, "hello");
+        cluster.run(Duration.ofSeconds(1));
+
+        assertEquals(List.of("hello"), notes);
+    }
 }

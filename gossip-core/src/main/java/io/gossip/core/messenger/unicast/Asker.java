@@ -1,5 +1,7 @@
 package io.gossip.core.messenger.unicast;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Holds the queries and the sequence numbers that this node has received from one member. Protocol thread only. */
@@ -9,7 +11,8 @@ final class Asker {
     final DeduplicationWindow told = new DeduplicationWindow();
     final NumberReuseDetector sessions = new NumberReuseDetector();
 
-    // The queries that have no response yet.
+    // This member's part of the HandlerQueue. The bytes include the waiting queries, and the count does not.
+    final Set<InboundQuery> waiting = new LinkedHashSet<>();
     int openCount;
     long openBytes;
 

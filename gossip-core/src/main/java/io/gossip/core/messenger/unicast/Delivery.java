@@ -29,6 +29,9 @@ abstract class Delivery extends TimerQueue.Entry {
     /** Whether a copy has taken a relay that may have removed its session. */
     boolean hasTakenOlderRelay;
 
+    /** Whether the {@link RetryCredit} has paid for the first copy. */
+    boolean isFirstCopySpeculative;
+
     int copies;
     int losses;
 
@@ -49,6 +52,9 @@ abstract class Delivery extends TimerQueue.Entry {
 
     /** Returns the letter for a transmission at this time. */
     abstract Letter toLetter(long nowNs);
+
+    /** Returns the topic of the query. */
+    abstract byte[] topic();
 
     /** Makes the first transmission, for which the budget has room. */
     abstract void send(long nowNs);

@@ -70,8 +70,9 @@ final class DirectMessages {
     private boolean isNew(final Letter letter) {
         final Asker asker = senders.of(letter.way().source());
         if (asker.sessions.isReused(letter.way())) {
+            // The message is never sent again under a new number, so the window alone decides whether it is a
+            // duplicate.
             sender.tryRepeat(asker.sessions.refusalOf(letter), TrafficClass.APPLICATION, 0);
-            return false;
         }
         return asker.told.tryAdd(letter.way().number());
     }

@@ -28,11 +28,18 @@ final class InboundQuery extends Delivery {
     /** When the last copy or poll arrived. */
     long polledNs = Long.MIN_VALUE;
 
+    /** When the query stops waiting for a slot of the {@link HandlerQueue}. */
+    long busyAtNs = TimedTask.NEVER;
+
     boolean hasReceipt;
+
+    /** Whether a receipt has told the requester that it need not poll for the response. */
+    boolean isResponsePromised;
 
     /** Whether the {@link Retransmitter} looks after the response. Otherwise each copy of the query prompts a copy of it. */
     boolean isRetransmitted;
 
+    boolean isResponseRelayed;
     boolean isOver;
 
     InboundQuery(
@@ -64,9 +71,19 @@ final class InboundQuery extends Delivery {
         return letter.topic().length + letter.value().length;
     }
 
+    /** Returns the next deadline before the first transmission of the response. */
+    long nextStepNs() {
+        return Math.min(busyAtNs, Math.min(receiptAtNs, replyAtNs));
+    }
+
     /** Returns whether the requester confirms a response. Older releases poll for it instead. */
     boolean isConfirmable() {
         return letter.way().session() != 0;
+    }
+
+    @Override
+    byte[] topic() {
+        return letter.topic();
     }
 
     @Override

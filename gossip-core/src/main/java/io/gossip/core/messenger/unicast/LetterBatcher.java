@@ -3,10 +3,12 @@ package io.gossip.core.messenger.unicast;
 import io.gossip.core.membership.Member;
 import io.gossip.core.send.Outbox;
 import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
 import io.gossip.core.wire.PacketDescriptor;
 import io.gossip.core.wire.PacketEncoder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -41,12 +43,24 @@ final class LetterBatcher {
         }
         final int length = letter.encodedLength();
         // Letters that would each cross a path with a small MTU must also cross it together.
-        if (batch.length + length > outbox.shortPacketLength()) {
+        if (batch.length + length > outbox.shortPacketLength() || isRedundant(letter, batch)) {
             send(batch);
         }
         batch.letters.add(letter);
         batch.length += length;
         return batch.letters.size() == 1 ? batch.length + outbox.envelopeLength() : length;
+    }
+
+    /** An application may send a one-way message several times in case one is lost, so the copies must not be lost together. */
+    private static boolean isRedundant(final Letter letter, final Batch batch) {
+        if (letter.kind() == LetterKind.TOLD) {
+            for (final Letter other : batch.letters) {
+                if (Arrays.equals(other.value(), letter.value()) && Arrays.equals(other.topic(), letter.topic())) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     boolean isEmpty() {

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Detects that a new process of a member uses sequence numbers that an earlier one has reached. That happens if it has no record of them,
  * and its generation is only slightly higher. Each process puts a random session into its letters, and a session begins here with its
- * first number above all earlier ones. No letter of the session with a lower number is ever accepted, so its sender can safely send it
+ * first number above all earlier ones. No query of the session with a lower number is ever accepted, so its sender can safely send it
  * again under a new number. Protocol thread only.
  */
 final class NumberReuseDetector {
@@ -22,7 +22,7 @@ final class NumberReuseDetector {
     private final List<Session> sessions = new ArrayList<>(1);
     private long highest = -1;
 
-    /** Returns whether a letter must be refused, and otherwise records its number. A letter without a session is never refused. */
+    /** Returns whether an earlier process may have used a letter's number, and otherwise records it. That is never assumed without a session. */
     boolean isReused(final Letter.Way way) {
         if (way.session() != 0 && !belongsTo(way.session(), way.number())) {
             if (way.number() <= highest) {

@@ -41,6 +41,11 @@ final class OutboundQuery extends Delivery {
     }
 
     @Override
+    byte[] topic() {
+        return request.topic;
+    }
+
+    @Override
     Letter toLetter(final long nowNs) {
         return client.letter(this, 0, nowNs);
     }

@@ -2,6 +2,8 @@ package io.gossip.core.messenger.unicast;
 
 import io.gossip.core.membership.Member;
 import io.gossip.core.wire.Letter;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.agrona.collections.LongArrayQueue;
 
 /** The state that all letters to one member share. This node has one for itself, too. Protocol thread only. */
@@ -11,9 +13,8 @@ final class Peer {
     final long hash;
     final RequestWindow window = new RequestWindow();
 
-    final SendQueue.Flow queries = new SendQueue.Flow(TrafficClass.APPLICATION);
-    final SendQueue.Flow responses = new SendQueue.Flow(TrafficClass.APPLICATION);
-    final SendQueue.Flow leases = new SendQueue.Flow(TrafficClass.LEASE);
+    /** The flows that wait for the window. */
+    final Set<SendQueue.Flow> blocked = new LinkedHashSet<>();
 
     private final LaneMonitor shortLetters = new LaneMonitor();
     private final LaneMonitor longLetters = new LaneMonitor();

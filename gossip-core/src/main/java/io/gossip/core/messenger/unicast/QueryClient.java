@@ -131,8 +131,7 @@ final class QueryClient {
         if (query.request.kind == LetterKind.ASKED) {
             unicast.schedule(query, TimedTask.NEVER);
             queries.add(query);
-            unicast.queue.submit(
-                    query.request.traffic == TrafficClass.LEASE ? query.peer.leases : query.peer.queries, query, nowNs);
+            unicast.queue.submit(query, query.request.traffic, nowNs);
             return;
         }
         // If a member of the local region does not respond, it lacks the version and may have it in a moment.
@@ -170,7 +169,9 @@ final class QueryClient {
 
     boolean maySend(final OutboundQuery query) {
         final Member member = memberOf(query);
-        return !hasReceipts(query) || member == null || query.peer.window.admits(numbers.peek(), member);
+        final boolean hasWaited =
+                query.flow != null && query.queuedNs < context.outbox().nowNs();
+        return !hasReceipts(query) || member == null || query.peer.window.admits(numbers.peek(), member, hasWaited);
     }
 
     /** Makes the first transmission of a query that has left the send queue. */
@@ -209,8 +210,9 @@ final class QueryClient {
     private void retransmit(final OutboundQuery query, final long nowNs) {
         final int copies = query.copies;
         unicast.schedule(query, unicast.retransmitter.check(query, nowNs));
-        // A single loss on a long path must not stop the queries behind it.
-        query.isOverdue = query.lane().provenNs() <= query.firstSentNs;
+        // On a long path, neither a single loss nor a detour through a relay must stop the queries behind this one.
+        query.isOverdue = memberOf(query).link().isNear()
+                || Math.max(query.lane().provenNs(), query.peer.copyConfirmedNs) <= query.firstSentNs;
         if (query.copies > copies) {
             count(query.request, NodeCounter.QUESTIONS_REPEATED);
         }
@@ -293,7 +295,7 @@ final class QueryClient {
         if (letter.kind() == LetterKind.AT_WORK) {
             query.isInProgress = true;
             if (isFirst) {
-                query.isResponseReliable = letter.isReceipt();
+                query.isResponseReliable = letter.promisesResponse(query.isLong);
                 query.waitNs = Math.max(query.waitNs, query.isResponseReliable ? SLOW_POLL_NS : 0);
                 backOff(query, query.isResponseReliable ? nowNs : query.lastSentNs);
                 leaveWindow(query);
@@ -331,7 +333,7 @@ final class QueryClient {
 
     private void leaveWindow(final OutboundQuery query) {
         query.peer.window.remove(query);
-        unicast.queue.resume(query.peer.queries, context.outbox().nowNs());
+        unicast.queue.resume(query.peer, context.outbox().nowNs());
     }
 
     /** Callers notify the listener first where a notification that fails for lack of memory must be repeated. */

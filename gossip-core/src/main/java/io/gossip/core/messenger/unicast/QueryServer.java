@@ -15,7 +15,8 @@ import org.agrona.concurrent.EpochClock;
 /**
  * Passes each incoming query to its answerer at most once, and delivers the response. A prompt, short response is also the receipt of
  * its query, so the requester repairs its loss by repeating the query. Any other response follows a separate receipt, and this node
- * repeats it until the requester confirms it.
+ * repeats it until the requester confirms it. A short query that has needed a relay is polled instead, because receipts would double the
+ * load of that relay.
  *
  * <p>Each {@link TrafficClass} has its own server, so that it cannot fill the queue, the cache or the deduplication window of the other.
  * Protocol thread only.
@@ -30,8 +31,8 @@ final class QueryServer {
     /** The size of the response cache, as a multiple of {@code queueLength}. */
     private static final int CACHED_REPLIES_PER_SLOT = 4;
 
-    /** One member may use the queue's limits divided by this number. */
-    private static final int MEMBER_SHARE = 2;
+    /** Up to this length, a copy of a query costs its relay little more than a receipt would. */
+    private static final int MAX_CHEAP_LENGTH = 256;
 
     final MessageLimits limits;
     private final TrafficClass traffic;
@@ -41,11 +42,10 @@ final class QueryServer {
     private final UnicastContext context;
     private final UnicastSender sender;
 
-    // Each query is in one of these sets, according to the state of its response.
-    private final Set<InboundQuery> open = new LinkedHashSet<>();
+    // Each query is in one of these collections, according to the state of its response.
+    private final HandlerQueue open;
     private final Set<InboundQuery> unsent = new LinkedHashSet<>();
     private final Set<InboundQuery> sent = new LinkedHashSet<>();
-    private long openBytes;
     private long repliedBytes;
 
     QueryServer(
@@ -59,6 +59,7 @@ final class QueryServer {
         this.senders = senders;
         this.answerers = answerers;
         this.limits = limits;
+        this.open = new HandlerQueue(limits);
         this.clock = clock;
         this.context = context;
         this.sender = context.sender;
@@ -117,21 +118,34 @@ final class QueryServer {
         query.via = via;
         if (hasReceipts(query) && sender.isLong(letter)) {
             sendReceipt(query, letter, via);
-        } else if (hasReceipts(query) && query.isConfirmable()) {
+        } else if (hasReceipts(query) && query.isConfirmable() && (via == 0 || query.length() > MAX_CHEAP_LENGTH)) {
             query.receiptAtNs = nowNs + Retransmitter.RECEIPT_DELAY_NS + jitterNs(query);
         }
         context.schedule(query, query.receiptAtNs);
         asker.add(query);
         open.add(query);
-        asker.openCount++;
-        asker.openBytes += query.length();
-        openBytes += query.length();
-        final Refusal failure =
-                isOverLimit(asker) ? Refusal.BUSY : answerers.tryDispatch(query) ? null : Refusal.NO_ANSWERER;
-        context.count(failure == null ? NodeCounter.QUESTIONS_HEARD : NodeCounter.QUESTIONS_REFUSED);
-        if (failure != null) {
-            finish(query, letter.reply(LetterKind.NONE, failure.code(), EMPTY), nowNs);
+        final boolean isAdmitted = open.tryAdmit(query);
+        if (!isAdmitted && hasReceipts(query) && open.tryDefer(query, nowNs)) {
+            query.busyAtNs = nowNs + Math.min(HandlerQueue.MAX_WAIT_NS, (query.endNs - nowNs) / 4);
+            context.schedule(query, query.nextStepNs());
+        } else {
+            dispatch(query, isAdmitted, nowNs);
         }
+    }
+
+    /** Passes a query to its answerer, or refuses it. */
+    private void dispatch(final InboundQuery query, final boolean isAdmitted, final long nowNs) {
+        query.busyAtNs = TimedTask.NEVER;
+        if (isAdmitted && answerers.tryDispatch(query)) {
+            context.count(NodeCounter.QUESTIONS_HEARD);
+            return;
+        }
+        if (!isAdmitted) {
+            open.onRefused(nowNs);
+        }
+        context.count(NodeCounter.QUESTIONS_REFUSED);
+        final Refusal refusal = isAdmitted ? Refusal.NO_ANSWERER : Refusal.BUSY;
+        respond(query, query.letter.reply(LetterKind.NONE, refusal.code(), EMPTY), nowNs);
     }
 
     private boolean hasReceipts(final InboundQuery query) {
@@ -144,19 +158,17 @@ final class QueryServer {
         return spreadUs == 0 ? 0 : context.protocol.random().nextLong(spreadUs * NS_PER_US);
     }
 
-    private boolean isOverLimit(final Asker asker) {
-        return open.size() > limits.queueLength()
-                || openBytes > limits.queueBytes()
-                || asker.openCount > Math.max(1, limits.queueLength() / MEMBER_SHARE)
-                || asker.openBytes > Math.max(limits.maxLength(), limits.queueBytes() / MEMBER_SHARE);
-    }
-
     private void onRepetition(final InboundQuery query, final Letter letter, final long via, final long nowNs) {
         // A direct copy does not prove that the way back works.
         query.via = via == 0 ? query.via : via;
         query.polledNs = nowNs;
         if (query.isSent && !query.isLong) {
-            query.copies += sender.tryRepeat(query.toLetter(nowNs), traffic, query.via) ? 1 : 0;
+            final Letter response = query.toLetter(nowNs);
+            final boolean isRelayed = tryRelayOnce(query, response);
+            if (sender.tryRepeat(response, traffic, isRelayed ? 0 : query.via) || isRelayed) {
+                query.copies++;
+                query.lastSentNs = nowNs;
+            }
         } else if (!letter.isPoll()) {
             sendReceipt(query, letter, via);
         }
@@ -172,6 +184,7 @@ final class QueryServer {
         } else {
             query.hasReceipt |= sender.tryRepeat(receipt, traffic, query.via);
         }
+        query.isResponsePromised |= query.hasReceipt && receipt.promisesResponse(sender.isLong(query.letter));
     }
 
     /** Handles the notice that the requester has the response, or no longer waits for it. */
@@ -199,8 +212,17 @@ final class QueryServer {
         if (query.isOver || query.reply != null) {
             return;
         }
+        respond(query, reply, nowNs);
+        for (InboundQuery next = open.admitNextOrNull(query.asker);
+                next != null;
+                next = open.admitNextOrNull(query.asker)) {
+            dispatch(next, true, nowNs);
+        }
+    }
+
+    private void respond(final InboundQuery query, final Letter reply, final long nowNs) {
         unsent.add(query);
-        closeOpen(query);
+        open.remove(query);
         query.reply = reply;
         repliedBytes += reply.value().length;
         if (query.letter.spreadUs() == 0) {
@@ -224,7 +246,7 @@ final class QueryServer {
     }
 
     private void submit(final InboundQuery query, final long nowNs) {
-        context.queue.submit(traffic == TrafficClass.LEASE ? query.peer.leases : query.peer.responses, query, nowNs);
+        context.queue.submit(query, traffic, nowNs);
     }
 
     /** Makes the first transmission of a response. */
@@ -233,7 +255,7 @@ final class QueryServer {
         sent.add(query);
         unsent.remove(query);
         final boolean isLong = hasReceipts(query) && sender.isLong(query.reply);
-        query.isRetransmitted = isLong || (hasReceipts(query) && query.hasReceipt && query.isConfirmable());
+        query.isRetransmitted = isLong || (hasReceipts(query) && query.isResponsePromised);
         if (isLong && !query.hasReceipt) {
             sendReceipt(query, query.letter, query.via);
         }
@@ -245,9 +267,18 @@ final class QueryServer {
             context.schedule(query, TimedTask.NEVER);
             sender.send(letter, traffic);
         }
-        if (query.via != 0 && !isLong && sender.tryRepeatTo(query.via, letter, traffic)) {
+        if (!isLong && tryRelayOnce(query, letter)) {
             query.copies++;
         }
+    }
+
+    /** Sends the first relayed copy of a short response, if its query has taken a relay. */
+    private boolean tryRelayOnce(final InboundQuery query, final Letter response) {
+        if (query.via == 0 || query.isResponseRelayed) {
+            return false;
+        }
+        query.isResponseRelayed = sender.trySendTo(query.via, response, traffic);
+        return query.isResponseRelayed;
     }
 
     void onTimer(final InboundQuery query, final long nowNs) {
@@ -255,23 +286,19 @@ final class QueryServer {
             forget(query);
         } else if (query.isRetransmitted) {
             context.schedule(query, context.retransmitter.check(query, nowNs));
+        } else if (query.busyAtNs <= nowNs) {
+            query.busyAtNs = TimedTask.NEVER;
+            context.schedule(query, query.nextStepNs());
+            dispatch(query, open.tryAdmit(query), nowNs);
         } else if (query.replyAtNs <= nowNs) {
             query.replyAtNs = TimedTask.NEVER;
-            context.schedule(query, query.receiptAtNs);
+            context.schedule(query, query.nextStepNs());
             submit(query, nowNs);
         } else {
-            context.schedule(query, query.replyAtNs);
             if (query.receiptAtNs <= nowNs) {
                 sendReceipt(query, query.letter, query.via);
             }
-        }
-    }
-
-    private void closeOpen(final InboundQuery query) {
-        if (open.remove(query)) {
-            query.asker.openCount--;
-            query.asker.openBytes -= query.length();
-            openBytes -= query.length();
+            context.schedule(query, query.nextStepNs());
         }
     }
 
@@ -281,14 +308,15 @@ final class QueryServer {
         query.asker.remove(query);
         if (query.reply == null) {
             query.cancel();
-            closeOpen(query);
+            open.remove(query);
         } else if (sent.remove(query) || unsent.remove(query)) {
             repliedBytes -= query.reply.value().length;
         }
     }
 
     void abortAll() {
-        for (final Set<InboundQuery> queries : List.of(open, unsent, sent)) {
+        open.toList().forEach(this::forget);
+        for (final Set<InboundQuery> queries : List.of(unsent, sent)) {
             List.copyOf(queries).forEach(this::forget);
         }
     }

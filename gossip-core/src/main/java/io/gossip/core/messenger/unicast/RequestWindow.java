@@ -5,7 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Tracks the application's queries that one peer has not confirmed yet. It holds back new ones that would overflow the peer's socket, or
+ * Tracks the application's queries that one peer has not confirmed yet. It holds back new ones while receipts are overdue, or if they would
  * push the number of an unconfirmed one out of the peer's {@link DeduplicationWindow}. Protocol thread only.
  */
 final class RequestWindow {
@@ -17,17 +17,20 @@ final class RequestWindow {
     private final Set<OutboundQuery> unconfirmed = new LinkedHashSet<>();
     private long sentCount;
 
-    /** Returns whether a query with the given number may be sent now. */
-    boolean admits(final long number, final Member member) {
+    /** Returns whether a query with the given number may be sent now. A backlog for a local member leaves within the window. */
+    boolean admits(final long number, final Member member, final boolean hasWaited) {
         if (unconfirmed.isEmpty()) {
             return true;
         }
         final OutboundQuery oldest = unconfirmed.iterator().next();
         final long span = sentCount - oldest.position;
-        // A fixed window would limit the rate on a long path, so it applies there only while a receipt is overdue.
-        final boolean isUnlimited = !member.link().isNear() && !oldest.isOverdue;
+        // A fixed window would limit the rate on a long path, and let a later message or a leave overtake the end of a
+        // burst.
+        final boolean isUnlimited =
+                !oldest.isOverdue && !(hasWaited && member.link().isNear());
         if (!Peer.isCurrent(member)) {
-            return isUnlimited || span < OLDER_SPAN;
+            // A backlog for a remote member would arrive as one burst, which an older release refuses.
+            return isUnlimited || !member.link().isNear() || span < OLDER_SPAN;
         }
         return DeduplicationWindow.remembers(span, number - oldest.number)
                 && (isUnlimited || oldest.isLong || unconfirmed.size() < MAX_UNCONFIRMED);

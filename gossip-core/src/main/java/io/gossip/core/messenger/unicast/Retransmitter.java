@@ -13,9 +13,10 @@ import java.util.concurrent.TimeUnit;
  * narrow link, where a copy would only lengthen the queue. The lane is therefore pinged, and a copy is sent in three cases:
  *
  * <ul>
- *   <li><b>Loss.</b> Something that was sent later has arrived, and there is still no receipt. The copy goes directly.
+ *   <li><b>Loss.</b> Something that was sent later has arrived, and there is still no receipt. The copy goes directly, through a relay,
+ *       or both ways.
  *   <li><b>Silence.</b> Nothing arrives on the lane. The copy goes through a relay. If the peer is not heard on any other path either,
- *       or the path is congested, only one letter at a time is repeated.
+ *       or the path is congested, only one letter at a time is repeated. The first copy of a short letter is exempt unless there is a queue.
  *   <li><b>Speculation.</b> The letter is small, the path shows no queue, and the {@link RetryCredit} allows a copy before there is evidence.
  * </ul>
  *
@@ -43,6 +44,9 @@ final class Retransmitter {
 
     /** Covers a ping and the opening of a connection in each direction. */
     private static final int STREAM_ROUND_TRIPS = 4;
+
+    /** Applies instead if the timeout would otherwise leave no time for a relay. */
+    private static final int URGENT_ROUND_TRIPS = 3;
 
     private static final int MAX_DOUBLINGS = 3;
 
@@ -115,7 +119,8 @@ final class Retransmitter {
             delivery.overtakenNs = Math.min(delivery.overtakenNs, nowNs);
         }
         final long dueNs = isOvertaken ? lostAtNs(delivery, member) : silentAtNs(delivery, member, nowNs);
-        final boolean isCopied = sender.mayRepeat(delivery.isLong)
+        final boolean hasBudget = sender.mayRepeat(delivery.isLong);
+        final boolean isCopied = hasBudget
                 && ((isOvertaken && nowNs >= dueNs)
                         ? tryRepairLoss(delivery, member, nowNs)
                         : tryCopyAfterWait(delivery, member, nowNs >= dueNs, nowNs));
@@ -128,6 +133,10 @@ final class Retransmitter {
             final long intervalNs = Math.max(firstWaitNs(delivery, member) / 2, recheckNs(lane.silentForNs(nowNs) / 2));
             ping(delivery.peer, member, delivery.isLong, intervalNs, nowNs);
             ping(delivery.peer, member, false, intervalNs, nowNs);
+        }
+        if (!hasBudget && delivery.isLong && delivery.copies == 0 && nowNs >= dueNs) {
+            // With a growing interval, younger letters would take the budget each time that it refills.
+            return nowNs + UnicastSender.RETRY_NS;
         }
         final long nextNs = Math.min(ifAfter(dueNs, nowNs), ifAfter(delivery.lastSentNs + delivery.waitNs, nowNs));
         return Math.min(nextNs, nowNs + recheckNs(nowNs - delivery.firstSentNs));
@@ -143,21 +152,24 @@ final class Retransmitter {
         }
         final Letter letter = delivery.toLetter(nowNs);
         delivery.losses++;
-        copyDirectly(delivery, letter, member, nowNs);
         // The path may carry pings, but not the reply, or no packets of this length. An older release merely withholds
-        // its first receipt.
+        // the first receipt of a short letter. Long copies are expensive, so they take the two ways in turn.
         final boolean wantsRelay =
-                delivery.isLong ? delivery.losses % 2 == 0 : delivery.losses > 1 || Peer.isCurrent(member);
-        if (wantsRelay && (delivery.losses > 1 || !isCongested(delivery.peer, member, nowNs))) {
-            copyThrough(relayOrNull(delivery), delivery, letter);
+                delivery.isLong ? delivery.losses % 2 == 1 : delivery.losses > 1 || Peer.isCurrent(member);
+        final Member relay = wantsRelay && (delivery.losses > 1 || !isCongested(delivery.peer, member, nowNs))
+                ? relayOrNull(delivery)
+                : null;
+        if (relay == null || !delivery.isLong) {
+            copyDirectly(delivery, letter, member, nowNs);
         }
+        copyThrough(relay, delivery, letter);
         return true;
     }
 
     private boolean tryCopyAfterWait(
             final Delivery delivery, final Member member, final boolean isSilent, final long nowNs) {
         final boolean hasWaited = nowNs >= delivery.lastSentNs + delivery.waitNs;
-        if (!hasWaited && !(isSilent && delivery.isLong)) {
+        if (!hasWaited && !(isSilent && delivery.isLong && delivery.copies == 0)) {
             return false;
         }
         final Letter letter = delivery.toLetter(nowNs);
@@ -170,7 +182,9 @@ final class Retransmitter {
             // The reliable lane retransmits by itself, so a direct copy would only wait behind the original.
             return relay != null || tryResendRefused(delivery, letter, member, nowNs);
         }
-        if (relay == null || delivery.copies > 0 || !member.link().isRelayed()) {
+        final boolean isCut = member.link().isRelayed()
+                || (isSilent && delivery.peer.copyConfirmedNs >= delivery.lane().silentSinceNs());
+        if (relay == null || delivery.copies > 0 || !isCut) {
             copyDirectly(delivery, letter, member, nowNs);
         }
         return true;
@@ -192,17 +206,29 @@ final class Retransmitter {
         }
         final boolean isCongested = isCongested(delivery.peer, member, nowNs);
         final boolean isSmall = !delivery.isLong || (length <= MAX_SPECULATIVE_LENGTH && Peer.isCurrent(member));
+        final boolean isPathEmpty = !isCongested && !isQueueing(delivery, member, nowNs);
+        // Waiting for the result of a single copy would double the time that a burst needs to get around a cut.
+        final boolean isFirstDetour =
+                delivery.copies == 0 && (isSilent || member.link().isRelayed());
+        // An older release refuses a copy that 256 queries have overtaken, which leaves no time to wait for evidence.
+        final boolean isUrgent = !isSilent && !Peer.isCurrent(member);
+        if (!delivery.isLong && isPathEmpty && (isFirstDetour || isUrgent)) {
+            return true;
+        }
         if (isSilent) {
             return isKnownCut(delivery, member, nowNs)
                     || (!isCongested && isHeardElsewhere(delivery, member))
                     || tryProbe(delivery, isSmall, nowNs);
         }
-        return isSmall && !isCongested && !isQueueing(delivery, member, nowNs) && credit.trySpend(length, nowNs);
+        final boolean isPaid = isSmall && isPathEmpty && credit.trySpend(length, nowNs);
+        delivery.isFirstCopySpeculative |= isPaid && delivery.copies == 0;
+        return isPaid;
     }
 
     /** Datagrams are not delayed by retransmissions, so their delay is that of a queue, which a relayed copy probably shares. */
     private static boolean isCongested(final Peer peer, final Member member, final long nowNs) {
-        return peer.lane(false).recentRoundTripNs(nowNs) > member.link().baseRoundTripNs() + MAX_QUEUEING_NS;
+        return member.lane() == Lane.BEST_EFFORT
+                && peer.lane(false).recentRoundTripNs(nowNs) > member.link().baseRoundTripNs() + MAX_QUEUEING_NS;
     }
 
     private static boolean isQueueing(final Delivery delivery, final Member member, final long nowNs) {
@@ -216,7 +242,14 @@ final class Retransmitter {
         // Copies that were sent into an outage do not delay the first one after it.
         final long waitNs =
                 delivery.losses > 1 ? delivery.waitNs : Math.min(delivery.waitNs, 2 * firstWaitNs(delivery, member));
-        return Math.max(delivery.overtakenNs + graceNs, delivery.lastSentNs + waitNs);
+        final boolean isOnDetour =
+                delivery.isLong && delivery.losses > 0 && delivery.lastSentNs > delivery.directSentNs;
+        final long detourNs = isOnDetour
+                ? Math.max(
+                        STREAM_ROUND_TRIPS * member.link().baseRoundTripNs(),
+                        fraction(delivery, 16, MAX_PATH_SILENCE_NS))
+                : 0;
+        return Math.max(delivery.overtakenNs + graceNs, delivery.lastSentNs + Math.max(waitNs, detourNs));
     }
 
     /** Returns when the lane counts as silent for this letter, unless something arrives until then. */
@@ -234,9 +267,10 @@ final class Retransmitter {
         final long baseNs = member.link().baseRoundTripNs();
         final boolean isInTransit = lane.provenNs() >= delivery.directSentNs - leadNs(delivery);
         final long usualNs = delivery.peer.lane(false).timeoutNs(delivery.timeoutNs() / 2);
-        final long streamNs = Math.max(
-                Math.max(usualNs, STREAM_ROUND_TRIPS * baseNs),
-                fraction(delivery, isInTransit ? 3 : 8, MAX_STREAM_SILENCE_NS));
+        final long openingNs =
+                Math.min(STREAM_ROUND_TRIPS * baseNs, Math.max(URGENT_ROUND_TRIPS * baseNs, delivery.timeoutNs() / 3));
+        final long streamNs =
+                Math.max(Math.max(usualNs, openingNs), fraction(delivery, isInTransit ? 3 : 8, MAX_STREAM_SILENCE_NS));
         final long pathNs = Math.max(Math.max(usualNs, baseNs * 3 / 2), fraction(delivery, 16, MAX_PATH_SILENCE_NS));
         final long streamAtNs = afterSilence(lane, streamNs);
         final long pathAtNs = isInTransit
@@ -320,7 +354,7 @@ final class Retransmitter {
             delivery.lane().onRoundTrip(delivery.firstSentNs, nowNs);
         } else {
             delivery.peer.copyConfirmedNs = nowNs;
-            if (delivery.isLong && reply.isReceipt()) {
+            if (delivery.isLong && delivery.isFirstCopySpeculative && reply.isReceipt()) {
                 credit.onUsefulCopy(delivery.toLetter(nowNs).value().length);
             }
         }

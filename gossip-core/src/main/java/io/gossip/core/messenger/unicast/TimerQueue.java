@@ -14,6 +14,7 @@ final class TimerQueue implements TimedTask {
     /** An action with at most one deadline. */
     abstract static class Entry {
         private long atNs;
+        private long order;
         private int index = UNSCHEDULED;
 
         /** Runs the action, which must either schedule this entry for a later time or cancel it. */
@@ -21,6 +22,7 @@ final class TimerQueue implements TimedTask {
     }
 
     private final List<Entry> heap = new ArrayList<>();
+    private long scheduledCount;
 
     /** Sets or replaces the deadline of an entry. */
     void schedule(final Entry entry, final long atNs) {
@@ -29,6 +31,7 @@ final class TimerQueue implements TimedTask {
             entry.index = heap.size() - 1;
         }
         entry.atNs = atNs;
+        entry.order = scheduledCount++;
         sift(entry, entry.index);
     }
 
@@ -44,21 +47,26 @@ final class TimerQueue implements TimedTask {
 
     private void sift(final Entry entry, final int from) {
         int index = from;
-        while (index > 0 && heap.get((index - 1) / 2).atNs > entry.atNs) {
+        while (index > 0 && precedes(entry, heap.get((index - 1) / 2))) {
             place(heap.get((index - 1) / 2), index);
             index = (index - 1) / 2;
         }
         for (int child = 2 * index + 1; child < heap.size(); child = 2 * index + 1) {
-            if (child + 1 < heap.size() && heap.get(child + 1).atNs < heap.get(child).atNs) {
+            if (child + 1 < heap.size() && precedes(heap.get(child + 1), heap.get(child))) {
                 child++;
             }
-            if (heap.get(child).atNs >= entry.atNs) {
+            if (precedes(entry, heap.get(child))) {
                 break;
             }
             place(heap.get(child), index);
             index = child;
         }
         place(entry, index);
+    }
+
+    /** Equal deadlines keep their order, so that the copies of a burst do not overtake each other. */
+    private static boolean precedes(final Entry first, final Entry second) {
+        return first.atNs == second.atNs ? first.order < second.order : first.atNs < second.atNs;
     }
 
     private void place(final Entry entry, final int index) {

@@ -10,9 +10,9 @@ import io.gossip.core.flow.TokenBucket;
  * Leases may then overdraw it at a fraction of that rate, and the application's messages wait until the debt is paid. The total rate thus
  * holds, and neither class can starve the other.
  *
- * <p>The application's copies, polls, receipts and pings are its <i>repetitions</i>. They may use half of the rate. While the bucket is
- * nearly empty the short ones get a sixteenth, ahead of the waiting letters. A loss is thus repaired during an overload, and the repetitions cannot
- * keep an overload going. The copy of a long letter does not use that sixteenth, which it would exhaust for seconds.
+ * <p>The application's copies, polls, receipts and pings are its <i>repetitions</i>. They may use whatever the first transmissions
+ * leave. While the bucket is nearly empty, the long ones get at most half of the rate, and the short ones get a sixteenth, ahead of the
+ * waiting letters. A loss is thus repaired during an overload, and the repetitions cannot keep an overload going.
  */
 final class UnicastBudget {
     /** Enough for about 8,000 locks and unlocks per second with three voters. */
@@ -21,13 +21,13 @@ final class UnicastBudget {
     private static final int OVERDRAFT_RATE_DIVISOR = 4;
     private static final int OVERDRAFT_BURST_DIVISOR = 16;
 
-    private static final int REPETITION_DIVISOR = 2;
-    private static final int SCARCE_REPETITION_DIVISOR = 16;
-    private static final int SCARCE_BURST_DIVISOR = 64;
+    private static final int LONG_RATE_DIVISOR = 2;
+    private static final int SHORT_RATE_DIVISOR = 16;
+    private static final int SHORT_BURST_DIVISOR = 64;
     private static final int SCARCE_LEVEL_DIVISOR = 8;
 
-    private final TokenBucket repetitions;
-    private final TokenBucket scarceRepetitions;
+    private final TokenBucket longRepetitions;
+    private final TokenBucket shortRepetitions;
     private final long scarceLevel;
     private final boolean isShared;
     private final TokenBucket messages;
@@ -38,8 +38,8 @@ final class UnicastBudget {
         final long rate = limits.bytesPerSecond();
         this.isShared = limits.isRateSharedWithLeases();
         this.messages = new TokenBucket(rate, rate);
-        this.repetitions = new TokenBucket(rate / REPETITION_DIVISOR, rate);
-        this.scarceRepetitions = new TokenBucket(rate / SCARCE_REPETITION_DIVISOR, rate / SCARCE_BURST_DIVISOR);
+        this.longRepetitions = new TokenBucket(rate / LONG_RATE_DIVISOR, rate);
+        this.shortRepetitions = new TokenBucket(rate / SHORT_RATE_DIVISOR, rate / SHORT_BURST_DIVISOR);
         this.scarceLevel = rate / SCARCE_LEVEL_DIVISOR;
         this.leases = isShared
                 ? new TokenBucket(rate / OVERDRAFT_RATE_DIVISOR, rate / OVERDRAFT_BURST_DIVISOR)
@@ -74,23 +74,21 @@ final class UnicastBudget {
     /** Returns whether a repetition may be sent now. */
     boolean mayRepeat(final boolean isLong, final long nowNs) {
         messages.refill(nowNs);
-        repetitions.refill(nowNs);
-        scarceRepetitions.refill(nowNs);
-        return isLong
-                ? repetitions.tokens() > 0 && messages.tokens() > 0
-                : !isScarce() || scarceRepetitions.tokens() > 0;
+        longRepetitions.refill(nowNs);
+        shortRepetitions.refill(nowNs);
+        return !isScarce()
+                || (isLong ? longRepetitions.tokens() > 0 && messages.tokens() > 0 : shortRepetitions.tokens() > 0);
     }
 
     private boolean isScarce() {
-        return messages.tokens() <= scarceLevel || repetitions.tokens() <= 0;
+        return messages.tokens() <= scarceLevel;
     }
 
     /** Charges a repetition after a call of {@link #mayRepeat}. */
     void chargeRepetition(final boolean isLong, final int length) {
-        if (!isLong && isScarce()) {
-            scarceRepetitions.charge(length);
+        if (isScarce()) {
+            (isLong ? longRepetitions : shortRepetitions).charge(length);
         }
-        repetitions.charge(length);
         messages.charge(length);
     }
 }

@@ -73,6 +73,18 @@ final class UnicastSender {
         return length > 0;
     }
 
+    /**
+     * Sends a letter to one member, which is its target or a relay, unless the budget is used up. It does not count as a repetition,
+     * because it may be the only copy that arrives.
+     */
+    boolean trySendTo(final long hash, final Letter letter, final TrafficClass traffic) {
+        final boolean hasRoom = budget.hasRoom(traffic, outbox.nowNs());
+        if (hasRoom) {
+            budget.charge(traffic, transmit(letter, table.find(hash), false));
+        }
+        return hasRoom;
+    }
+
     /** Sends a letter, unless the budget is used up. */
     boolean trySend(final Letter letter, final TrafficClass traffic) {
         if (letter.way().target() != own && !hasRoom(traffic)) {
@@ -155,7 +167,7 @@ final class UnicastSender {
     /** Relays a letter between two other members. A response has no topic, so it counts as traffic of the application. */
     void forward(final Letter letter) {
         final long target = letter.way().target();
-        if (table.findPresent(target) != null && tryRepeatTo(target, letter, TrafficClass.of(letter.topic()))) {
+        if (table.findPresent(target) != null && trySendTo(target, letter, TrafficClass.of(letter.topic()))) {
             outbox.counters().incrementRelease(NodeCounter.MESSAGES_FORWARDED);
         }
     }

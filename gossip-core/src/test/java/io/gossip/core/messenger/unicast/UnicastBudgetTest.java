@@ -71,7 +71,7 @@ class UnicastBudgetTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 2", "true, 16"})
+    @CsvSource({"false, 1", "true, 16"})
     void shouldLimitRepetitionsToTheirShare(final boolean hasBacklog, final int divisor) {
         final UnicastBudget budget = new UnicastBudget(MessageLimits.defaults());
         long repeated = 0;
@@ -95,5 +95,22 @@ class UnicastBudgetTest {
 
         assertFalse(budget.mayRepeat(true, NS_PER_MS));
         assertTrue(budget.mayRepeat(false, NS_PER_MS));
+    }
+
+    @Test
+    void shouldLeaveHalfOfTheRateToABacklogWhenLongLettersAreRepeated() {
+        final UnicastBudget budget = new UnicastBudget(MessageLimits.defaults());
+        long repeated = 0;
+        for (long ms = 0; ms <= 2 * SECONDS * 1_000; ms++) {
+            while (budget.mayRepeat(true, ms * NS_PER_MS)) {
+                budget.chargeRepetition(true, LENGTH);
+                repeated += ms <= SECONDS * 1_000 ? 0 : LENGTH;
+            }
+            while (budget.hasRoom(APPLICATION, ms * NS_PER_MS)) {
+                budget.charge(APPLICATION, LENGTH);
+            }
+        }
+
+        assertEquals(SECONDS * 512_000.0 / 2, (double) repeated, 2.0 * LENGTH);
     }
 }
