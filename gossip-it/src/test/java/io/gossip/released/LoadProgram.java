@@ -25,7 +25,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -68,7 +67,7 @@ public final class LoadProgram {
     private final DistributedLock lock;
     private final RandomAccessFile lastToken;
     private final List<NodeId> peers;
-    private final String process = UUID.randomUUID().toString();
+    private final long process = ProcessHandle.current().pid();
     private final Semaphore permits = new Semaphore(IN_FLIGHT);
     private final Map<String, BitSet> handled = new HashMap<>();
     private final Map<String, Integer> counts = new ConcurrentHashMap<>();

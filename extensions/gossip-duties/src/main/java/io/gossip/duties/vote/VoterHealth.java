@@ -2,7 +2,7 @@ package io.gossip.duties.vote;
 
 import java.util.concurrent.TimeUnit;
 
-/** What one member has observed of the voters' availability. It affects when the member asks and waits, and never safety. Not thread-safe. */
+/** Tracks the availability of the voters as one member observes it. That affects when the member asks and waits, and never safety. Not thread-safe. */
 final class VoterHealth {
     /** For this many reply limits after its last timeout, a voter is expected to miss the next limit too. */
     private static final int OVERDUE_TIMEOUTS = 3;
