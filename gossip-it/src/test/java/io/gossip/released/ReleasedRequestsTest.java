@@ -11,6 +11,7 @@ import io.gossip.it.process.JavaInstallation;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
+import io.gossip.spi.Lane;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -123,6 +124,37 @@ class ReleasedRequestsTest {
 
             answers.forEach((text, answer) -> assertEquals(text, answer.getNow("open")));
             assertEquals(answers.size(), handled.size());
+        }
+    }
+
+    /** Release 7 confirms no answer, and keeps polling while the relayed copy is on its way. */
+    @Test
+    void shouldRelayALongAnswerOnceForADistantReleasedClient() throws IOException {
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SEVENTH))) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(2)
+                    .link(LinkModel.fixed(Duration.ofMillis(75)))
+                    .start();
+            final VirtualNode server = cluster.node("n1");
+            final VirtualMember old = released.newMember();
+            final NodeAddress oldAddress = new NodeAddress("10.9.9.1", VirtualCluster.PORT);
+            old.join(cluster, "old", oldAddress.toString());
+            final String text = "x".repeat(20_000);
+            server.messenger().answer(ECHO, request -> request.answer(text));
+            cluster.run(Duration.ofSeconds(12));
+            cluster.network().faults().cut(oldAddress, server.address());
+            final long sentBefore = cluster.totalTraffic(Lane.RELIABLE).bytesSent();
+
+            final int count = 10;
+            for (int i = 0; i < count; i++) {
+                final CompletableFuture<String> answer =
+                        old.messenger().ask(server.id(), ECHO, "", Duration.ofSeconds(3));
+                cluster.run(Duration.ofSeconds(3));
+                assertEquals(text, answer.getNow("open"));
+            }
+
+            final long sent = cluster.totalTraffic(Lane.RELIABLE).bytesSent() - sentBefore;
+            assertEquals(3, sent / count / text.length(), "one direct transmission and the two hops of the relay");
         }
     }
 }

@@ -4,6 +4,7 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ class RequestRelaySimulation {
         "answers cut, 5, 30, 20, 1000, 20, 1, 11000, 1200",
         "short answers cut, 3, 75, 1000, 200, 0, 1, 5400, 950",
         "long answers cut, 3, 75, 20, 20000, 0, 1, 1000000, 950",
+        "long requests cut, 5, 2, 4000, 200, 3, 1, 13300, 2000",
         "tunnel, 3, 2, 60000, 20, 0, 1, 300000, 2000"
     })
     void shouldAnswerAllRequestsWhenTheDirectPathIsFaulty(final ArgumentsAccessor row) {
@@ -46,6 +48,44 @@ class RequestRelaySimulation {
         load.assertAllAnswered();
     }
 
+    @ParameterizedTest(name = "{0} ms away, {1} requests of {2} bytes")
+    @CsvSource({"30, 1, 1000, 380", "75, 10, 4000, 1200"})
+    void shouldAnswerTheFirstRequestsAfterACut(
+            final int latencyMillis, final int burst, final int length, final int timeoutMillis) {
+        for (final long seed : Seeds.few(10)) {
+            final VirtualCluster cluster = RequestLoad.start(VirtualCluster.builder()
+                    .nodes(5)
+                    .seed(seed)
+                    .link(LinkModel.fixed(Duration.ofMillis(latencyMillis))));
+            final RequestLoad load = new RequestLoad(cluster).serve("n1", 20_000, 3);
+            cluster.cut("n0", "n1");
+            for (int i = 0; i < burst; i++) {
+                load.ask("n0", "n1", length, timeoutMillis);
+            }
+            load.assertAllAnswered();
+        }
+    }
+
+    @Test
+    void shouldAnswerTheOldestRequestWhenAnOutageHasTakenMostOfItsTimeout() {
+        for (final long seed : Seeds.few(10)) {
+            final VirtualCluster cluster = RequestLoad.start(
+                    VirtualCluster.builder().nodes(3).seed(seed).link(LinkModel.fixed(Duration.ofMillis(30))));
+            final RequestLoad load = new RequestLoad(cluster).serve("n1", 60_000, 0);
+            for (int i = 0; i < 12; i++) {
+                load.ask("n0", "n1", 20, 1_180);
+                cluster.run(Duration.ofMillis(12));
+                if (i == 5) {
+                    cluster.partition("n1");
+                } else if (i == 9) {
+                    cluster.heal();
+                }
+                cluster.run(Duration.ofMillis(184));
+            }
+            load.assertAllAnswered();
+        }
+    }
+
     private static void inject(final VirtualCluster cluster, final String fault) {
         switch (fault) {
             case "cut" -> {
@@ -56,6 +96,7 @@ class RequestRelaySimulation {
             case "answers cut" -> cluster.cut("n1", "n0");
             case "short answers cut" -> cluster.cutDatagrams("n1", "n0");
             case "long answers cut" -> cluster.cutStreams("n1", "n0");
+            case "long requests cut" -> cluster.cutStreams("n0", "n1");
             case "tunnel" -> {
                 cluster.narrow("n0", "n1", 1_280);
                 cluster.narrow("n1", "n0", 1_280);

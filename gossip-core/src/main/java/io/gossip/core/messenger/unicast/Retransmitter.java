@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  *   <li><b>Loss.</b> Something that was sent later has arrived, and there is still no receipt. The copy goes directly, through a relay,
  *       or both ways.
  *   <li><b>Silence.</b> Nothing arrives on the lane. The copy goes through a relay. If the peer is not heard on any other path either,
- *       or the path is congested, only one letter at a time is repeated. The first copy of a short letter is exempt unless there is a queue.
+ *       or the path is congested, only one letter at a time is repeated. The first copy of a letter is exempt unless there is a queue.
  *   <li><b>Speculation.</b> The letter is small, the path shows no queue, and the {@link RetryCredit} allows a copy before there is evidence.
  * </ul>
  *
@@ -82,13 +82,14 @@ final class Retransmitter {
             return;
         }
         delivery.waitNs = firstWaitNs(delivery, member) + TimeUnit.MICROSECONDS.toNanos(letter.spreadUs());
-        final long silentAtNs =
-                delivery.isLong ? Math.max(nowNs + MIN_WAIT_NS, silentAtNs(delivery, member, nowNs)) : TimedTask.NEVER;
-        timers.schedule(delivery, Math.min(delivery.endNs, Math.min(silentAtNs, nowNs + delivery.waitNs)));
+        final long checkNs = Math.min(delivery.endNs, nowNs + delivery.waitNs);
+        timers.schedule(delivery, checkNs);
         if (delivery.isLong) {
             // These pings go first, so that they test the path without waiting behind the letter.
             ping(delivery.peer, member, false, leadNs(delivery), nowNs);
             ping(delivery.peer, member, true, leadNs(delivery), nowNs);
+            final long silentAtNs = Math.max(nowNs + MIN_WAIT_NS, silentAtNs(delivery, member, nowNs));
+            timers.schedule(delivery, Math.min(checkNs, silentAtNs));
         }
         delivery.isRefused = !sender.send(letter, TrafficClass.APPLICATION);
         credit.onFirstTransmission(letter.value().length);
@@ -139,7 +140,8 @@ final class Retransmitter {
             return nowNs + UnicastSender.RETRY_NS;
         }
         final long nextNs = Math.min(ifAfter(dueNs, nowNs), ifAfter(delivery.lastSentNs + delivery.waitNs, nowNs));
-        return Math.min(nextNs, nowNs + recheckNs(nowNs - delivery.firstSentNs));
+        // An old letter has the least time left, so it must not be the last to notice the end of an outage.
+        return Math.min(nextNs, nowNs + recheckNs(Math.min(nowNs - delivery.firstSentNs, delivery.endNs - nowNs)));
     }
 
     private static long ifAfter(final long timeNs, final long nowNs) {
@@ -201,7 +203,10 @@ final class Retransmitter {
 
     private boolean mayCopy(
             final Delivery delivery, final Member member, final int length, final boolean isSilent, final long nowNs) {
-        if (delivery.copies > 0 && !delivery.isMissingAfter(delivery.lastSentNs)) {
+        // An older release's poll says nothing about a long copy that was still on its way.
+        final long arrivalNs = delivery.lastSentNs
+                + (delivery.isLong ? STREAM_ROUND_TRIPS * member.link().baseRoundTripNs() : 0);
+        if (delivery.copies > 0 && !delivery.isMissingAfter(arrivalNs)) {
             return false;
         }
         final boolean isCongested = isCongested(delivery.peer, member, nowNs);
@@ -211,8 +216,8 @@ final class Retransmitter {
         final boolean isFirstDetour =
                 delivery.copies == 0 && (isSilent || member.link().isRelayed());
         // An older release refuses a copy that 256 queries have overtaken, which leaves no time to wait for evidence.
-        final boolean isUrgent = !isSilent && !Peer.isCurrent(member);
-        if (!delivery.isLong && isPathEmpty && (isFirstDetour || isUrgent)) {
+        final boolean isUrgent = !delivery.isLong && !isSilent && !Peer.isCurrent(member);
+        if (isPathEmpty && (isFirstDetour || isUrgent)) {
             return true;
         }
         if (isSilent) {
@@ -220,7 +225,12 @@ final class Retransmitter {
                     || (!isCongested && isHeardElsewhere(delivery, member))
                     || tryProbe(delivery, isSmall, nowNs);
         }
-        final boolean isPaid = isSmall && isPathEmpty && credit.trySpend(length, nowNs);
+        final boolean isCopyInFlight = delivery.isLong
+                && delivery.copies > 0
+                && nowNs
+                        < delivery.lastSentNs
+                                + STREAM_ROUND_TRIPS * member.link().answerNs(0, maxFirstWaitNs);
+        final boolean isPaid = isSmall && isPathEmpty && !isCopyInFlight && credit.trySpend(length, nowNs);
         delivery.isFirstCopySpeculative |= isPaid && delivery.copies == 0;
         return isPaid;
     }
