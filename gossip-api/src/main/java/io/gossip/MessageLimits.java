@@ -137,6 +137,7 @@ public final class MessageLimits {
 
     /**
      * Sets the capacity of the query queue. A longer queue tolerates slow handlers, and a shorter one reports overload sooner.
+     * While at least 256 queries are queued, further ones can wait up to 100 ms for a place before they are refused.
      *
      * @param value 1 to 1,048,576
      * @throws InvalidValueException if it is out of range

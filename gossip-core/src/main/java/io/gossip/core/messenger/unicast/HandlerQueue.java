@@ -27,6 +27,7 @@ final class HandlerQueue {
     private final MessageLimits limits;
     private final Set<InboundQuery> open = new LinkedHashSet<>();
     private final Set<InboundQuery> waiting = new LinkedHashSet<>();
+    private final Set<Asker> waitingMembers = new LinkedHashSet<>();
     private long bytes;
     private long refusedNs = Long.MIN_VALUE;
 
@@ -48,28 +49,47 @@ final class HandlerQueue {
         }
         open.add(query);
         waiting.remove(query);
-        query.asker.waiting.remove(query);
+        endDeferral(query);
         query.asker.openCount++;
         return true;
     }
 
     /** Lets a query that was not admitted wait for a slot, and returns false if it must be refused at once. */
     boolean tryDefer(final InboundQuery query, final long nowNs) {
-        return open.size() >= MIN_BURST
+        final boolean mayWait = open.size() >= MIN_BURST
                 && waiting.size() <= MAX_WAITING
                 && !exceedsBytes(query.asker)
-                && nowNs >= refusedNs + OVERLOAD_NS
-                && query.asker.waiting.add(query);
+                && nowNs >= refusedNs + OVERLOAD_NS;
+        if (mayWait) {
+            query.asker.waiting.add(query);
+            waitingMembers.add(query.asker);
+        }
+        return mayWait;
+    }
+
+    private void endDeferral(final InboundQuery query) {
+        if (query.asker.waiting.remove(query) && query.asker.waiting.isEmpty()) {
+            waitingMembers.remove(query.asker);
+        }
     }
 
     void onRefused(final long nowNs) {
         refusedNs = nowNs;
     }
 
-    /** Admits and returns a waiting query after one of a member has ended, or returns null. */
-    InboundQuery admitNextOrNull(final Asker ended) {
+    /** Admits and returns a waiting query for which there is a slot, or returns null. */
+    InboundQuery admitNextOrNull() {
         final InboundQuery oldest = admitFirstOrNull(waiting);
-        return oldest == null ? admitFirstOrNull(ended.waiting) : oldest;
+        if (oldest != null || waiting.isEmpty() || open.size() >= limits.queueLength()) {
+            return oldest;
+        }
+        // This skips at most two members, because no more can have used their share.
+        for (final Asker member : waitingMembers) {
+            if (hasSlot(member)) {
+                return admitFirstOrNull(member.waiting);
+            }
+        }
+        return null;
     }
 
     private InboundQuery admitFirstOrNull(final Set<InboundQuery> queries) {
@@ -81,7 +101,7 @@ final class HandlerQueue {
         if (open.remove(query)) {
             query.asker.openCount--;
         } else if (waiting.remove(query)) {
-            query.asker.waiting.remove(query);
+            endDeferral(query);
         } else {
             return;
         }

@@ -198,7 +198,8 @@ final class QueryServer {
             context.retransmitter.onConfirmed(query, letter, nowNs);
         }
         query.cancel();
-        if (query.reply != null) {
+        // A waiting query would never be answered, so it would keep the slot that it gets until its deadline.
+        if (query.reply != null || query.busyAtNs != TimedTask.NEVER) {
             forget(query);
         }
     }
@@ -213,10 +214,16 @@ final class QueryServer {
             return;
         }
         respond(query, reply, nowNs);
-        for (InboundQuery next = open.admitNextOrNull(query.asker);
-                next != null;
-                next = open.admitNextOrNull(query.asker)) {
-            dispatch(next, true, nowNs);
+        dispatchWaiting(nowNs);
+    }
+
+    private void dispatchWaiting(final long nowNs) {
+        for (InboundQuery next = open.admitNextOrNull(); next != null; next = open.admitNextOrNull()) {
+            if (next.endNs > nowNs) {
+                dispatch(next, true, nowNs);
+            } else {
+                forget(next);
+            }
         }
     }
 
@@ -284,6 +291,7 @@ final class QueryServer {
     void onTimer(final InboundQuery query, final long nowNs) {
         if (query.endNs <= nowNs) {
             forget(query);
+            dispatchWaiting(nowNs);
         } else if (query.isRetransmitted) {
             context.schedule(query, context.retransmitter.check(query, nowNs));
         } else if (query.busyAtNs <= nowNs) {

@@ -1,0 +1,93 @@
+package io.gossip.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.NodeId;
+import io.gossip.Question;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.LinkModel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests which request gets a slot of the handlers' queue when it becomes free. */
+class WaitingRequestSimulation {
+    private static final Question<String, String> HOLD = Question.utf8("hold");
+    private static final int MEMBER_SLOTS = 512;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration STEP = Duration.ofMillis(10);
+
+    private final VirtualCluster cluster =
+            RequestLoad.start(VirtualCluster.builder().nodes(4).link(LinkModel.fixed(Duration.ofNanos(200_000))));
+
+    /** Has one action for each run of the handler, which answers its request. */
+    private final List<Runnable> handled = new ArrayList<>();
+
+    @BeforeEach
+    void serve() {
+        cluster.node("n0").messenger().answer(HOLD, request -> handled.add(() -> request.answer("")));
+    }
+
+    private List<CompletableFuture<String>> ask(final String client, final int count, final Duration timeout) {
+        final List<CompletableFuture<String>> answers = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            answers.add(cluster.node(client).messenger().ask(NodeId.of("n0"), HOLD, "", timeout));
+        }
+        cluster.run(STEP);
+        return answers;
+    }
+
+    @Test
+    void shouldGiveNoSlotToARequestThatWasCancelledWhileItWaited() {
+        ask("n1", MEMBER_SLOTS, TIMEOUT);
+        ask("n1", MEMBER_SLOTS, TIMEOUT).forEach(answer -> answer.cancel(false));
+        cluster.run(STEP);
+        List.copyOf(handled).forEach(Runnable::run);
+        cluster.run(Duration.ofSeconds(2));
+
+        ask("n1", 1, TIMEOUT);
+
+        assertEquals(MEMBER_SLOTS + 1, handled.size());
+    }
+
+    @Test
+    void shouldPassOnTheSlotOfARequestThatHasTimedOut() {
+        ask("n1", MEMBER_SLOTS, STEP.multipliedBy(3));
+        ask("n1", 1, TIMEOUT);
+        assertEquals(MEMBER_SLOTS, handled.size());
+
+        cluster.run(STEP.multipliedBy(2));
+
+        assertEquals(MEMBER_SLOTS + 1, handled.size());
+    }
+
+    @Test
+    void shouldNotWaitBehindAMemberThatHasUsedItsShare() {
+        ask("n1", MEMBER_SLOTS, TIMEOUT);
+        ask("n2", MEMBER_SLOTS + 1, TIMEOUT);
+        ask("n3", 1, TIMEOUT);
+        assertEquals(2 * MEMBER_SLOTS, handled.size());
+
+        handled.get(0).run();
+        cluster.run(STEP);
+
+        assertEquals(2 * MEMBER_SLOTS + 1, handled.size());
+    }
+
+    @Test
+    void shouldNotRunARequestThatHasTimedOutWhileItWaited() {
+        ask("n1", MEMBER_SLOTS, TIMEOUT);
+        ask("n1", 1, Duration.ofMillis(400));
+        cluster.pause("n0");
+        handled.get(0).run();
+        cluster.run(Duration.ofMillis(500));
+
+        cluster.resume("n0");
+        cluster.run(STEP);
+
+        assertEquals(MEMBER_SLOTS, handled.size());
+    }
+}
