@@ -161,6 +161,23 @@ class RequestBurstSimulation {
         assertEquals(1_200 - refused, load.count(RequestLoad.ANSWERED));
     }
 
+    @ParameterizedTest(name = "{0} answers of {1} bytes, timeout of {2} ms")
+    @CsvSource({"2000, 5000, 30000", "2000, 2000, 5000", "5000, 1000, 30000"})
+    void shouldRefuseTheExcessOfABurstWhoseAnswersWouldBeLostOrLate(
+            final int count, final int length, final int timeoutMillis) {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(2));
+        final RequestLoad load = new RequestLoad(cluster).serve("n1", length, 20);
+        for (int i = 0; i < count; i++) {
+            load.ask("n0", "n1", 1, timeoutMillis);
+        }
+
+        load.awaitEnd();
+
+        assertTrue(load.count(RequestLoad.ANSWERED) >= 512);
+        assertEquals(count, load.count(RequestLoad.ANSWERED) + load.count("BUSY"));
+    }
+
     @Test
     void shouldLoseTheCopiesOfAOneWayMessageIndependently() {
         final VirtualCluster cluster =

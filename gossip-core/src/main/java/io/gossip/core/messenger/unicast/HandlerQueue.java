@@ -22,6 +22,10 @@ final class HandlerQueue {
     private static final int MIN_BURST = 256;
 
     private static final int MAX_WAITING = 4_096;
+
+    /** With more, their refusals could displace unsent responses from the cache of the {@link QueryServer}. */
+    private static final int MAX_WAITING_PER_SLOT = 3;
+
     private static final long OVERLOAD_NS = 1_000_000_000;
 
     private final MessageLimits limits;
@@ -57,7 +61,7 @@ final class HandlerQueue {
     /** Lets a query that was not admitted wait for a slot, and returns false if it must be refused at once. */
     boolean tryDefer(final InboundQuery query, final long nowNs) {
         final boolean mayWait = open.size() >= MIN_BURST
-                && waiting.size() <= MAX_WAITING
+                && waiting.size() <= Math.min(MAX_WAITING, MAX_WAITING_PER_SLOT * limits.queueLength())
                 && !exceedsBytes(query.asker)
                 && nowNs >= refusedNs + OVERLOAD_NS;
         if (mayWait) {
@@ -71,6 +75,10 @@ final class HandlerQueue {
         if (query.asker.waiting.remove(query) && query.asker.waiting.isEmpty()) {
             waitingMembers.remove(query.asker);
         }
+    }
+
+    int usedSlots() {
+        return open.size();
     }
 
     void onRefused(final long nowNs) {

@@ -24,6 +24,7 @@ import org.agrona.concurrent.EpochClock;
 final class QueryServer {
     private static final byte[] EMPTY = new byte[0];
     private static final long NS_PER_MS = 1_000_000;
+    private static final double NS_PER_SECOND = 1e9;
     private static final long NS_PER_US = 1_000;
     private static final long MAX_LEFT_MS = 3_600_000;
     private static final long MAX_JITTER_US = 1_000_000;
@@ -47,6 +48,7 @@ final class QueryServer {
     private final Set<InboundQuery> unsent = new LinkedHashSet<>();
     private final Set<InboundQuery> sent = new LinkedHashSet<>();
     private long repliedBytes;
+    private int lastReplyLength;
 
     QueryServer(
             final TrafficClass traffic,
@@ -213,6 +215,7 @@ final class QueryServer {
         if (query.isOver || query.reply != null) {
             return;
         }
+        lastReplyLength = reply.encodedLength();
         respond(query, reply, nowNs);
         dispatchWaiting(nowNs);
     }
@@ -220,11 +223,22 @@ final class QueryServer {
     private void dispatchWaiting(final long nowNs) {
         for (InboundQuery next = open.admitNextOrNull(); next != null; next = open.admitNextOrNull()) {
             if (next.endNs > nowNs) {
-                dispatch(next, true, nowNs);
+                dispatch(next, expectsDelivery(next, nowNs), nowNs);
             } else {
                 forget(next);
             }
         }
+    }
+
+    /**
+     * Estimates whether the response to a query that has waited would fit the cache, and be sent within half of the remaining time.
+     * Otherwise a refusal is better, because the requester can then safely repeat the query.
+     */
+    private boolean expectsDelivery(final InboundQuery query, final long nowNs) {
+        final long backlog = (long) (unsent.size() + open.usedSlots()) * lastReplyLength;
+        final double secondsLeft = (query.endNs - nowNs) / NS_PER_SECOND;
+        return unsent.isEmpty()
+                || (backlog <= limits.queueBytes() && backlog <= secondsLeft / 2 * limits.bytesPerSecond());
     }
 
     private void respond(final InboundQuery query, final Letter reply, final long nowNs) {
@@ -297,7 +311,7 @@ final class QueryServer {
         } else if (query.busyAtNs <= nowNs) {
             query.busyAtNs = TimedTask.NEVER;
             context.schedule(query, query.nextStepNs());
-            dispatch(query, open.tryAdmit(query), nowNs);
+            dispatch(query, open.tryAdmit(query) && expectsDelivery(query, nowNs), nowNs);
         } else if (query.replyAtNs <= nowNs) {
             query.replyAtNs = TimedTask.NEVER;
             context.schedule(query, query.nextStepNs());
