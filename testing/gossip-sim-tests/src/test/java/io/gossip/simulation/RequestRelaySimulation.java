@@ -1,6 +1,7 @@
 package io.gossip.simulation;
 
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +26,9 @@ class RequestRelaySimulation {
         "short answers cut, 3, 75, 1000, 200, 0, 1, 5400, 950",
         "long answers cut, 3, 75, 20, 20000, 0, 1, 1000000, 950",
         "long requests cut, 5, 2, 4000, 200, 3, 1, 13300, 2000",
+        "requests cut, 3, 75, 20, 20, 20, 1, 635, 600",
+        "answers cut, 3, 75, 200, 20, 20, 1, 1515, 1000",
+        "narrow, 5, 30, 1000, 20, 300, 92, 1000000, 1000",
         "tunnel, 3, 2, 60000, 20, 0, 1, 300000, 2000"
     })
     void shouldAnswerAllRequestsWhenTheDirectPathIsFaulty(final ArgumentsAccessor row) {
@@ -97,6 +101,7 @@ class RequestRelaySimulation {
             case "short answers cut" -> cluster.cutDatagrams("n1", "n0");
             case "long answers cut" -> cluster.cutStreams("n1", "n0");
             case "long requests cut" -> cluster.cutStreams("n0", "n1");
+            case "narrow" -> cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000));
             case "tunnel" -> {
                 cluster.narrow("n0", "n1", 1_280);
                 cluster.narrow("n1", "n0", 1_280);

@@ -25,6 +25,9 @@ import org.agrona.collections.Long2ObjectHashMap;
  * with exponential backoff, both directly and through a relay. Protocol thread only.
  */
 final class QueryClient {
+    /** Covers the wait for a direct receipt, and the way through a relay and back. */
+    private static final int DETOUR_ROUND_TRIPS = 4;
+
     /** If the member repeats its response by itself, polls only reveal that it has restarted or lost the response. */
     private static final long SLOW_POLL_NS = 250_000_000;
 
@@ -212,7 +215,9 @@ final class QueryClient {
         unicast.schedule(query, unicast.retransmitter.check(query, nowNs));
         // On a long path, neither a single loss nor a detour through a relay must stop the queries behind this one.
         query.isOverdue = memberOf(query).link().isNear()
-                || Math.max(query.lane().provenNs(), query.peer.copyConfirmedNs) <= query.firstSentNs;
+                || (Math.max(query.lane().provenNs(), query.peer.copyConfirmedNs) <= query.firstSentNs
+                        && nowNs - query.firstSentNs
+                                > DETOUR_ROUND_TRIPS * memberOf(query).link().baseRoundTripNs());
         if (query.copies > copies) {
             count(query.request, NodeCounter.QUESTIONS_REPEATED);
         }

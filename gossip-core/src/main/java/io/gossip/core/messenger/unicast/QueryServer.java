@@ -165,6 +165,11 @@ final class QueryServer {
         query.via = via == 0 ? query.via : via;
         query.polledNs = nowNs;
         if (query.isSent && !query.isLong) {
+            if (via != 0 && !letter.isPoll() && !sender.isLong(letter)) {
+                // The requester has no receipt and repeats the query, so both ends would repair the same loss.
+                query.isRetransmitted = false;
+                context.schedule(query, TimedTask.NEVER);
+            }
             final Letter response = query.toLetter(nowNs);
             final boolean isRelayed = tryRelayOnce(query, response);
             if (sender.tryRepeat(response, traffic, isRelayed ? 0 : query.via) || isRelayed) {

@@ -302,10 +302,14 @@ final class Retransmitter {
         return delivery.isLong && (member.link().isRelayed() || member.link().areStreamsLost(nowNs));
     }
 
-    /** Letters that were already in flight when the silence began do not show that the peer is still running. */
+    /**
+     * Letters that were already in flight when the silence began do not show that the peer is still running. Later ones may have waited in a
+     * queue, so further copies of a short letter, which follow each other quickly, require that a copy has been confirmed.
+     */
     private boolean isHeardElsewhere(final Delivery delivery, final Member member) {
         return delivery.peer.copyConfirmedNs >= delivery.lane().silentSinceNs()
-                || delivery.peer.heardNs > afterSilence(delivery.lane(), probeTimeoutNs(member));
+                || ((delivery.isLong || delivery.copies == 0)
+                        && delivery.peer.heardNs > afterSilence(delivery.lane(), probeTimeoutNs(member)));
     }
 
     private static boolean tryProbe(final Delivery delivery, final boolean isSmall, final long nowNs) {
@@ -362,6 +366,9 @@ final class Retransmitter {
         if (delivery.copies == 0 || (delivery.directSentNs == delivery.firstSentNs && reply.isDirectReceipt())) {
             delivery.lane().onArrival(delivery.firstSentNs, nowNs);
             delivery.lane().onRoundTrip(delivery.firstSentNs, nowNs);
+        } else if (reply.isDirectReceipt()) {
+            // The round trip is ambiguous, but the path is not cut.
+            delivery.lane().onArrival(delivery.firstSentNs, nowNs);
         } else {
             delivery.peer.copyConfirmedNs = nowNs;
             if (delivery.isLong && delivery.isFirstCopySpeculative && reply.isReceipt()) {
