@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -141,6 +142,7 @@ class RequestBurstSimulation {
         load.assertAllAnswered();
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{0} clients, handler of {1} ms")
     @CsvSource({"8, 0, 0", "1, 0, 0", "8, 1000, 176", "1, 1000, 688"})
     void shouldRefuseABurstThatIsReadAtOnceOnlyWhenTheHandlerIsSlow(
@@ -161,6 +163,7 @@ class RequestBurstSimulation {
         assertEquals(1_200 - refused, load.count(RequestLoad.ANSWERED));
     }
 
+    @Tag("long")
     @ParameterizedTest(name = "{0} answers of {1} bytes, timeout of {2} ms")
     @CsvSource({"2000, 5000, 30000", "2000, 2000, 5000", "5000, 1000, 30000"})
     void shouldRefuseTheExcessOfABurstWhoseAnswersWouldBeLostOrLate(
