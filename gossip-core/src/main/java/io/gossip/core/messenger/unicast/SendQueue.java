@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * under a lasting overload the oldest would all arrive just too late. Protocol thread only.
  */
 final class SendQueue implements TimedTask {
-    /** What the letters of a flow have in common. Their timeouts differ by less than a factor of two. */
+    /** Identifies a flow. The timeouts of its letters differ by less than a factor of two. */
     private record Key(long peer, boolean isQuery, TrafficClass traffic, int topicHash, int timeoutClass) {}
 
     /** A linked list of waiting letters. It is either in a {@link Schedule} or in {@link Peer#blocked}. */
