@@ -18,6 +18,9 @@ final class OutboundQuery extends Delivery {
     /** The number of queries that entered the peer's {@link RequestWindow} before this one. */
     long position;
 
+    /** The number of queries that had left the peer's {@link OvertakingLimit} when this one entered it. */
+    long removedBefore;
+
     boolean isOverdue;
 
     /** Whether the member has confirmed that it has the query. */

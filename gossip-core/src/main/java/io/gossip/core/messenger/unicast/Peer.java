@@ -12,8 +12,9 @@ final class Peer {
 
     final long hash;
     final RequestWindow window = new RequestWindow();
+    final OvertakingLimit overtaking = new OvertakingLimit();
 
-    /** The flows that wait for the window. */
+    /** The flows that wait for the window or the overtaking limit. */
     final Set<SendQueue.Flow> blocked = new LinkedHashSet<>();
 
     private final LaneMonitor shortLetters = new LaneMonitor();
@@ -21,6 +22,9 @@ final class Peer {
 
     /** The numbers of the responses that have arrived. Each new query confirms one, which frees it in the member's cache. */
     private final LongArrayQueue answered = new LongArrayQueue();
+
+    /** The number of letters to the member that are in the {@link SendQueue}. */
+    int queuedCount;
 
     /** When the last letter or ack came from the member, on any path. */
     long heardNs = Long.MIN_VALUE;

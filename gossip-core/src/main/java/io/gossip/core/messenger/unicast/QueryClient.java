@@ -172,9 +172,13 @@ final class QueryClient {
 
     boolean maySend(final OutboundQuery query) {
         final Member member = memberOf(query);
-        final boolean hasWaited =
-                query.flow != null && query.queuedNs < context.outbox().nowNs();
-        return !hasReceipts(query) || member == null || query.peer.window.admits(numbers.peek(), member, hasWaited);
+        if (!hasReceipts(query) || member == null) {
+            return true;
+        }
+        final long nowNs = context.outbox().nowNs();
+        final boolean hasWaited = query.flow != null && query.queuedNs < nowNs;
+        return query.peer.window.admits(numbers.peek(), member, hasWaited)
+                && query.peer.overtaking.admits(query, nowNs);
     }
 
     /** Makes the first transmission of a query that has left the send queue. */
@@ -183,7 +187,11 @@ final class QueryClient {
         query.isSent = true;
         if (hasReceipts(query)) {
             unicast.retransmitter.send(query, letter(query, query.peer.takeAnsweredOffset(query.number), nowNs), nowNs);
-            query.peer.window.add(query, memberOf(query));
+            final Member member = memberOf(query);
+            query.peer.window.add(query, member);
+            if (!Peer.isCurrent(member)) {
+                query.peer.overtaking.add(query);
+            }
         } else {
             query.waitNs = unicast.retransmitter.probeTimeoutNs(memberOf(query));
             backOff(query, nowNs);
@@ -224,6 +232,10 @@ final class QueryClient {
         if (query.losses > MAX_LOSSES_IN_WINDOW
                 || (query.isLong && query.lane().silentForNs(nowNs) > MAX_SILENCE_IN_WINDOW_NS)) {
             leaveWindow(query);
+        }
+        if (query.peer.overtaking.isReached()) {
+            // The queries that wait for this one have no timer of their own for the end of their pause.
+            unicast.queue.resume(query.peer, nowNs);
         }
     }
 
@@ -303,6 +315,7 @@ final class QueryClient {
                 query.isResponseReliable = letter.promisesResponse(query.isLong);
                 query.waitNs = Math.max(query.waitNs, query.isResponseReliable ? SLOW_POLL_NS : 0);
                 backOff(query, query.isResponseReliable ? nowNs : query.lastSentNs);
+                query.peer.overtaking.remove(query);
                 leaveWindow(query);
             }
             return;
@@ -346,6 +359,7 @@ final class QueryClient {
         unicast.cancel(query);
         byNumber.remove(query.number);
         (query.request.kind == LetterKind.HELD ? replicationQueries : queries).remove(query);
+        query.peer.overtaking.remove(query);
         leaveWindow(query);
     }
 

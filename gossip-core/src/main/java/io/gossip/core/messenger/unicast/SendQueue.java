@@ -77,6 +77,7 @@ final class SendQueue implements TimedTask {
         final Flow flow = flows.computeIfAbsent(key, Flow::new);
         delivery.flow = flow;
         delivery.queuedNs = nowNs;
+        delivery.peer.queuedCount++;
         delivery.older = flow.newest;
         flow.newest = delivery;
         if (delivery.older == null) {
@@ -122,6 +123,7 @@ final class SendQueue implements TimedTask {
         } else {
             delivery.newer.older = delivery.older;
         }
+        delivery.peer.queuedCount--;
         delivery.flow = null;
         delivery.older = null;
         delivery.newer = null;

@@ -24,6 +24,7 @@
  *   <tr><td>{@code SendQueue}<td>Letters leave it at their deadline, and a query then fails with {@code NOT_SENT}.
  *       <td>Queries to the earlier generation fail with {@code NEW_LIFE}.
  *   <tr><td>{@code RequestWindow}, 256 queries while one is overdue<td>Further queries wait in the send queue.<td>The refusals empty it.
+ *   <tr><td>{@code OvertakingLimit}, 256 queries to an older release<td>Further queries pause for a bounded time.<td>The refusals empty it.
  *   <tr><td>{@code HandlerQueue}<td>Further queries fail with {@code BUSY}. Up to 4,096 of a burst first wait briefly for a slot.
  *       <td>A new requester ignores their responses, which have another session.
  *   <tr><td>Cache of unconfirmed responses<td>The oldest is dropped, a sent one first. A repetition gets {@code ANSWER_LOST}.
