@@ -157,6 +157,10 @@ final class Messaging {
         boundaryServer.onRemoved(member, nowNs);
     }
 
+    void onLeaving(final long nowNs) {
+        unicast.onLeaving(nowNs);
+    }
+
     void end(final String reason) {
         unicast.end(reason);
         boundaryClient.end();

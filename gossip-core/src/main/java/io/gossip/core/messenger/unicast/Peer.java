@@ -26,6 +26,9 @@ final class Peer {
     /** The number of letters to the member that are in the {@link SendQueue}. */
     int queuedCount;
 
+    /** The duty cycle in which a pause was last cut short. Its queries wait only for the budget. */
+    long flushedNs = Long.MIN_VALUE;
+
     /** When the last letter or ack came from the member, on any path. */
     long heardNs = Long.MIN_VALUE;
 

@@ -50,6 +50,7 @@ final class QueryClient {
     private final Long2ObjectHashMap<OutboundQuery> byNumber = new Long2ObjectHashMap<>();
     private final Set<OutboundQuery> queries = new LinkedHashSet<>();
     private final Set<OutboundQuery> replicationQueries = new LinkedHashSet<>();
+    private boolean isLeaving;
 
     /** A query to one or more members. */
     static final class Request implements CommandQueue.Command {
@@ -176,9 +177,29 @@ final class QueryClient {
             return true;
         }
         final long nowNs = context.outbox().nowNs();
+        if (query.peer.flushedNs == nowNs) {
+            return true;
+        }
         final boolean hasWaited = query.flow != null && query.queuedNs < nowNs;
         return query.peer.window.admits(numbers.peek(), member, hasWaited)
-                && query.peer.overtaking.admits(query, nowNs);
+                && (isLeaving || query.peer.overtaking.admits(query, nowNs));
+    }
+
+    /** Sends the queries that a member's {@link OvertakingLimit} holds back, so that a direct message does not overtake them. */
+    void endPause(final NodeId id, final long nowNs) {
+        final Member member = context.table().find(id);
+        final Peer peer = member == null ? null : unicast.peers.get(member.hash());
+        if (peer != null && peer.queuedCount > 0 && peer.overtaking.isReached()) {
+            peer.flushedNs = context.outbox().nowNs();
+            unicast.queue.resume(peer, nowNs);
+            unicast.queue.run(nowNs);
+        }
+    }
+
+    /** Ends all pauses, because members ignore the queries of a node that has left. */
+    void onLeaving(final long nowNs) {
+        isLeaving = true;
+        context.table().peers().forEach(member -> endPause(member.id(), nowNs));
     }
 
     /** Makes the first transmission of a query that has left the send queue. */
@@ -190,7 +211,7 @@ final class QueryClient {
             final Member member = memberOf(query);
             query.peer.window.add(query, member);
             if (!Peer.isCurrent(member)) {
-                query.peer.overtaking.add(query);
+                query.peer.overtaking.onSent(query);
             }
         } else {
             query.waitNs = unicast.retransmitter.probeTimeoutNs(memberOf(query));
@@ -311,11 +332,11 @@ final class QueryClient {
         }
         if (letter.kind() == LetterKind.AT_WORK) {
             query.isInProgress = true;
+            query.peer.overtaking.onInProgress(query, nowNs);
             if (isFirst) {
                 query.isResponseReliable = letter.promisesResponse(query.isLong);
                 query.waitNs = Math.max(query.waitNs, query.isResponseReliable ? SLOW_POLL_NS : 0);
                 backOff(query, query.isResponseReliable ? nowNs : query.lastSentNs);
-                query.peer.overtaking.remove(query);
                 leaveWindow(query);
             }
             return;
@@ -359,7 +380,7 @@ final class QueryClient {
         unicast.cancel(query);
         byNumber.remove(query.number);
         (query.request.kind == LetterKind.HELD ? replicationQueries : queries).remove(query);
-        query.peer.overtaking.remove(query);
+        query.peer.overtaking.onClosed(query);
         leaveWindow(query);
     }
 

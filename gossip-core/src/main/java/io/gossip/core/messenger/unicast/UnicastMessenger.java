@@ -145,7 +145,7 @@ public final class UnicastMessenger {
             return false;
         }
         final byte[] name = topic.toUtf8();
-        commands.put((protocol, nowNs) -> protocol.messages.send(node, name, bytes), bytes.length);
+        commands.put((protocol, nowNs) -> protocol.tell(node, name, bytes, nowNs), bytes.length);
         return true;
     }
 

@@ -22,7 +22,7 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     private final ProtocolContext context;
     private final UnicastSender sender;
     private final UnicastContext unicast;
-    final DirectMessages messages;
+    private final DirectMessages messages;
     final QueryClient client;
     private final QueryServer server;
     private final QueryServer leaseServer;
@@ -43,6 +43,11 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
         this.client = client;
         this.server = server;
         this.leaseServer = leaseServer;
+    }
+
+    void tell(final NodeId node, final byte[] topic, final byte[] value, final long nowNs) {
+        client.endPause(node, nowNs);
+        messages.send(node, topic, value);
     }
 
     private QueryServer serverOf(final Letter query) {
@@ -131,6 +136,12 @@ public final class UnicastProtocol implements TimedTask, EventRetention.Replicat
     /** Notes that a member has the same state as this node, which includes this node's writes up to a version. */
     public void onAgreement(final Member member, final long version) {
         client.onAgreement(member, version);
+    }
+
+    /** Notes that this node begins to leave. */
+    public void onLeaving(final long nowNs) {
+        client.onLeaving(nowNs);
+        sender.flush();
     }
 
     /** Aborts all queries in both directions, and refuses further commands with this cause. */
