@@ -104,6 +104,36 @@ class EventVolumeSimulation {
         assertEquals(range(1, 200), received);
     }
 
+    /** The joiner's root hash can equal the publisher's while it still holds the first events back. */
+    @ParameterizedTest(name = "after a restart: {0}")
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void shouldDeliverABurstThatBeginsWhenTheReceiverJoins(final boolean isRestart) {
+        for (int seed = 0; seed < 50; seed++) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(1)
+                    .seed(seed)
+                    .checkInterval(Duration.ofNanos(100_000))
+                    .start();
+            final VirtualNode publisher = cluster.node("n0");
+            final VirtualNode joiner = cluster.add("joiner");
+            if (isRestart) {
+                cluster.runTicks(5);
+                publish(publisher, 0, 0);
+                cluster.runTicks(5);
+                cluster.leave("joiner");
+                cluster.runTicks(15);
+                cluster.restart("joiner");
+            }
+            final List<Long> received = listen(joiner);
+            cluster.deschedule("joiner", 0.7, Duration.ofMillis(15));
+            cluster.await("the join", () -> publisher.store().view().quorum().up() == 2, Clusters.LIMIT);
+            publish(publisher, 1, 200);
+            cluster.runTicks(10);
+            assertEquals(range(1, 200), received, "seed=" + seed);
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {3, 100})
     void shouldDeliverRetainedEventsAndReportTheRestWhenTheirPublisherIsDeclared(final int count) {

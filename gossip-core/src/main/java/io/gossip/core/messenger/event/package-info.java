@@ -51,7 +51,7 @@
  *     <td>Further messages are dropped and counted.
  *     <td>They survive a stop and start.
  * <tr><td>Held publishers in {@code EventBoundaryClient}<td>One entry for each member, for 15 ticks
- *     <td>Their events are not acknowledged until they have been read, although an equal root hash still frees the slots. After the
+ *     <td>Their events are not acknowledged until they have been read, and an equal root hash frees no slot in a first round. After the
  *         timeout they are reported as missed, for an undeclared publisher at its declaration.
  *     <td>A reply for another generation of the receiver is ignored. One from another process of the publisher causes
  *         {@code onMissed}.

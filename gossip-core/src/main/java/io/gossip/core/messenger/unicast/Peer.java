@@ -29,6 +29,9 @@ final class Peer {
     /** The duty cycle in which a pause was last cut short. Its queries wait only for the budget. */
     long flushedNs = Long.MIN_VALUE;
 
+    /** The tag of the member's generation whose part in an acknowledgement round has ended last. It is outside the range of tags at first. */
+    long lastRoundGenerationTag = Long.MIN_VALUE;
+
     /** When the last letter or ack came from the member, on any path. */
     long heardNs = Long.MIN_VALUE;
 

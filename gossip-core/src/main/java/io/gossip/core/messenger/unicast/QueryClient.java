@@ -380,6 +380,9 @@ final class QueryClient {
         unicast.cancel(query);
         byNumber.remove(query.number);
         (query.request.kind == LetterKind.HELD ? replicationQueries : queries).remove(query);
+        if (ReplicationQuery.isRound(query.request)) {
+            query.peer.lastRoundGenerationTag = query.generationTag;
+        }
         query.peer.overtaking.onClosed(query);
         leaveWindow(query);
     }
@@ -406,11 +409,23 @@ final class QueryClient {
             return;
         }
         for (final OutboundQuery query : List.copyOf(replicationQueries)) {
-            if (query.peer.hash == member.hash() && ReplicationQuery.version(query.request) <= version) {
+            if (query.peer.hash == member.hash()
+                    && ReplicationQuery.version(query.request) <= version
+                    && !mayHoldBackEvents(query, member)) {
                 close(query);
                 query.request.listener.onResponse(query.id, query.request.value);
             }
         }
+    }
+
+    /**
+     * A new member does not read this node's events until it knows which of them preceded its join. Its root hash already covers them, so
+     * in its first round only a response shows that their slots may be reused.
+     */
+    private static boolean mayHoldBackEvents(final OutboundQuery query, final Member member) {
+        return ReplicationQuery.isRound(query.request)
+                && query.peer.lastRoundGenerationTag != query.generationTag
+                && member.knowsSchema(Handshakes.SCHEMA_VERSION);
     }
 
     void cancel(final ResponseListener listener) {

@@ -66,6 +66,11 @@ final class ReplicationQuery {
         return isSameGeneration && version > replica.frontier() ? version : 0;
     }
 
+    /** Returns whether a request belongs to an {@link AcknowledgementRound}. */
+    static boolean isRound(final QueryClient.Request request) {
+        return request.listener instanceof RoundListener;
+    }
+
     /** Returns whether a request is sent at once, instead of leaving the writes time to arrive. */
     static boolean isUrgent(final QueryClient.Request request) {
         return request.listener instanceof RoundListener listener
