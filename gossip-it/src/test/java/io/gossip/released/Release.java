@@ -19,7 +19,8 @@ enum Release {
     FOURTH("b8b1c6f9"),
     FIFTH("cf3de54f"),
     SIXTH("2004a7c2"),
-    SEVENTH("250bc26f");
+    SEVENTH("250bc26f"),
+    EIGHTH("ef6523a7");
 
     private final String commit;
 

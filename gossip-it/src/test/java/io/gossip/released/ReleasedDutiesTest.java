@@ -48,7 +48,7 @@ class ReleasedDutiesTest {
     private VirtualCluster cluster;
 
     static Stream<Arguments> seeds() {
-        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH)
+        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH, Release.EIGHTH)
                 .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", 3))
                         .mapToObj(seed -> Arguments.of(release, seed)));
     }
@@ -235,7 +235,9 @@ class ReleasedDutiesTest {
         "SIXTH, rrrpp",
         "SIXTH, ppppr",
         "SEVENTH, rrrpp",
-        "SEVENTH, ppppr"
+        "SEVENTH, ppppr",
+        "EIGHTH, rrrpp",
+        "EIGHTH, ppppr"
     })
     void shouldOpenTheStoredReservationsOfTheOtherBuild(final Release release, final String builds) throws IOException {
         load(release);
@@ -309,7 +311,7 @@ class ReleasedDutiesTest {
     @ParameterizedTest
     @CsvSource({"rrrppr, 0", "prrrpr, 1", "rrprrp, 2"})
     void shouldNeverHaveTwoHoldersWithVotersOfAllReleases(final String builds, final long seed) throws IOException {
-        load(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH);
+        load(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH, Release.EIGHTH);
         playFaults(builds, seed);
     }
 

@@ -100,6 +100,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 50_297)),
                         valuesOfEachType(),
                         Duration.ofNanos(315_359_996_883_966_282L));
+            case EIGHTH ->
+                new StoredData(
+                        "a",
+                        1_798_718_061_085L,
+                        List.of(new NodeAddress("127.0.0.1", 35_926)),
+                        valuesOfEachType(),
+                        Duration.ofNanos(315_359_993_783_450_127L));
         };
     }
 
