@@ -138,4 +138,22 @@ class LocalAddressesTest {
                 () -> empty.select("advertise", AddressText.parse("lo"), NodeAddress.parse("0.0.0.0:7946")));
         assertEquals(1, warnings.size());
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "fd00::1, 0.0.0.0:7946, 1",
+        "10.0.0.5, [fd00::1]:7946, 1",
+        "fd00::1, [::]:7946, 0",
+        "10.0.0.5, [::]:7946, 0",
+        "10.0.0.5, 0.0.0.0:7946, 0"
+    })
+    void shouldWarnWhenAnAdvertisedLiteralHasAFamilyThatIsNotBound(
+            final String host, final String bind, final int count) {
+        final List<String> warnings = new ArrayList<>();
+        final NodeAddress advertised = SettingLog.redirect(
+                warnings::add, () -> LocalAddresses.toAdvertise(AddressText.parse(host), NodeAddress.parse(bind)));
+        assertEquals(new NodeAddress(host, 7946), advertised);
+        assertEquals(count, warnings.size());
+        warnings.forEach(warning -> assertTrue(warning.contains("bind=" + bind), warning));
+    }
 }
