@@ -11,6 +11,7 @@ import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
 import io.gossip.core.flow.SendLimits;
+import io.gossip.core.membership.Member;
 import io.gossip.core.membership.Reaper;
 import io.gossip.core.probe.PingKind;
 import io.gossip.core.probe.Pinger;
@@ -18,6 +19,7 @@ import io.gossip.store.ChunkBuffer;
 import io.gossip.store.ChunkFlags;
 import io.gossip.store.MergeOutcome;
 import io.gossip.store.OwnerSnapshot;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -36,10 +38,11 @@ class VersionJumpVerifierTest {
             .withMembers(MANY);
     private final Pulls pulls = new Pulls(parts.store.replica(), parts.outbox, TICK_NS, 1_000);
     private final Pinger pinger = new Pinger(parts.probeParts(), 400 * Cluster.MS);
+    private final List<Member> checked = new ArrayList<>();
     private final VersionJumpVerifier versionJumps = versionJumps(parts, pinger, pulls);
 
-    private static VersionJumpVerifier versionJumps(final Parts parts, final Pinger pinger, final Pulls pulls) {
-        return new VersionJumpVerifier(parts.context(), pinger, pulls, TICK_NS);
+    private VersionJumpVerifier versionJumps(final Parts parts, final Pinger pinger, final Pulls pulls) {
+        return new VersionJumpVerifier(parts.context(), pinger, pulls, (owner, nowNs) -> checked.add(owner), TICK_NS);
     }
 
     private static ChunkBuffer chunk(final int owner, final long counter, final long to, final byte[] value) {
@@ -126,6 +129,33 @@ class VersionJumpVerifierTest {
         assertTrue(comes(chunk(1, 40), 1_300 * Cluster.MS));
         answer(1, pings().get(0), 40, 1_301 * Cluster.MS);
         assertEquals(40, shown(1));
+    }
+
+    @Test
+    void shouldLookForARelayWhenTheOwnerDoesNotAnswer() {
+        comes(chunk(1, 40), 0);
+        for (int i = 1; i <= 3; i++) {
+            pinger.run(i * 400L * Cluster.MS);
+        }
+        assertEquals(List.of(parts.member(1)), checked);
+    }
+
+    @Test
+    void shouldAskAndTrustOnlyTheRelayWhenTheOwnerAnswersThroughIt() {
+        assertFalse(versionJumps.tryTrustSender(chunk(1, 40), Cluster.hash(2)));
+        parts.member(1).link().onRelayed(Cluster.hash(2));
+
+        assertFalse(versionJumps.tryTrustSender(chunk(1, 1_000), Cluster.hash(3)));
+        assertTrue(comes(chunk(1, 1_000), 0));
+        assertEquals(0, shown(1));
+        assertEquals(
+                List.of(Cluster.address(1), Cluster.address(2)),
+                parts.transport.take().stream().map(Sent::destination).toList());
+
+        assertFalse(versionJumps.tryTrustSender(chunk(1, Cluster.FIRST_COUNTER + 1, 40, new byte[1]), Cluster.hash(2)));
+        assertTrue(versionJumps.tryTrustSender(chunk(1, 40), Cluster.hash(2)));
+        assertEquals(MergeOutcome.PUBLISHED, parts.store.replica().merge(chunk(1, 40)));
+        assertEquals(MergeOutcome.REFUSED, parts.store.replica().merge(chunk(1, 1_000)));
     }
 
     private void forget(final int owner) {
