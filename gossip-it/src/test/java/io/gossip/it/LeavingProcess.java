@@ -4,6 +4,8 @@ import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.locks.LockSupport;
+import java.util.logging.ConsoleHandler;
 import java.util.logging.Logger;
 
 /** A node that says good-bye because its process ends, after the log has begun. */
@@ -16,6 +18,7 @@ public final class LeavingProcess {
     /** Has no way to end but its JVM's. */
     @SuppressWarnings("resource")
     public static void main(final String... arguments) throws InterruptedException {
+        final boolean hasOwnHook = arguments[0].startsWith("own hook");
         final CountDownLatch hasBegun = new CountDownLatch(1);
         LOG.setFilter(record -> {
             hasBegun.countDown();
@@ -26,10 +29,23 @@ public final class LeavingProcess {
                 .transport("udp")
                 .members("leaving")
                 .bind("127.0.0.1:0")
-                .leaveAtShutdown(Duration.ofSeconds(2))
+                .leaveAtShutdown(Duration.ofSeconds(hasOwnHook ? 0 : 2))
                 .build();
         node.start(GossipStartConfiguration.alone());
         hasBegun.await();
+        if (hasOwnHook) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, arguments[0].endsWith("new handler"))));
+        }
         System.exit(0);
+    }
+
+    private static void stop(final Gossiper node, final boolean addsHandler) {
+        while (Logger.getLogger("").getHandlers().length > 0) {
+            LockSupport.parkNanos(1_000_000);
+        }
+        if (addsHandler) {
+            Logger.getLogger("").addHandler(new ConsoleHandler());
+        }
+        node.stop();
     }
 }

@@ -25,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the operator of a managed node is told that nobody has declared anything to, by the log of the JDK and by {@code health()}. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -86,14 +88,22 @@ class OperatorIT {
     }
 
     /** The JDK's logger has closed its handlers by then. */
-    @Test
-    void shouldLogTheGoodByeOfANodeWhoseProcessEnds() {
+    @ParameterizedTest
+    @ValueSource(strings = {"leaveAtShutdown", "own hook", "own hook with a new handler"})
+    void shouldLogTheLeaveOnceWhenTheProcessEnds(final String way) {
         final FinishedProcess ended = FinishedProcess.run(new ProcessBuilder(
                 JavaInstallation.current().launcher(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                LeavingProcess.class.getName()));
-        assertTrue(ended.errors().contains("INFO: left, node=leaving address=127.0.0.1:"), ended::errors);
+                LeavingProcess.class.getName(),
+                way));
+        assertEquals(
+                1,
+                ended.errors()
+                        .lines()
+                        .filter(line -> line.contains(": left, node=leaving address=127.0.0.1:"))
+                        .count(),
+                ended::errors);
     }
 
     @Test

@@ -96,6 +96,7 @@ class SpringBootIT {
                 shop.terminate();
             }
             shop.await("served as UP");
+            assertEquals(1, shop.printed(" left, node=shop address=").size(), shop::toString);
             assertTrue(peer.await(seen -> !seen.view().quorum().inQuorum(), PATIENCE));
             assertEquals(
                     List.of(GossipEvent.MemberLeft.class),
