@@ -74,7 +74,25 @@ enum ExternalSetting {
     /** {@code limits}: {@code maxVersionJump}. */
     MAX_VERSION_JUMP,
     /** {@code limits}: {@code maxMemory}, as a size such as {@code 2GiB}. */
-    MAX_MEMORY;
+    MAX_MEMORY,
+    /** {@code byteBudget}, as a size. */
+    BYTE_BUDGET,
+    /** {@code maxByteBudget}, as a size. */
+    MAX_BYTE_BUDGET,
+    /** {@code messageLimits}: {@code eventSlots}. */
+    EVENT_SLOTS,
+    /** {@code messageLimits}: {@code eventBytes}, as a size. */
+    EVENT_BYTES,
+    /** {@code messageLimits}: {@code keepEvents}, as a duration. */
+    KEEP_EVENTS,
+    /** {@code messageLimits}: {@code maxLength}, as a size. */
+    MAX_LENGTH,
+    /** {@code messageLimits}: {@code queueLength}. */
+    QUEUE_LENGTH,
+    /** {@code messageLimits}: {@code queueBytes}, as a size. */
+    QUEUE_BYTES,
+    /** {@code messageLimits}: {@code bytesPerSecond}, as a size. */
+    BYTES_PER_SECOND;
 
     private final String property =
             SettingSources.PROPERTY_PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -123,6 +141,10 @@ enum ExternalSetting {
                     MAX_UNDECLARED_OWNERS,
                     MAX_VERSION_JUMP,
                     MAX_MEMORY -> builder.limits(LimitText.with(builder.limits(), property, value));
+            case BYTE_BUDGET -> builder.byteBudget(LimitText.size(value));
+            case MAX_BYTE_BUDGET -> builder.maxByteBudget(LimitText.size(value));
+            case EVENT_SLOTS, EVENT_BYTES, KEEP_EVENTS, MAX_LENGTH, QUEUE_LENGTH, QUEUE_BYTES, BYTES_PER_SECOND ->
+                builder.messageLimits(LimitText.with(builder.messageLimits(), property, value));
         }
     }
 
@@ -131,7 +153,7 @@ enum ExternalSetting {
         final String ofSyntax =
                 switch (this) {
                     case MEMBERS, MEMBER_DOMAINS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
-                    case FORGET_FAILED_AFTER, AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE, DUTY_TIME ->
+                    case FORGET_FAILED_AFTER, AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE, DUTY_TIME, KEEP_EVENTS ->
                         SettingWarnings.secondsWarningOrNull(value);
                     default -> SettingWarnings.warningOrNull(value);
                 };

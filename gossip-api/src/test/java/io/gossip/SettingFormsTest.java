@@ -1,6 +1,7 @@
 package io.gossip;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -202,6 +203,12 @@ class SettingFormsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+        GOSSIP_BYTE_BUDGET        | 1MB/s      | as in 64KiB
+        GOSSIP_BYTE_BUDGET        | 5          | out of range [4096,
+        GOSSIP_MAX_BYTE_BUDGET    | 9999999999g | out of range
+        GOSSIP_EVENT_SLOTS        | 1001       | out of range [0, 1000]
+        GOSSIP_QUEUE_BYTES        | 4GiB       | out of range
+        GOSSIP_KEEP_EVENTS        | 2d         | out of range
         GOSSIP_MAX_KEYS_PER_OWNER | 1,024      | whole number
         GOSSIP_MAX_KEYS_PER_OWNER | 0          | maxKeysPerOwner=0
         GOSSIP_MAX_OWNERS         | 4294967297 | out of range
@@ -230,5 +237,52 @@ class SettingFormsTest {
         assertEquals(
                 Map.of("d", "5", "c", "4"),
                 node().configured(environment, properties).configuration().transportOptions());
+    }
+
+    @Test
+    void shouldReadEachMessageLimit() {
+        final Map<String, String> environment = Map.of(
+                "GOSSIP_EVENT_SLOTS", "500",
+                "GOSSIP_EVENT_BYTES", "512KiB",
+                "GOSSIP_KEEP_EVENTS", "1m30s",
+                "GOSSIP_MAX_LENGTH", "100000",
+                "GOSSIP_QUEUE_LENGTH", "9",
+                "GOSSIP_QUEUE_BYTES", "1.5 MB",
+                "GOSSIP_BYTES_PER_SECOND", "4g");
+        assertEquals(
+                MessageLimits.defaults()
+                        .withEventSlots(500)
+                        .withEventBytes(512 << 10)
+                        .withKeepEvents(Duration.ofSeconds(90))
+                        .withMaxLength(100_000)
+                        .withQueueLength(9)
+                        .withQueueBytes(3 << 19)
+                        .withBytesPerSecond(4L << 30),
+                node().configured(environment, Map.of()).messageLimits());
+        assertOneWarning("milliseconds", () -> configured("GOSSIP_KEEP_EVENTS", "3600"));
+    }
+
+    @Test
+    void shouldKeepTheOtherMessageLimitsAndTheDefaultRates() {
+        final MessageLimits own = MessageLimits.defaults().withQueueLength(9);
+        final GossiperBuilder builder =
+                node().messageLimits(own).configured(Map.of(), Map.of("gossip.event-slots", "500"));
+        assertEquals(own.withEventSlots(500), builder.messageLimits());
+        assertFalse(builder.messageLimits().isRateSharedWithLeases());
+        assertTrue(builder.operations().hasDefaultByteBudgets());
+    }
+
+    @Test
+    void shouldAcceptLimitsThatDependOnEachOtherInAnyOrder() {
+        final Map<String, String> needs = Map.of("gossip.byte-budget", "4MiB", "gossip.event-slots", "1000");
+        final Map<String, String> room = Map.of("gossip.max-byte-budget", "8MiB", "gossip.max-keys-per-owner", "2048");
+        for (final List<Map<String, String>> order : List.of(List.of(needs, room), List.of(room, needs))) {
+            final GossiperBuilder builder =
+                    node().maxByteBudget(100_000).limits(StoreLimits.defaults().withMaxKeysPerOwner(100));
+            order.forEach(properties -> builder.configured(Map.of(), properties));
+            assertEquals(4 << 20, builder.configuration().node().byteBudget());
+            assertEquals(8 << 20, builder.operations().maxByteBudget().orElseThrow());
+            assertEquals(1_000, builder.messageLimits().eventSlots());
+        }
     }
 }

@@ -60,7 +60,7 @@ class BacklogCheckTest {
         assertEquals(
                 List.of(
                         "the write rate exceeds what maxByteBudget=2000 lets this node send, and the values of peers arrive 70 ms late on average;"
-                                + " write less, or set maxByteBudget to 8000 on all nodes, if the network has the capacity"),
+                                + " write less, or set byteBudget and maxByteBudget to 8000 on all nodes, if the network has the capacity"),
                 after(true));
         assertEquals(List.of(), after(false));
     }
@@ -72,7 +72,7 @@ class BacklogCheckTest {
                 List.of(
                         "the write rate exceeds what byteBudget=1000 lets this node send while members of an older release are present,"
                                 + " and the values of peers arrive 70 ms late on average;"
-                                + " upgrade them, write less, or set byteBudget to 4000 on all nodes, if the network has the capacity"),
+                                + " upgrade them, write less, or set byteBudget and maxByteBudget to 4000 on all nodes, if the network has the capacity"),
                 after(true));
     }
 }
