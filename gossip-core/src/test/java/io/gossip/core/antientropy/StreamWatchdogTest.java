@@ -11,6 +11,7 @@ import io.gossip.core.probe.PingKind;
 import io.gossip.core.task.TimedTask;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,18 @@ class StreamWatchdogTest {
         for (final int seconds : new int[] {11, 41, 69, 69}) {
             assertEquals(seconds, secondsUntilReplacement());
         }
+    }
+
+    @Test
+    void shouldReportThePathWhenAReplacementDoesNotHelp() {
+        final List<Member> reported = new ArrayList<>();
+        parts.outbox.lossListener((member, atNs) -> reported.add(member));
+        secondsUntilReplacement();
+        assertEquals(List.of(), reported);
+
+        secondsUntilReplacement();
+
+        assertEquals(List.of(peer), reported);
     }
 
     /** A slow link delivers short messages quickly, so they do not show that the old connection was dead. */
