@@ -16,7 +16,8 @@ class OffersTest {
             final int members, final boolean isOffered, final int expected) {
         final Parts parts = new Parts().withMembers(members);
         final Pulls pulls = new Pulls(parts.store.replica(), parts.outbox, Exchange.TICK_NS, 1_000);
-        final Offers offers = new Offers(parts.context(), new Sketch(parts.context().hash()), pulls, Exchange.TICK_NS);
+        final Offers offers =
+                new Offers(parts.context(), new Sketch(parts.context().hash()), pulls, Exchange.TICK_NS);
         parts.outbox.lossListener((member, nowNs) -> reports++);
 
         for (int tick = 1; tick <= 50; tick++) {

@@ -21,7 +21,7 @@ class MemberSyncTest {
     private static final long TICK_NS = 200;
 
     private final Parts parts = new Parts();
-    private final MemberSync sync = new MemberSync(parts.context(), TICK_NS);
+    private final MemberSync sync = new MemberSync(parts.context(), new MassJoinDetector(TICK_NS), TICK_NS);
 
     @Test
     void shouldSendItselfFirstOthersAsHearsayAndTheSyncLast() {
@@ -45,7 +45,7 @@ class MemberSyncTest {
     void shouldSpreadALargeTableOverSeveralMessages() {
         final int members = 5_000;
         final Parts large = new Parts(0, 1, members, StoreLimits.defaults()).withMembers(members);
-        new MemberSync(large.context(), TICK_NS).send(Cluster.address(1), false, false);
+        new MemberSync(large.context(), new MassJoinDetector(TICK_NS), TICK_NS).send(Cluster.address(1), false, false);
         final List<Sent> sent = large.transport.take();
         assertTrue(sent.size() > 1, "messages=" + sent.size());
         final Set<Long> told = new HashSet<>();

@@ -53,8 +53,12 @@ class RelayedRecordsSimulation {
         final Topic<byte[]> topic = Topic.bytes("large");
         final LongSummaryStatistics delaysMs = new LongSummaryStatistics();
         for (final String id : List.of("us/c", "us/d")) {
-            cluster.node(id).messenger().subscribe(topic, event -> delaysMs.accept(
-                    cluster.elapsed().toMillis() - ByteBuffer.wrap(event.value()).getLong()));
+            cluster.node(id)
+                    .messenger()
+                    .subscribe(
+                            topic,
+                            event -> delaysMs.accept(cluster.elapsed().toMillis()
+                                    - ByteBuffer.wrap(event.value()).getLong()));
             cluster.cut(id, "eu/a");
             cluster.cut(id, "eu/b");
         }
