@@ -12,11 +12,13 @@ import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Paths silently drop long packets, and all records are too small to reveal that. */
+@Tag("long")
 class BlackHoleSimulation {
     private static final String PROBLEM = "long-packets-lost";
 
@@ -49,7 +51,8 @@ class BlackHoleSimulation {
 
         assertTrue(joiner.awaitRecords(Duration.ofSeconds(5)), "before any check of a path");
         assertEquals(MEMBERS, joiner.values(KEY).size());
-        cluster.await("the seed reports it", () -> Problems.codes(cluster, "n0").contains(PROBLEM), Duration.ofSeconds(15));
+        cluster.await(
+                "the seed reports it", () -> Problems.codes(cluster, "n0").contains(PROBLEM), Duration.ofSeconds(15));
     }
 
     @Test
