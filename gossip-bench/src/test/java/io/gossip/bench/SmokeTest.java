@@ -153,6 +153,7 @@ class SmokeTest {
                         "Delta",
                         "Digest",
                         "Merge",
+                        "Pekko",
                         "Place",
                         "Read",
                         "RecordDelta",

@@ -194,7 +194,7 @@ enum GossipModule {
             allowed.addAll(List.of("picocli..", "org.openjdk.jmh..", "com.fasterxml.jackson..", "com.sun.management"));
             allowed.addAll(List.of("io.aeron..", "org.HdrHistogram..", "javax.crypto.."));
             allowed.addAll(List.of("org.jgroups..", "com.hazelcast..", "io.scalecube..", "reactor.core.."));
-            allowed.add("org.apache.curator..");
+            allowed.addAll(List.of("org.apache.curator..", "org.apache.pekko..", "com.typesafe.config", "scala.."));
         } else if (this == STRESS) {
             allowed.add("org.openjdk.jcstress..");
         }
