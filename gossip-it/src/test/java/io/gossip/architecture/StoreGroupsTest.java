@@ -36,14 +36,14 @@ class StoreGroupsTest {
 
     /** A group may use the later ones. */
     private enum Group {
-        READING("ViewReader CopyBuffer KeyCursor KnownKey SnapshotBuilder ThreadScratch VersionReader"),
+        READING("ViewReader CopyBuffer EditReader KeyCursor KnownKey SnapshotBuilder ThreadScratch VersionReader"),
         REPLICAS_AND_DELTAS(
                 "PeerReplica ChunkCutter ChunkEntries CutRules DeltaSnapshot DeltaTransfers ExchangeMessage KeyBytes"
-                        + " MergeRules Merger OwnerIndex OwnerTable PeerRecord Stage"),
+                        + " EditPlanner MergeRules Merger OwnerIndex OwnerTable PeerRecord Stage"),
         OWN_RECORD("SelfRecord Expiries LogAllocator Overwrites SelfBatch SelfBlocks SelfLog SelfRules SelfWrite"),
         OVERWRITES("OverwriteTable Backoff CellBudget CellIndex CellPages DirtyCells OverwriteList SharedPageBudget"),
         LOG("OwnerRecord CompactionPolicy Entry FoldedProduct KeyLocator RepeatedSlot View ViewAppender ViewBuilder"
-                + " ViewChange ViewDescriptor ViewRepeater Writes");
+                + " ViewChange ViewDescriptor ViewRepeater Writes Edit RowRing Slack");
 
         private final String types;
 

@@ -3,6 +3,7 @@ package io.gossip.store;
 import io.gossip.InvalidValueException;
 import io.gossip.spi.Arguments;
 import io.gossip.spi.NioBuffer;
+import io.gossip.spi.annotation.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,10 @@ public final class ChunkBuffer implements ChunkSink, ChunkSource {
     private boolean isWhole;
     private int cursor = -1;
     private NioBuffer shown;
+
+    // The entries as in a packet, or null, and where the current one starts there.
+    private NioBuffer run;
+    private int runEntry;
 
     private ChunkBuffer(final int maxEntries, final long maxBytes) {
         this.maxEntries = maxEntries;
@@ -110,6 +115,7 @@ public final class ChunkBuffer implements ChunkSink, ChunkSource {
 
     private ChunkBuffer add(final Entry entry) {
         entries.add(entry);
+        run = null;
         bytes += entry.keyLength() + entry.valueLength();
         return this;
     }
@@ -190,10 +196,64 @@ public final class ChunkBuffer implements ChunkSink, ChunkSource {
     public void abort() {
         ownerHash = 0;
         entries.clear();
+        run = null;
         bytes = 0;
         isWhole = false;
         toVersion = 0;
         rewind();
+    }
+
+    /**
+     * Lays the entries out as a packet does, so that a merge takes the same paths as for a received chunk. Does nothing if an entry has no such
+     * form. Any later change of the entries undoes it.
+     *
+     * @return this
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public ChunkBuffer encode() {
+        final NioBuffer out =
+                NioBuffer.allocate(Math.toIntExact(bytes + (long) entries.size() * EntryDescriptor.OVERHEAD));
+        int at = 0;
+        for (final Entry entry : entries) {
+            if (entry.kind() >>> Byte.SIZE != 0 || entry.keyLength() >>> Short.SIZE != 0) {
+                return this;
+            }
+            at = EntryDescriptor.put(
+                    out,
+                    at,
+                    entry.version(),
+                    entry.kind(),
+                    entry.buffer(),
+                    0,
+                    entry.keyLength(),
+                    entry.keyLength(),
+                    entry.valueLength());
+        }
+        run = out;
+        rewind();
+        return this;
+    }
+
+    @Override
+    public int runOffset() {
+        return run == null ? NOT_ENCODED : 0;
+    }
+
+    @Override
+    public int runLength() {
+        return run == null ? 0 : run.capacity();
+    }
+
+    @Override
+    public int runCount() {
+        return run == null ? 0 : entries.size();
+    }
+
+    @Override
+    public int entryOffset() {
+        return run == null ? NOT_ENCODED : runEntry;
     }
 
     /** {@return most entries it takes} */
@@ -278,6 +338,7 @@ public final class ChunkBuffer implements ChunkSink, ChunkSource {
         if (cursor + 1 >= entries.size()) {
             return false;
         }
+        runEntry = cursor < 0 ? 0 : valueOffset() + valueLength();
         cursor++;
         shown = entries.get(cursor).buffer();
         return true;
@@ -295,12 +356,12 @@ public final class ChunkBuffer implements ChunkSink, ChunkSource {
 
     @Override
     public NioBuffer entryBuffer() {
-        return shown;
+        return run == null ? shown : run;
     }
 
     @Override
     public int keyOffset() {
-        return 0;
+        return run == null ? 0 : EntryDescriptor.keyIndex(runEntry);
     }
 
     @Override
@@ -310,7 +371,7 @@ public final class ChunkBuffer implements ChunkSink, ChunkSource {
 
     @Override
     public int valueOffset() {
-        return entries.get(cursor).keyLength();
+        return run == null ? keyLength() : EntryDescriptor.valueIndex(runEntry, keyLength());
     }
 
     @Override

@@ -77,10 +77,6 @@ final class ChunkCutter {
         return lastTo;
     }
 
-    static boolean tryAdd(final View view, final int row, final ChunkSink sink) {
-        return tryAdd(view.bytes(), view.buffer(), view.entry(row), sink);
-    }
-
     /** Adds an encoded entry. Both buffers show the same memory. */
     static boolean tryAdd(final ByteBuffer bytes, final DirectBuffer buffer, final int entry, final ChunkSink sink) {
         final int keyLength = EntryDescriptor.keyLength(bytes, entry);

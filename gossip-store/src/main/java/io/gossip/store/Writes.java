@@ -329,8 +329,12 @@ final class Writes {
         return runEnd == count && first < count;
     }
 
+    boolean areValues() {
+        return valuesEnd == count;
+    }
+
     boolean isRunOfValues() {
-        return isRun() && valuesEnd == count;
+        return isRun() && areValues();
     }
 
     /** Returns where a write of a run starts in its buffer. */

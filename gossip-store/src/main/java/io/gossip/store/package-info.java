@@ -20,33 +20,35 @@
  *       the lock.
  *   <li><b>Overwrites</b> ({@code OverwriteTable}): any thread writes and reads them without a lock. Peers can see one only after the
  *       holder of the writers' lock has <em>folded</em> it, that is, moved it into the own log.
- *   <li><b>The log</b> ({@code OwnerRecord}): any thread reads it. A replica's log is appended to and compacted by the merging thread, and
+ *   <li><b>The log</b> ({@code OwnerRecord}): any thread reads it. A replica's log is edited, appended to and compacted by the merging thread, and
  *       the own log by the holder of the writers' lock.
  * </ol>
  *
  * <h2>Memory</h2>
  *
- * A record is one block of memory outside the heap: an append-only log of entries with a hash index ({@code
+ * A record is one block of memory outside the heap: a log of entries with a hash index ({@code
  * ViewDescriptor}). A publish is planned ({@code ViewChange}) and then either appended to the block ({@code ViewAppender})
  * or, when the block is full, compacted into a new one ({@code ViewBuilder}, {@code CompactionPolicy}). Either way it
  * becomes visible by one store, and nothing is allocated on the heap. {@code OwnerRecord} explains why readers never wait
  * and always see one version. Entries have the same form in a block as in a packet.
  *
- * <p>Two kinds of change need no plan: the usual one, which only replaces values ({@code ViewAppender.tryOverwrite}), and a whole record
- * whose keys and lengths are unchanged ({@code ViewRepeater}).
+ * <p>The usual delta from a peer only replaces values, and overwrites them in place instead ({@code Edit}). Where that is not possible, two
+ * kinds of change still need no plan: replaced values ({@code ViewAppender.tryOverwrite}), and a whole record whose keys and lengths are
+ * unchanged ({@code ViewRepeater}).
  *
  * <p>The own record's block goes on the heap if direct memory cannot hold a compaction that must not fail ({@code
  * SelfBlocks}).
  *
  * <p>A record of 8 keys of 8 bytes with values of 64 bytes takes 888 bytes without free space. On the heap an owner takes
- * about 190 bytes.
+ * about 220 bytes.
  *
  * <h2>Errors</h2>
  *
  * An {@code OutOfMemoryError} may come out of any line that allocates. A publish therefore takes all its memory before it
  * becomes visible, and until then an error changes nothing. If the listener gets no memory, the replica calls it again
  * before it merges anything else. After a {@code StackOverflowError} in a writer, the next writer compacts the record and
- * frees all blocks but those in use.
+ * frees all blocks but those in use. An edit is visible from its start, so it is reported even if an error interrupts it, and
+ * completed before the block is next used.
  *
  * <h2>Blocking</h2>
  *

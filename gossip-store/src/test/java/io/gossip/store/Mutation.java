@@ -68,7 +68,7 @@ enum Mutation {
                     .toList();
             final List<Integer> cut = new ArrayList<>(above.subList(0, Math.min(room, above.size())));
             cut.sort(Comparator.naturalOrder());
-            cut.forEach(row -> ChunkCutter.tryAdd(view, row, sink));
+            cut.forEach(row -> ChunkCutter.tryAdd(view.bytes(), view.buffer(), view.entry(row), sink));
             return cut.size() == above.size() ? view.version() : view.rowVersion(cut.get(cut.size() - 1));
         }
     }),

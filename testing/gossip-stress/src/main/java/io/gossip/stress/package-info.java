@@ -15,6 +15,7 @@
  * in the race's list. If all samples are in one or two outcomes, the threads did not meet. Races of three threads need three cores.
  *
  * <p>On x86 the short run misses two faults, whose gap is some nanoseconds wide: no fence between pin and number, and an old view that is
- * freed before the next one is visible.
+ * freed before the next one is visible. It may also miss a reader that ignores an edit in progress, which {@code EditProperties} in the
+ * store catches without a race.
  */
 package io.gossip.stress;

@@ -96,7 +96,11 @@ final class Peer {
         return take(chunk.toSource(HASH));
     }
 
+    /** Most chunks come as in a packet, which opens the store's fast paths. The others come field by field. */
     MergeOutcome take(final ChunkSource chunk) {
+        if (chunk instanceof ChunkBuffer buffer && chunk.toVersion() % 4 != 0) {
+            buffer.encode();
+        }
         return store.replica().merge(chunk);
     }
 

@@ -1,0 +1,212 @@
+package io.gossip.store;
+
+import static io.gossip.store.EditedReplica.OWNER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.gossip.store.memory.Memory;
+import java.lang.management.ManagementFactory;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class EditTest {
+    private static final EntryVisitor IGNORE_ENTRY = (version, kind, buffer, key, keyLength, value, length) -> {};
+    private static final ViewVisitor IGNORE_VIEW = (counter, nonce, version, live) -> {};
+
+    private final EditedReplica replica = new EditedReplica(40, 40);
+    private final OwnerReader reader = replica.store.reader();
+
+    @Test
+    void shouldUseTheLogWhenDeltaOrRecordIsTooLarge() {
+        assertTrue(replica.write(0, Edit.MAX_ENTRIES, 40));
+        assertFalse(replica.write(0, Edit.MAX_ENTRIES + 1, 40));
+        final int longest = Edit.MAX_LENGTH - EntryDescriptor.OVERHEAD - 1;
+        assertTrue(new EditedReplica(2, longest).write(0, 1, longest));
+        assertFalse(new EditedReplica(2, longest + 1).write(0, 1, longest + 1));
+        assertTrue(new EditedReplica(240, 1_000).write(0, 1, 1_000));
+        assertFalse(new EditedReplica(260, 1_000).write(0, 1, 1_000));
+        assertTrue(new EditedReplica(ViewDescriptor.MAX_RING_ROWS, 1).write(0, 1, 1));
+        assertFalse(new EditedReplica(ViewDescriptor.MAX_RING_ROWS + 1, 1).write(0, 1, 1));
+    }
+
+    @Test
+    void shouldFinishALongReadWhenEveryAttemptMeetsAMerge() {
+        final long before = replica.record.version();
+        final EntrySelector merging = (buffer, offset, length) -> {
+            if (buffer.getByte(offset) == '0') {
+                replica.write(7, 1, 40);
+                assertTrue(replica.record.version() - before <= 3, "an edit, a compaction and an append");
+            }
+            return true;
+        };
+
+        assertTrue(reader.select(OWNER, merging, IGNORE_VIEW, IGNORE_ENTRY));
+
+        assertEquals(1, replica.edits);
+        assertEditsResume();
+    }
+
+    @Test
+    void shouldStayAPlainLogWhenDeletionsAreFrequent() {
+        for (int i = 0; i < 200; i++) {
+            if (i % 30 == 0) {
+                replica.merge(replica.emptyDelta(1).tombstone(replica.record.version() + 1, "gone"));
+            }
+            assertFalse(replica.write(i, 1, 40));
+        }
+        assertEditsResume();
+    }
+
+    @Test
+    void shouldPurgeATombstoneThatLiesBehindAnEditedRow() {
+        replica.merge(replica.emptyDelta(1).tombstone(41, "gone"));
+        // Only the first key is written, so the others stay older than the tombstone.
+        IntStream.range(0, 80).forEach(i -> replica.write(0, 1, 40));
+        assertTrue(replica.write(5, 1, 40));
+        replica.purgeFloor = 41;
+
+        replica.merge(replica.emptyDelta(1).purge(replica.record.version() + 1, 41));
+
+        reader.forEachEntry(
+                OWNER,
+                (version, kind, buffer, key, keyLength, value, length) -> assertNotEquals(EntryKind.TOMBSTONE, kind));
+    }
+
+    @Test
+    void shouldLeaveANewLengthToTheLogWhenTheBytesOfTheRecordAreLimited() {
+        final EditedReplica full = new EditedReplica(20, 40, 20);
+        full.merge(full.emptyDelta(1).tombstone(21, "gone"));
+        // Whole records leave no free space, so the size of the block is no reason to decline.
+        IntStream.range(0, 30).forEach(i -> full.write(0, 20, 40));
+
+        assertTrue(full.write(0, 1, 40));
+        assertFalse(full.write(0, 1, 39));
+    }
+
+    private void assertEditsResume() {
+        IntStream.range(0, 2 * replica.keys.size()).forEach(i -> replica.write(i, 1, 40));
+        assertTrue(replica.write(0, 1, 40));
+    }
+
+    @Test
+    void shouldKeepAVisitorsBytesWhenItsValueIsEditedDuringTheCall() {
+        assertTrue(reader.read(OWNER, replica.keys.get(0), (counter, nonce, version, buffer, offset, length) -> {
+            assertTrue(replica.write(0, 1, 40));
+            assertEquals(1, buffer.getByte(offset));
+        }));
+        reader.forEachEntry(OWNER, (version, kind, buffer, key, keyLength, value, length) -> {
+            assertTrue(replica.write(0, 1, 40));
+            assertEquals(version, buffer.getByte(value));
+        });
+    }
+
+    @Test
+    void shouldNotCompleteAFailedEditWhenItsRecordWasReleased() {
+        replica.inEdit = () -> {
+            throw new StackOverflowError();
+        };
+        assertThrows(StackOverflowError.class, () -> replica.write(0, 1, 40));
+        replica.store.replica().release(OWNER);
+        replica.store.replica().hold(OWNER);
+        replica.notifiedVersion = 0;
+
+        replica.merge(replica.delta(0, 40, 40));
+
+        assertEquals(new EditedReplica(40, 40).store.reader().snapshot(OWNER), reader.snapshot(OWNER));
+    }
+
+    @Test
+    void shouldMostlyEditWhenLengthsVary() {
+        final Random random = new Random(1);
+        final int writes = 10_000;
+        for (int i = 0; i < writes; i++) {
+            replica.write(random.nextInt(40), 1, random.nextInt(30, 50));
+        }
+        assertTrue(replica.edits > writes / 2, "edits=" + replica.edits);
+    }
+
+    @Test
+    void shouldTakeNoMoreMemoryThanTheLogWhenValuesShrink() {
+        final EditedReplica log = new EditedReplica(40, 40);
+        for (final int length : new int[] {200, 170, 150, 8}) {
+            for (int i = 0; i < 200; i++) {
+                replica.write(i, 1, length);
+                log.merge(log.delta(i, 1, length));
+            }
+            assertTrue(
+                    replica.store.replica().usedMemory() <= log.store.replica().usedMemory(), "length=" + length);
+        }
+    }
+
+    @Test
+    void shouldCompactInsteadOfEditingWhileMemoryIsScarce() {
+        final Memory memory = replica.record.memory();
+        final long other = memory.allocate(1 << 20);
+        memory.refuseWhile(() -> true);
+        assertEquals(Memory.NONE, memory.allocate(1 << 20));
+
+        assertFalse(replica.write(0, 1, 40));
+
+        memory.free(other);
+        assertEditsResume();
+    }
+
+    @Test
+    void shouldAllocateNothingWhenEditsAreMergedAndReadHalfway() {
+        final ValueCursor cursor = reader.cursor(OWNER, replica.keys.get(0));
+        final Runnable reads = () -> {
+            cursor.refresh();
+            reader.read(OWNER, replica.keys.get(0), (counter, nonce, version, buffer, offset, length) -> {});
+            reader.readAll(OWNER, replica.keys, IGNORE_VIEW, IGNORE_ENTRY);
+            reader.select(OWNER, (buffer, offset, length) -> true, IGNORE_VIEW, IGNORE_ENTRY);
+            reader.forEachEntry(OWNER, IGNORE_ENTRY);
+        };
+        replica.inEdit = reads;
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        // The first round creates the working memory, and the compiler may allocate in any.
+        long least = Long.MAX_VALUE;
+        for (int round = 0; round < 50; round++) {
+            final ChunkBuffer delta = replica.delta(0, 3, 40).encode();
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            replica.merge(delta);
+            reads.run();
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        assertEquals(50, replica.edits);
+        assertEquals(0, least);
+    }
+
+    @Test
+    void shouldAlignTheFieldsThatReadersShare() {
+        IntStream.of(
+                        ViewDescriptor.COUNTER_OFFSET,
+                        ViewDescriptor.NONCE_OFFSET,
+                        ViewDescriptor.BUILT_VERSION_OFFSET,
+                        ViewDescriptor.COMMIT_OFFSET,
+                        ViewDescriptor.HEADER_LENGTH,
+                        ViewDescriptor.ROW_LENGTH)
+                .forEach(offset -> assertEquals(0, offset % Long.BYTES));
+        IntStream.of(
+                        ViewDescriptor.LENGTH_OFFSET,
+                        ViewDescriptor.INDEX_SLOTS_OFFSET,
+                        ViewDescriptor.PURGE_LINK_OFFSET,
+                        ViewDescriptor.BUILT_ROWS_OFFSET,
+                        ViewDescriptor.ROW_PREVIOUS_OFFSET,
+                        ViewDescriptor.ROW_RETIRED_OFFSET)
+                .forEach(offset -> assertEquals(0, offset % Integer.BYTES));
+        assertEquals(0, (ViewDescriptor.ROW_OLDER_OFFSET | ViewDescriptor.ROW_NEWER_OFFSET) % Character.BYTES);
+        final View view = new View();
+        for (int length = 0; length < 8; length++) {
+            new EditedReplica(17, length).record.show(view);
+            final int index =
+                    view.base() + view.length() - view.header(ViewDescriptor.INDEX_SLOTS_OFFSET) * Integer.BYTES;
+            assertEquals(0, view.bytes().alignmentOffset(view.base(), Long.BYTES));
+            assertEquals(0, view.bytes().alignmentOffset(index, Integer.BYTES));
+        }
+    }
+}
