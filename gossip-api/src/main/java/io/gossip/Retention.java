@@ -6,7 +6,7 @@ import java.time.Duration;
 /**
  * How long data of dead nodes and deleted keys is kept.
  *
- * @param reapAfter how long the values of a failed member stay readable. <p>After a start also that of nodes not met since; at most
+ * @param reapAfter how long the values of a failed member stay readable, unless a live member needs their memory. <p>After a start also that of nodes not met since; at most
  *     {@code forgetAfter}. Costs their memory
  * @param forgetAfter how long gossip from other nodes cannot bring back a removed member. A node that was away for longer discards its
  *     replicas and joins afresh. <p>Longer costs memory for each

@@ -335,6 +335,7 @@ class AntiEntropyTest {
         while (node.parts.outbox.flow().allows(TrafficClass.REPAIR)) {
             node.antiEntropy.meet(node.parts.member(3));
         }
+        node.antiEntropy.firstComparison().run(0);
         node.parts.transport.take();
         node.antiEntropy.meet(node.parts.member(7));
         assertEquals(List.of(), node.parts.transport.take());

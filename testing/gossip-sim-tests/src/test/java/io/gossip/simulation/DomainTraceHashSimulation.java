@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  * rule for a new value is the same.
  */
 class DomainTraceHashSimulation {
-    private static final String PINNED = "111215571c920a8b";
+    private static final String PINNED = "79666b95f5632bd1";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;

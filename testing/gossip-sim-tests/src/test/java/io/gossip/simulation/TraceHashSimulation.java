@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "97ea83ef7c84442f";
+    private static final String PINNED = "ba281b6554a93aff";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {

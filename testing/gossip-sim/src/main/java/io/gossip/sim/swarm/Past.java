@@ -34,7 +34,8 @@ final class Past {
         ROLLOUT,
         KILL,
         KILL_AND_FORGET,
-        SCALING
+        SCALING,
+        KILLS_AT_MEMORY_LIMIT
     }
 
     private static final int RETENTION_TIMES = 3;
@@ -51,6 +52,11 @@ final class Past {
 
     /** Enough for the event slots and the live keys. */
     private static final int LOW_KEY_LIMIT = 80;
+
+    /** The length of the record of a member that is killed at the memory limit. */
+    private static final int LOAD_LENGTH = 220_000;
+
+    private static final int LOW_MEMORY_LIMIT = 1 << 20;
 
     private final SwarmRun run;
     private final VirtualCluster cluster;
@@ -79,6 +85,8 @@ final class Past {
     void play() {
         final List<Episode> enabled = Stream.of(Episode.values())
                 .filter(episode -> isOpen || episode.compareTo(Episode.ROLLOUT) < 0)
+                .filter(episode -> episode != Episode.KILLS_AT_MEMORY_LIMIT
+                        || run.limits().maxValueLength() >= PastWorkload.LOAD_VALUE_LENGTH)
                 .filter(episode -> episode == Episode.ROLLING_RESTART || random.nextInt(3) > 0)
                 .toList();
         final Duration retention = run.settings.retentionTime();
@@ -120,6 +128,7 @@ final class Past {
             case ROLLOUT -> IntStream.range(1, places.size()).forEach(i -> replace(i, newId()));
             case KILL, KILL_AND_FORGET -> kill(place, episode == Episode.KILL_AND_FORGET);
             case SCALING -> scale();
+            case KILLS_AT_MEMORY_LIMIT -> killAtMemoryLimit(place);
         }
     }
 
@@ -210,6 +219,20 @@ final class Past {
             workload.write(node);
             settle();
         }
+    }
+
+    /** Gives the first member a memory limit that only the live members fit, and kills others until their records exceed it. */
+    private void killAtMemoryLimit(final int place) {
+        final VirtualNode reader = places.get(0);
+        run.nextLimits = run.limits().withMaxMemory(LOW_MEMORY_LIMIT);
+        restart(reader);
+        run.nextLimits = run.limits();
+        for (int loaded = 0; loaded < LOW_MEMORY_LIMIT; loaded += LOAD_LENGTH) {
+            workload.load(places.get(place), LOAD_LENGTH);
+            settle();
+            kill(place, true);
+        }
+        restart(reader);
     }
 
     /** A machine dies without closing its connections, and is replaced. A majority must not take that for being cut off. */

@@ -17,6 +17,8 @@ import java.util.random.RandomGenerator;
 
 /** Advances the time of a cluster's past, while its members write and publish at a low rate. */
 final class PastWorkload {
+    static final int LOAD_VALUE_LENGTH = 10_000;
+
     private static final StoreKey<Long> NUMBER = StoreKey.int64("past");
     private static final StoreKey<byte[]> BALLAST = StoreKey.bytes("past/ballast");
     private static final int BALLAST_LENGTH = 1_000;
@@ -59,6 +61,15 @@ final class PastWorkload {
         run.countOperations(1);
         processes.get(node.id()).marker = ++number;
         node.store().updateSelf(NUMBER, number);
+    }
+
+    /** Adds values of about this total length to a member's record. */
+    void load(final VirtualNode node, final int length) {
+        for (int i = 0; i < length / LOAD_VALUE_LENGTH; i++) {
+            node.store().updateSelf(StoreKey.bytes("past/load/" + i), new byte[LOAD_VALUE_LENGTH]);
+            run.countOperations(1);
+        }
+        write(node);
     }
 
     void publish(final VirtualNode node) {

@@ -28,7 +28,8 @@
  * </ul>
  *
  * <p>An {@linkplain io.gossip.sim.swarm.Swarm#aged aged} cluster first lives through rollouts with stable and new ids, kills, repeated
- * outages, scaling, {@code forget} and changed limits, while its members write and publish. Once that past has expired, it must match a new
+ * outages, scaling, {@code forget}, changed limits and a memory limit that only the live members fit, while its members write and
+ * publish. Once that past has expired, it must match a new
  * cluster in its members, records, quorum, problems, memory and idle traffic, and in the time until a joiner is ready.
  */
 @NullMarked
