@@ -11,7 +11,9 @@ import io.gossip.core.fixture.Parts;
 import io.gossip.core.flow.SendLimits;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.spi.Lane;
+import io.gossip.store.ChunkBuffer;
 import io.gossip.store.ChunkSource;
+import io.gossip.store.KeyedHash;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -239,5 +241,23 @@ class PullsTest {
         final long debt = -poor.outbox.flow().available(TrafficClass.GOSSIP);
         final long overdraft = poor.outbox.flow().bytesPerTick();
         assertTrue(debt >= overdraft && debt < overdraft + 200, "debt=" + debt + " overdraft=" + overdraft);
+    }
+
+    @Test
+    void shouldAdmitAnotherSourceWhenTheAnnouncerOfALaterWriteIsSilent() {
+        final long owner = Cluster.hash(2);
+        final ChunkBuffer chunk = ChunkBuffer.unlimited();
+        final DownloadTracker downloads = pulls.downloads();
+        chunk.begin(owner, 1, 1, 0, 10, 0, 0).end(1);
+        downloads.onStaged(chunk, 100_000, parts.member(1), TICK_NS, 0);
+        downloads.onAnnounced(owner, KeyedHash.NO_LIFE, 20, parts.member(3), TICK_NS, 0);
+        downloads.onPublish(owner, 0);
+
+        chunk.begin(owner, 1, 1, 0, 20, 0, 0).end(1);
+        assertFalse(downloads.tryAdmit(chunk, Cluster.hash(1), 100_000, 0));
+        for (int ms = 0; ms < 6_000; ms += 100) {
+            downloads.onDuplicate(owner, Cluster.hash(1), 100_000, ms * Cluster.MS);
+        }
+        assertTrue(downloads.tryAdmit(chunk, Cluster.hash(1), 100_000, 6_000 * Cluster.MS));
     }
 }
