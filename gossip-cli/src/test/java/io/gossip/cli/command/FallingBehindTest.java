@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -63,7 +64,7 @@ class FallingBehindTest {
     }
 
     @Test
-    void shouldKeepUpWhenTheRemedyIsApplied() throws InterruptedException {
+    void shouldKeepUpWhenTheRemedyIsApplied() {
         environment.putAll(Map.of(
                 "XDG_RUNTIME_DIR", folder.toString(), "GOSSIP_BYTE_BUDGET", "4KiB", "GOSSIP_MAX_BYTE_BUDGET", "4KiB"));
         runClusterUntil(writes -> match(REMEDY).find());
@@ -83,15 +84,15 @@ class FallingBehindTest {
         return pattern.matcher(printed.toString(StandardCharsets.UTF_8));
     }
 
-    private void runClusterUntil(final IntPredicate isDone) throws InterruptedException {
+    private void runClusterUntil(final IntPredicate isDone) {
         start("--id a");
         start("--id b --join "
                 + match(ADDRESS).results().findFirst().orElseThrow().group(1));
         final CommandLine command = RootCommand.commandLine(environment).setOut(new PrintWriter(new StringWriter()));
         final long startNs = System.nanoTime();
         for (int writes = 0; !isDone.test(writes); writes++) {
-            TimeUnit.NANOSECONDS.sleep(
-                    startNs + TimeUnit.SECONDS.toNanos(writes) / WRITES_PER_SECOND - System.nanoTime());
+            // This sets the write rate.
+            LockSupport.parkNanos(startNs + TimeUnit.SECONDS.toNanos(writes) / WRITES_PER_SECOND - System.nanoTime());
             assertEquals(0, command.execute("set", "key" + writes % 500, VALUE + writes, "--agent", "a"));
         }
     }
