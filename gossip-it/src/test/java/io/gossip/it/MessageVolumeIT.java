@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.gossip.GossipIntervals;
 import io.gossip.Gossiper;
-import io.gossip.MessageLimits;
 import io.gossip.Question;
 import io.gossip.Topic;
 import java.nio.file.Path;
@@ -25,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three real nodes exchange a million events and a million requests. Each sends a sixth of them, restarts, and sends another sixth. */
+/** Three real nodes with default limits exchange a million events and a million requests. Each sends a sixth of them, restarts, and sends another sixth. */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MessageVolumeIT {
@@ -71,10 +70,8 @@ class MessageVolumeIT {
                 .transport(transport)
                 .durableDirectory(directory.resolve("n" + index))
                 .toleratedPause(TIMEOUT)
-                .byteBudget(1 << 28)
                 // A slot is reused after 15 ticks, which must outlast the stalls of a busy build machine.
                 .intervals(GossipIntervals.lan().withTick(Duration.ofSeconds(1)))
-                .messageLimits(MessageLimits.defaults().withEventSlots(1_000).withBytesPerSecond(1 << 30))
                 .build();
         nodes[index] = node;
         final long counter = node.metaInfo().generation().counter();

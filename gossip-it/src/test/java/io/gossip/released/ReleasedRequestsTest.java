@@ -154,7 +154,7 @@ class ReleasedRequestsTest {
             }
 
             final long sent = cluster.totalTraffic(Lane.RELIABLE).bytesSent() - sentBefore;
-            assertEquals(3, sent / count / text.length(), "one direct transmission and the two hops of the relay");
+            assertEquals(2, sent / count / text.length(), "the two hops of the relay, once the cut is known");
         }
     }
 }

@@ -13,6 +13,7 @@ import io.gossip.Topic;
 import io.gossip.duties.DistributedLock;
 import io.gossip.duties.FencedLock;
 import io.gossip.duties.LockAttempt;
+import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -59,6 +60,20 @@ class LeaseTrafficSimulation {
         }
         lab.run(5);
         assertTrue(lock.holds());
+    }
+
+    @Test
+    @Tag("long")
+    void shouldRenewWhileRequestsFillTheWindowsToAllVoters() {
+        final FencedLock lock = lab.acquire(lab.duties("n3").lock("job", HOUR));
+        final RequestLoad load = new RequestLoad(lab.cluster);
+        lab.cluster.bandwidth("n3", Bandwidth.ofKilobits(2_000).withQueue(Duration.ofMillis(150)));
+        VOTERS.forEach(voter -> load.serve(voter, 1, 0).keepOpen("n3", voter, 1_000, 100));
+
+        lab.run(30);
+
+        assertTrue(lock.holds());
+        assertTrue(lab.problems("n3").contains("messages-throttled"));
     }
 
     /** With the application's rate and its initial burst, the loop would take more than two seconds. */

@@ -1,5 +1,6 @@
 package io.gossip.simulation;
 
+import io.gossip.sim.swarm.FaultyPathWorkload;
 import io.gossip.sim.swarm.MessageWorkload;
 import io.gossip.sim.swarm.Swarm;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,19 @@ class MessageSwarmSimulation {
     void shouldDeliverAtMostOnceAndLoseNothingAfterTheFaults(final long seed) {
         Swarm.withoutWrites()
                 .with(MessageWorkload::new)
+                .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
+                .run(seed);
+    }
+
+    static long[] pathSeeds() {
+        return Seeds.few(10);
+    }
+
+    @ParameterizedTest
+    @MethodSource("pathSeeds")
+    void shouldAnswerAllRequestsBehindALastingFault(final long seed) {
+        Swarm.withoutWrites()
+                .with(FaultyPathWorkload::new)
                 .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
                 .run(seed);
     }

@@ -59,7 +59,10 @@ class RequestBurstSimulation {
     void shouldKeepALostAnswerWhileLaterOnesExceedTheCache() {
         final VirtualCluster cluster = RequestLoad.start(VirtualCluster.builder()
                 .nodes(2)
-                .messageLimits(MessageLimits.defaults().withQueueLength(8)));
+                .messageLimits(MessageLimits.defaults()
+                        .withQueueLength(8)
+                        .withMaxLength(1_024)
+                        .withQueueBytes(4_096)));
         final RequestLoad load = new RequestLoad(cluster).serve("n1", 1, 0);
         cluster.link(LinkModel.fixed(Duration.ofNanos(10_000)));
         cluster.cut("n1", "n0");

@@ -2,9 +2,12 @@ package io.gossip.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.BackPressureException;
+import io.gossip.Messenger;
 import io.gossip.NoAnswerException;
 import io.gossip.NodeId;
 import io.gossip.Question;
+import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
@@ -17,6 +20,7 @@ import java.util.TreeMap;
 final class RequestLoad {
     static final String ANSWERED = "answered";
     private static final Question<String, String> WORK = Question.utf8("work");
+    private static final Topic<String> EVENT = Topic.utf8("event");
 
     private final VirtualCluster cluster;
     private final BitSet handled = new BitSet();
@@ -24,6 +28,7 @@ final class RequestLoad {
     private int asked;
     private int askedBefore;
     private int open;
+    private boolean isEnding;
 
     RequestLoad(final VirtualCluster cluster) {
         this.cluster = cluster;
@@ -54,6 +59,33 @@ final class RequestLoad {
     }
 
     void ask(final String client, final String server, final int length, final int timeoutMillis) {
+        ask(client, server, length, timeoutMillis, () -> {});
+    }
+
+    /** Keeps a number of requests with a timeout of 5 s open, until {@link #awaitEnd}. */
+    void keepOpen(final String client, final String server, final int length, final int count) {
+        for (int i = 0; i < count && !isEnding; i++) {
+            ask(client, server, length, 5_000, () -> keepOpen(client, server, length, 1));
+        }
+    }
+
+    /** Publishes events until all slots are taken, and returns their number. */
+    static int publishUntilFull(final Messenger publisher) {
+        for (int count = 0; ; count++) {
+            try {
+                publisher.publish(EVENT, "");
+            } catch (final BackPressureException e) {
+                return count;
+            }
+        }
+    }
+
+    private void ask(
+            final String client,
+            final String server,
+            final int length,
+            final int timeoutMillis,
+            final Runnable onAnswer) {
         final int id = asked++;
         final Map<String, Integer> counts = outcomes;
         open++;
@@ -66,6 +98,9 @@ final class RequestLoad {
                             failure == null ? idOf(answer) == id ? ANSWERED : "wrong answer" : reasonOf(failure),
                             1,
                             Integer::sum);
+                    if (failure == null) {
+                        onAnswer.run();
+                    }
                 });
     }
 
@@ -93,6 +128,7 @@ final class RequestLoad {
     }
 
     Duration awaitEnd() {
+        isEnding = true;
         return cluster.await("all requests end", () -> open == 0, Duration.ofMinutes(1));
     }
 

@@ -10,10 +10,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Relays carry the loads around a faulty path that they carried in release 7. */
+/** Relays carry the loads around a faulty path. */
 @Tag("long")
 class RequestRelaySimulation {
-    @ParameterizedTest(name = "{0}, {1} nodes, {2} ms away, {3} and {4} bytes")
+    @ParameterizedTest(name = "{0}, {1} nodes, {2} ms away, {3} and {4} bytes, timeout of {8} ms")
     @CsvSource({
         // fault, nodes, latency, request, answer, handler, burst, interval in microseconds, timeout
         "cut, 3, 1, 20000, 20000, 0, 1, 100000, 1000",
@@ -41,10 +41,18 @@ class RequestRelaySimulation {
         final Duration interval = Duration.ofNanos(1_000 * row.getLong(7));
         final int timeoutMillis = row.getInteger(8);
         inject(cluster, row.getString(0));
+        // The probe after one round trip needs two through its relay, and only then do the other requests follow it.
+        final int learningMillis = 3 * 2 * row.getInteger(2);
+        final Duration learnt = cluster.elapsed().plusMillis(learningMillis);
+        final int firstTimeoutMillis = Math.max(timeoutMillis, 2 * learningMillis);
 
         for (long left = Duration.ofSeconds(8).dividedBy(interval); left > 0; left--) {
             for (int i = 0; i < burst; i++) {
-                load.ask("n0", "n1", length, timeoutMillis);
+                load.ask(
+                        "n0",
+                        "n1",
+                        length,
+                        cluster.elapsed().compareTo(learnt) < 0 ? firstTimeoutMillis : timeoutMillis);
             }
             cluster.run(interval);
         }
@@ -52,8 +60,9 @@ class RequestRelaySimulation {
         load.assertAllAnswered();
     }
 
+    /** The rest of a burst waits for its probe, which adds one round trip through the relay. */
     @ParameterizedTest(name = "{0} ms away, {1} requests of {2} bytes")
-    @CsvSource({"30, 1, 1000, 380", "75, 10, 4000, 1200"})
+    @CsvSource({"30, 1, 1000, 380", "75, 10, 4000, 1500"})
     void shouldAnswerTheFirstRequestsAfterACut(
             final int latencyMillis, final int burst, final int length, final int timeoutMillis) {
         for (final long seed : Seeds.few(10)) {

@@ -1,0 +1,2 @@
+/** Tracks the queries of this node, and collects their responses. */
+package io.gossip.core.messenger.unicast.client;

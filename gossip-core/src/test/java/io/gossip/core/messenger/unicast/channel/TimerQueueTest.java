@@ -1,0 +1,42 @@
+package io.gossip.core.messenger.unicast.channel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.core.task.TimedTask;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class TimerQueueTest {
+    private final TimerQueue timers = new TimerQueue();
+
+    private final class Alarm extends TimerQueue.Entry {
+        long dueNs = TimedTask.NEVER;
+
+        @Override
+        protected void onTimer(final long nowNs) {
+            assertEquals(dueNs, nowNs);
+            dueNs = TimedTask.NEVER;
+            timers.cancel(this);
+        }
+    }
+
+    @Test
+    void shouldRunEachTimerAtItsLatestDeadline() {
+        final SplittableRandom random = new SplittableRandom(1);
+        final List<Alarm> alarms = Stream.generate(Alarm::new).limit(50).toList();
+        for (long nowNs = -5_000; nowNs < 5_000; nowNs++) {
+            final Alarm alarm = alarms.get(random.nextInt(alarms.size()));
+            if (random.nextInt(4) == 0) {
+                alarm.dueNs = TimedTask.NEVER;
+                timers.cancel(alarm);
+            } else {
+                alarm.dueNs = nowNs + random.nextInt(100);
+                timers.schedule(alarm, alarm.dueNs);
+            }
+            timers.run(nowNs);
+            assertEquals(alarms.stream().mapToLong(each -> each.dueNs).min().orElseThrow(), timers.deadlineNs());
+        }
+    }
+}
