@@ -6,15 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
+import io.gossip.NodeId;
+import io.gossip.Question;
 import io.gossip.core.seal.SealKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Paths silently drop long packets, and all records are too small to reveal that. */
@@ -65,5 +69,40 @@ class BlackHoleSimulation {
         cluster.run(Duration.ofSeconds(10));
 
         assertEquals(before, cluster.totalTraffic(Lane.RELIABLE).bytesSent());
+    }
+
+    @ParameterizedTest(name = "{0} members, request of {1} bytes, answer of {2} bytes, TCP model {3}")
+    @CsvSource({
+        "2, 1250, 2, false",
+        "2, 2, 1250, true",
+        "2, 5000, 2, true",
+        "3, 1250, 2, true",
+        "3, 2, 1250, false",
+        "3, 2, 5000, true",
+        "3, 30000, 30000, false"
+    })
+    void shouldAnswerAndReportThePathWhenLongRequestsOrAnswersAreDropped(
+            final int members, final int requestLength, final int answerLength, final boolean isTcp) {
+        final VirtualCluster cluster = settled(VirtualCluster.builder().nodes(members));
+        if (isTcp) {
+            cluster.network().modelTcp();
+        }
+        narrowPathsOf(cluster, "n1");
+        final Question<String, String> question = Question.utf8("look-up");
+        final String answer = "x".repeat(answerLength);
+        cluster.node("n1").messenger().answer(question, asked -> asked.answer(answer));
+
+        for (int second = 0; second < 100; second++) {
+            final CompletableFuture<String> reply = cluster.node("n0")
+                    .messenger()
+                    .ask(NodeId.of("n1"), question, "x".repeat(requestLength), Duration.ofSeconds(5));
+            cluster.run(Duration.ofSeconds(1));
+            if (second >= 30) {
+                assertTrue(answer.equals(reply.getNow(null)), "second " + second);
+            }
+        }
+
+        assertTrue(Problems.text(cluster, requestLength > answerLength ? "n0" : "n1", PROBLEM)
+                .contains("MTU"));
     }
 }
