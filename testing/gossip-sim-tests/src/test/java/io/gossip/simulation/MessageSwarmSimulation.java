@@ -1,6 +1,7 @@
 package io.gossip.simulation;
 
 import io.gossip.sim.swarm.FaultyPathWorkload;
+import io.gossip.sim.swarm.LeavingServerWorkload;
 import io.gossip.sim.swarm.MessageWorkload;
 import io.gossip.sim.swarm.Swarm;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ class MessageSwarmSimulation {
     @MethodSource("pathSeeds")
     void shouldAnswerAllRequestsBehindALastingFault(final long seed) {
         Swarm.withoutWrites()
-                .with(FaultyPathWorkload::new)
+                .with(FaultyPathWorkload::new).with(LeavingServerWorkload::new)
                 .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
                 .run(seed);
     }

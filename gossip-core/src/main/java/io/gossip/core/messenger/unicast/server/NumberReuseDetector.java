@@ -21,7 +21,7 @@ public final class NumberReuseDetector {
     private record Session(int id, long floorExclusive) {}
 
     private final List<Session> sessions = new ArrayList<>(1);
-    private long highest = -1;
+    long highest = -1;
 
     /** Returns whether an earlier process may have used a letter's number, and otherwise records it. That is never assumed without a session. */
     public boolean isReused(final Letter.Way way) {
