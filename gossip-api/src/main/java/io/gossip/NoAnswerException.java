@@ -8,7 +8,7 @@ public final class NoAnswerException extends GossipException {
     private static final long serialVersionUID = 1L;
 
     private final NoAnswer reason;
-private final @Nullable String refusalReason;
+    private final @Nullable String refusalReason;
 
     /**
      * Creates the exception.
@@ -18,7 +18,7 @@ private final @Nullable String refusalReason;
      */
     public NoAnswerException(final String message, final NoAnswer reason) {
         this(message, reason, null);
-}
+    }
 
     /**
      * Creates the exception with the text of a refusal.
@@ -27,10 +27,11 @@ private final @Nullable String refusalReason;
      * @param reason why there is no response
      * @param refusalReason the text with which the member has refused the query, or null
      */
+    @SuppressWarnings("exports") // Applications compile without the nullness annotations.
     public NoAnswerException(final String message, final NoAnswer reason, final @Nullable String refusalReason) {
-super(message);
-this.reason = reason;
-this.refusalReason = refusalReason;
+        super(message);
+        this.reason = reason;
+        this.refusalReason = refusalReason;
     }
 
     /** {@return why there is no response, and whether the handler may have run} */
@@ -42,5 +43,7 @@ this.refusalReason = refusalReason;
      * {@return the text that the handler has passed to {@link Asked#refuse}, or empty unless the reason is {@link NoAnswer#REFUSED}} If
      * the handler has thrown or the query could not be decoded, the text says so. It comes from the peer, and is not escaped.
      */
-    public Optional<String> refusalReason() { return Optional.ofNullable(refusalReason); }
+    public Optional<String> refusalReason() {
+        return Optional.ofNullable(refusalReason);
+    }
 }

@@ -158,25 +158,30 @@ class ReleasedRequestsTest {
         }
     }
 
-@Test
-void shouldSendEachAnswerOnceToAReleasedClientBeforeALeave() throws IOException {
-try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SEVENTH))) {
-final VirtualCluster cluster = VirtualCluster.builder().nodes(2).link(LinkModel.fixed(Duration.ofMillis(1))).start();
-final VirtualNode server = cluster.node("n1");
-final VirtualMember old = released.newMember();
-old.join(cluster, "old", new NodeAddress("10.9.9.1", VirtualCluster.PORT).toString());
-final String text = "x".repeat(1_000);
-server.messenger().answer(ECHO, request -> request.answer(text));
-cluster.run(Duration.ofSeconds(12));
-final List<CompletableFuture<String>> answers = new ArrayList<>();
-// These answers exceed the burst of the send rate.
-for (int i = 0; i < 500; i++) { answers.add(old.messenger().ask(server.id(), ECHO, "", Duration.ofSeconds(5))); }
-cluster.run(Duration.ofMillis(2));
+    @Test
+    void shouldSendEachAnswerOnceToAReleasedClientBeforeALeave() throws IOException {
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SEVENTH))) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(2)
+                    .link(LinkModel.fixed(Duration.ofMillis(1)))
+                    .start();
+            final VirtualNode server = cluster.node("n1");
+            final VirtualMember old = released.newMember();
+            old.join(cluster, "old", new NodeAddress("10.9.9.1", VirtualCluster.PORT).toString());
+            final String text = "x".repeat(1_000);
+            server.messenger().answer(ECHO, request -> request.answer(text));
+            cluster.run(Duration.ofSeconds(12));
+            final List<CompletableFuture<String>> answers = new ArrayList<>();
+            // These answers exceed the burst of the send rate.
+            for (int i = 0; i < 500; i++) {
+                answers.add(old.messenger().ask(server.id(), ECHO, "", Duration.ofSeconds(5)));
+            }
+            cluster.run(Duration.ofMillis(2));
 
-cluster.leave("n1");
-cluster.await("the leave", () -> !server.isRunning(), Duration.ofSeconds(1));
+            cluster.leave("n1");
+            cluster.await("the leave", () -> !server.isRunning(), Duration.ofSeconds(1));
 
-answers.forEach(answer -> assertEquals(text, answer.getNow("open")));
-}
-}
+            answers.forEach(answer -> assertEquals(text, answer.getNow("open")));
+        }
+    }
 }

@@ -32,7 +32,8 @@ class MessageSwarmSimulation {
     @MethodSource("pathSeeds")
     void shouldAnswerAllRequestsBehindALastingFault(final long seed) {
         Swarm.withoutWrites()
-                .with(FaultyPathWorkload::new).with(LeavingServerWorkload::new)
+                .with(FaultyPathWorkload::new)
+                .with(LeavingServerWorkload::new)
                 .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
                 .run(seed);
     }
