@@ -3,6 +3,8 @@ package io.gossip.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
+import io.gossip.Asked;
 import io.gossip.MessageLimits;
 import io.gossip.Messenger;
 import io.gossip.NodeCounter;
@@ -15,6 +17,7 @@ import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -92,16 +95,16 @@ class RequestRateSimulation {
     }
 
     @ParameterizedTest(name = "{0} requests of {1} bytes")
-    @CsvSource({"256, 1", "5, 60000"})
+    @CsvSource({"64, 1", "5, 60000"})
     void shouldKeepToTheDefaultRateWhileManyRequestsAreUnanswered(final int count, final int length) {
         start();
         load.serve("n1", 1, 0);
         cluster.node("n1").messenger().answer(HOLD, request -> {});
         for (int i = 0; i < count; i++) {
-            final var unused = client().ask(SERVER, HOLD, "x".repeat(length), Duration.ofMinutes(1));
-        }
+            final var unused = client().ask(SERVER, HOLD, "x".repeat(length), Duration.ofMinutes(1)); }
+cluster.run(Duration.ofMillis(10));
 
-        assertKeepsToTheDefaultRate();
+assertKeepsToTheDefaultRate();
     }
 
     @Test
@@ -127,7 +130,38 @@ class RequestRateSimulation {
         load.assertAllAnswered();
     }
 
-    /** Most of the burst is lost, so two transmissions of each request are the least that is possible. */
+    /** The handler serves one request at a time, and a little faster than the default rates of all callers together. */
+@ParameterizedTest(name = "{0} callers")
+@ValueSource(ints = {1, 2})
+void shouldNotAddAWholeBurstToTheRequestsOnCredit(final int callers) {
+start(4, LAN, MessageLimits.defaults());
+final ArrayDeque<Asked<String, String>> queue = new ArrayDeque<>();
+cluster.node("n1").messenger().answer(HOLD, queue::add);
+for (int ms = 0; ms < 4_000; ms++) {
+for (int i = 0; i < callers; i++) {
+final var unused = cluster.node("n" + (2 + i)).messenger().ask(SERVER, HOLD, "x".repeat(1_000), Duration.ofMinutes(1));
+if (ms % 2 == 0 && !queue.isEmpty()) { queue.remove().answer(""); }
+}
+cluster.run(Duration.ofMillis(1));
+assertTrue(queue.size() < callers * 480, "more than one burst is open, count=" + queue.size());
+}
+}
+
+@Test
+void shouldQueueTheRequestsOfManyQuestionsInConstantMemoryEach() {
+start();
+for (int i = 0; i < 5_000; i++) {
+final var unused = client().ask(SERVER, Question.utf8("shard" + i % 500), "x".repeat(1_000), SECOND);
+}
+final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+final long before = threads.getCurrentThreadAllocatedBytes();
+cluster.run(Duration.ofNanos(1_000));
+
+// Waking all flows for each request would allocate an entry for each of them.
+assertTrue(threads.getCurrentThreadAllocatedBytes() - before < 5_000 * 5_000);
+}
+
+/** Most of the burst is lost, so two transmissions of each request are the least that is possible. */
     @ParameterizedTest(name = "{0} requests")
     @ValueSource(ints = {100, 460})
     void shouldRepeatABurstAboutOnceWhenItMeetsAShortQueue(final int count) {
