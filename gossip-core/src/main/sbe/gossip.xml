@@ -177,10 +177,10 @@
     <sbe:message name="Letter" id="15" sinceVersion="1" description="An application message, request or reply for one member. Other members relay it unchanged">
         <field name="kind" id="1" type="uint8"/>
         <field name="reason" id="2" type="uint8" description="why a request has no answer; the value gives details. In a receipt, 1 if the letter came directly, and 2 if it was relayed"/>
-        <field name="number" id="3" type="u63" description="rises with each message and request of the source, over all its generations. A reply repeats it. Release 2 sends 0 in one-way messages"/>
+        <field name="number" id="3" type="u63" description="rises with each message and request of the source, over all its generations. A reply repeats it. Schema version 1 has 0 in one-way messages"/>
         <field name="source" id="4" type="uint64" description="keyed hash of the id of its author"/>
         <field name="target" id="5" type="uint64" description="keyed hash of the id of its recipient"/>
-        <field name="life" id="6" type="uint32" description="generation tag of the recipient; 0 in replies, in the kinds from leaving on, and in the one-way messages of release 2"/>
+        <field name="life" id="6" type="uint32" description="generation tag of the recipient; 0 in replies, in the kinds from leaving on, and in the one-way messages of schema version 1"/>
         <field name="leftMs" id="7" type="uint32" description="milliseconds for which the requester will still wait. In a response, 1 asks for a receipt"/>
         <field name="spreadUs" id="8" type="uint32" description="microseconds over which the replies are to be spread"/>
         <field name="session" id="11" type="uint32" sinceVersion="5" description="random for each process of the requester; 0 if unknown. A reply repeats it"/>

@@ -20,8 +20,8 @@ import io.gossip.spi.Arguments;
  * @param maxVersionJump the number of versions by which a received record may be ahead of the local replica. A record that is further ahead is
  *     merged only after its owner has confirmed it. <p>From 1 to 2^40. A higher value also admits larger jumps in forged records. A lower value
  *     causes more confirmations, each of which takes a round trip
- * @param maxMemory the off-heap memory for the replicas of other nodes' records. Records that do not fit are refused and counted. <p>From 1 MiB
- *     to 64 GiB, allocated as needed. The node's own record has a separate limit of the same size, above which writes fail. The JVM's limit
+ * @param maxMemory the direct memory for the replicas, and separately for the node's own record, which can use about half of it. Replicas that
+ *     do not fit are refused and counted. <p>From 1 MiB to 64 GiB, allocated as needed. A write that does not fit fails. The JVM's limit
  *     ({@code -XX:MaxDirectMemorySize}, by default the size of the heap) applies as well
  */
 public record StoreLimits(

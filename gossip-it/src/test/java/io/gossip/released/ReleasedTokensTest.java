@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Follows the procedure of upgrading.md for rolling back a voter that has no disk, with real processes. */
+/** Follows the procedure of earlier-builds.md for rolling back a voter that has no disk, with real processes. */
 @Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ReleasedTokensTest {

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** Compiles and runs the forms that docs/upgrading.md gives for calls that the primitive overloads of {@code updateSelf} made ambiguous. */
+/** Compiles and runs the forms that docs/earlier-builds.md gives for calls that the primitive overloads of {@code updateSelf} made ambiguous. */
 class UpgradeCastsTest {
     @SuppressWarnings("unchecked")
     private static <V> StoreKey<V> inferredKey() {
