@@ -101,10 +101,11 @@ class RequestRateSimulation {
         load.serve("n1", 1, 0);
         cluster.node("n1").messenger().answer(HOLD, request -> {});
         for (int i = 0; i < count; i++) {
-            final var unused = client().ask(SERVER, HOLD, "x".repeat(length), Duration.ofMinutes(1)); }
-cluster.run(Duration.ofMillis(10));
+            final var unused = client().ask(SERVER, HOLD, "x".repeat(length), Duration.ofMinutes(1));
+        }
+        cluster.run(Duration.ofMillis(10));
 
-assertKeepsToTheDefaultRate();
+        assertKeepsToTheDefaultRate();
     }
 
     @Test
@@ -131,37 +132,41 @@ assertKeepsToTheDefaultRate();
     }
 
     /** The handler serves one request at a time, and a little faster than the default rates of all callers together. */
-@ParameterizedTest(name = "{0} callers")
-@ValueSource(ints = {1, 2})
-void shouldNotAddAWholeBurstToTheRequestsOnCredit(final int callers) {
-start(4, LAN, MessageLimits.defaults());
-final ArrayDeque<Asked<String, String>> queue = new ArrayDeque<>();
-cluster.node("n1").messenger().answer(HOLD, queue::add);
-for (int ms = 0; ms < 4_000; ms++) {
-for (int i = 0; i < callers; i++) {
-final var unused = cluster.node("n" + (2 + i)).messenger().ask(SERVER, HOLD, "x".repeat(1_000), Duration.ofMinutes(1));
-if (ms % 2 == 0 && !queue.isEmpty()) { queue.remove().answer(""); }
-}
-cluster.run(Duration.ofMillis(1));
-assertTrue(queue.size() < callers * 480, "more than one burst is open, count=" + queue.size());
-}
-}
+    @ParameterizedTest(name = "{0} callers")
+    @ValueSource(ints = {1, 2})
+    void shouldNotAddAWholeBurstToTheRequestsOnCredit(final int callers) {
+        start(4, LAN, MessageLimits.defaults());
+        final ArrayDeque<Asked<String, String>> queue = new ArrayDeque<>();
+        cluster.node("n1").messenger().answer(HOLD, queue::add);
+        for (int ms = 0; ms < 4_000; ms++) {
+            for (int i = 0; i < callers; i++) {
+                final var unused = cluster.node("n" + (2 + i))
+                        .messenger()
+                        .ask(SERVER, HOLD, "x".repeat(1_000), Duration.ofMinutes(1));
+                if (ms % 2 == 0 && !queue.isEmpty()) {
+                    queue.remove().answer("");
+                }
+            }
+            cluster.run(Duration.ofMillis(1));
+            assertTrue(queue.size() < callers * 480, "more than one burst is open, count=" + queue.size());
+        }
+    }
 
-@Test
-void shouldQueueTheRequestsOfManyQuestionsInConstantMemoryEach() {
-start();
-for (int i = 0; i < 5_000; i++) {
-final var unused = client().ask(SERVER, Question.utf8("shard" + i % 500), "x".repeat(1_000), SECOND);
-}
-final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-final long before = threads.getCurrentThreadAllocatedBytes();
-cluster.run(Duration.ofNanos(1_000));
+    @Test
+    void shouldQueueTheRequestsOfManyQuestionsInConstantMemoryEach() {
+        start();
+        for (int i = 0; i < 5_000; i++) {
+            final var unused = client().ask(SERVER, Question.utf8("shard" + i % 500), "x".repeat(1_000), SECOND);
+        }
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        cluster.run(Duration.ofNanos(1_000));
 
-// Waking all flows for each request would allocate an entry for each of them.
-assertTrue(threads.getCurrentThreadAllocatedBytes() - before < 5_000 * 5_000);
-}
+        // Waking all flows for each request would allocate an entry for each of them.
+        assertTrue(threads.getCurrentThreadAllocatedBytes() - before < 5_000 * 5_000);
+    }
 
-/** Most of the burst is lost, so two transmissions of each request are the least that is possible. */
+    /** Most of the burst is lost, so two transmissions of each request are the least that is possible. */
     @ParameterizedTest(name = "{0} requests")
     @ValueSource(ints = {100, 460})
     void shouldRepeatABurstAboutOnceWhenItMeetsAShortQueue(final int count) {
