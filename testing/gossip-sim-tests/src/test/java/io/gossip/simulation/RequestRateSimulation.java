@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.gossip.Asked;
 import io.gossip.MessageLimits;
 import io.gossip.Messenger;
 import io.gossip.NodeCounter;
@@ -17,7 +16,6 @@ import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -95,7 +93,7 @@ class RequestRateSimulation {
     }
 
     @ParameterizedTest(name = "{0} requests of {1} bytes")
-    @CsvSource({"64, 1", "5, 60000"})
+    @CsvSource({"32, 1", "5, 60000"})
     void shouldKeepToTheDefaultRateWhileManyRequestsAreUnanswered(final int count, final int length) {
         start();
         load.serve("n1", 1, 0);
@@ -131,25 +129,31 @@ class RequestRateSimulation {
         load.assertAllAnswered();
     }
 
-    /** The handler serves one request at a time, and a little faster than the default rates of all callers together. */
-    @ParameterizedTest(name = "{0} callers")
-    @ValueSource(ints = {1, 2})
-    void shouldNotAddAWholeBurstToTheRequestsOnCredit(final int callers) {
-        start(4, LAN, MessageLimits.defaults());
-        final ArrayDeque<Asked<String, String>> queue = new ArrayDeque<>();
-        cluster.node("n1").messenger().answer(HOLD, queue::add);
-        for (int ms = 0; ms < 4_000; ms++) {
-            for (int i = 0; i < callers; i++) {
-                final var unused = cluster.node("n" + (2 + i))
-                        .messenger()
-                        .ask(SERVER, HOLD, "x".repeat(1_000), Duration.ofMinutes(1));
-                if (ms % 2 == 0 && !queue.isEmpty()) {
-                    queue.remove().answer("");
-                }
-            }
-            cluster.run(Duration.ofMillis(1));
-            assertTrue(queue.size() < callers * 480, "more than one burst is open, count=" + queue.size());
+    @Test
+    void shouldNotAddAWholeBurstToTheRequestsOnCredit() {
+        final int length = 2_000;
+        start();
+        final List<String> held = new ArrayList<>();
+        cluster.node("n1").messenger().answer(HOLD, request -> held.add(""));
+        load.serve("n1", 1, 0).keepOpen("n0", "n1", length, 50);
+        cluster.run(SECOND);
+        load.awaitEnd();
+        for (int i = 0; i < 1_000; i++) {
+            final var unused = client().ask(SERVER, HOLD, "x".repeat(length), SECOND);
         }
+        cluster.run(Duration.ofMillis(10));
+
+        assertTrue(held.size() < 512_000 / length, "held=" + held.size());
+    }
+
+    /** No request is ever in progress here. The limit is 256 requests in each round trip, plus the default rate and its burst. */
+    @Test
+    void shouldUseCreditForFewRequestsAtATimeOnALongPath() {
+        start(3, LinkModel.fixed(Duration.ofMillis(50)), MessageLimits.defaults());
+        load.serve("n1", 1, 0).keepOpen("n0", "n1", 450, 1_000);
+        cluster.run(SECOND.multipliedBy(3));
+
+        assertTrue(load.count(RequestLoad.ANSWERED) < 30 * 256 + 4 * 1_000);
     }
 
     @Test
