@@ -55,6 +55,10 @@ class PrecedenceTest {
                 List.of("5s", "7s");
             case "idle-strategy" -> List.of("spin", "block");
             case "expected-members" -> List.of("3", "0");
+            case "byte-budget", "max-byte-budget", "event-bytes", "queue-bytes", "bytes-per-second" ->
+                List.of("1MiB", "2MiB");
+            case "event-slots", "queue-length" -> List.of("100", "200");
+            case "keep-events" -> List.of("1m", "2m");
             case "max-memory" -> List.of("1GiB", "2GiB");
             default -> setting.startsWith("max-") ? List.of("100", "200") : List.of("a", "b");
         };

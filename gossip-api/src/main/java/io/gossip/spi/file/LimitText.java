@@ -26,6 +26,7 @@ public final class LimitText {
      */
     public static StoreLimits with(final StoreLimits limits, final String property, final String value) {
         Arguments.notNull(limits, "limits");
+        Arguments.notNull(value, "value");
         return switch (Arguments.notNull(property, "property")) {
             case "gossip.max-key-length" -> limits.withMaxKeyLength(toInt(size(value)));
             case "gossip.max-value-length" -> limits.withMaxValueLength(toInt(size(value)));
@@ -46,6 +47,7 @@ public final class LimitText {
      */
     public static MessageLimits with(final MessageLimits limits, final String property, final String value) {
         Arguments.notNull(limits, "limits");
+        Arguments.notNull(value, "value");
         return switch (Arguments.notNull(property, "property")) {
             case "gossip.event-slots" -> limits.withEventSlots(toInt(count(value)));
             case "gossip.event-bytes" -> limits.withEventBytes(toInt(size(value)));

@@ -163,6 +163,8 @@ class FlawStatusTest {
         net.faults().partition(Set.of(a.address(), b.address()));
         awaitReported("a", NodeStatus.NOT_IN_QUORUM, "b");
         awaitReported("b", NodeStatus.NOT_IN_QUORUM, "a");
+        // A node can lose its quorum before it has declared every unreachable peer DOWN.
+        net.awaitShown("c", NodeStatus.DOWN, "a");
         assertEquals(NodeStatus.UP, a.shows("b"));
         assertEquals(NodeStatus.UP, b.shows("a"));
         assertEquals(NodeStatus.DOWN, a.shows("c"));
