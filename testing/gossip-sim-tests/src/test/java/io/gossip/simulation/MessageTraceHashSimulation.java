@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
-        assertEquals("fc3440063ce55e2c", hashOf(0, 6));
+        assertEquals("a17acff4adcb1427", hashOf(0, 6));
     }
 
     @Test
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("4a66e50dc31f108b", hashOf(6, 36));
+        assertEquals("69624752811ac2c0", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {

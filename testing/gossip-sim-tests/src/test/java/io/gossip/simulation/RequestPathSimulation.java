@@ -119,7 +119,7 @@ class RequestPathSimulation {
         }
     }
 
-    /** The first second is left to the burst that {@code bytesPerSecond} allows. The limit is three times the tolerated queue. */
+    /** The first second is left to the burst that {@code bytesPerSecond} allows. The link queues for up to 500 ms. */
     @Test
     void shouldFillASharedUplinkWithoutDelayingWritesOrProbes() {
         final VirtualCluster cluster = start(21, 1, oneWay(1));
