@@ -2,6 +2,7 @@ package io.gossip.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.MessageLimits;
 import io.gossip.NodeId;
 import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
@@ -21,9 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RequestNumberSimulation {
     private static final Topic<String> NOTE = Topic.utf8("note");
 
-    private final VirtualCluster cluster = RequestLoad.start(
+    private VirtualCluster cluster = RequestLoad.start(
             VirtualCluster.builder().nodes("server", "client", "other").seed(1));
-    private final RequestLoad load = new RequestLoad(cluster);
+    private RequestLoad load = new RequestLoad(cluster);
 
     private void ask(final int count) {
         for (int i = 0; i < count; i++) {
@@ -96,7 +97,12 @@ class RequestNumberSimulation {
     @ParameterizedTest(name = "requests of {0} bytes, answers of {1}")
     @CsvSource({"100, 100", "1, 1000", "1, 20000"})
     void shouldWaitForTheBudgetWhen64RequestsAreInFlight(final int length, final int answerLength) {
-        load.serve("server", answerLength, 0);
+        final MessageLimits ceiling = MessageLimits.defaults().withBytesPerSecond(512_000);
+        cluster = RequestLoad.start(VirtualCluster.builder()
+                .nodes("server", "client", "other")
+                .seed(1)
+                .messageLimits(ceiling));
+        load = new RequestLoad(cluster).serve("server", answerLength, 0);
         for (int i = 0; i < 10_000; i++) {
             while (load.open() < 64) {
                 load.ask("client", "server", length, 10_000);
