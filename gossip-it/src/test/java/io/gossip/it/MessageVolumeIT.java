@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.gossip.GossipIntervals;
 import io.gossip.Gossiper;
+import io.gossip.GossiperBuilder;
+import io.gossip.MessageLimits;
 import io.gossip.Question;
 import io.gossip.Topic;
 import java.nio.file.Path;
@@ -22,9 +24,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Three real nodes with default limits exchange a million events and a million requests. Each sends a sixth of them, restarts, and sends another sixth. */
+/** Three real nodes exchange a million events and a million requests. Each sends a sixth of them, restarts, and sends another sixth. */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MessageVolumeIT {
@@ -40,6 +42,7 @@ class MessageVolumeIT {
     private final AtomicIntegerArray runs = new AtomicIntegerArray(2 * NODES * PER_TURN);
     private final AtomicReference<String> violation = new AtomicReference<>();
     private long sent;
+    private boolean hasDefaultLimits;
 
     @TempDir
     private Path directory;
@@ -49,9 +52,12 @@ class MessageVolumeIT {
         Stream.of(nodes).filter(Objects::nonNull).forEach(Gossiper::close);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"udp", "aeron"})
-    void shouldLoseNoEventAndFailNoRequest(final String transport) throws InterruptedException {
+    /** With default limits the event slots set the pace, so those runs have a twentieth of the volume. */
+    @ParameterizedTest(name = "{0}, default limits: {1}")
+    @CsvSource({"udp, false", "aeron, false", "udp, true", "aeron, true"})
+    void shouldLoseNoEventAndFailNoRequest(final String transport, final boolean usesDefaults)
+            throws InterruptedException {
+        hasDefaultLimits = usesDefaults;
         for (int i = 0; i < NODES; i++) {
             start(i, transport);
         }
@@ -66,13 +72,18 @@ class MessageVolumeIT {
 
     /** Returns the counter of the node's first generation. */
     private long start(final int index, final String transport) {
-        final Gossiper node = Gossiper.node("n" + index)
+        final GossiperBuilder builder = Gossiper.node("n" + index)
                 .transport(transport)
                 .durableDirectory(directory.resolve("n" + index))
                 .toleratedPause(TIMEOUT)
                 // A slot is reused after 15 ticks, which must outlast the stalls of a busy build machine.
-                .intervals(GossipIntervals.lan().withTick(Duration.ofSeconds(1)))
-                .build();
+                .intervals(GossipIntervals.lan().withTick(Duration.ofSeconds(1)));
+        if (!hasDefaultLimits) {
+            builder.byteBudget(1 << 28)
+                    .messageLimits(
+                            MessageLimits.defaults().withEventSlots(1_000).withBytesPerSecond(1 << 30));
+        }
+        final Gossiper node = builder.build();
         nodes[index] = node;
         final long counter = node.metaInfo().generation().counter();
         final long first = sent;
@@ -102,7 +113,7 @@ class MessageVolumeIT {
             node.await(store -> store.view().quorum().up() == NODES, TIMEOUT);
         }
         final Semaphore permits = new Semaphore(IN_FLIGHT);
-        for (int i = 0; i < PER_TURN && violation.get() == null; i++) {
+        for (int i = 0; i < PER_TURN / (hasDefaultLimits ? 20 : 1) && violation.get() == null; i++) {
             final long value = sent++;
             nodes[index].publishBlocking(EVENT, value, TIMEOUT);
             permits.acquire();
