@@ -45,9 +45,6 @@ final class Edit {
     /** Bounds the work that a reader loses to an edit. */
     static final int MAX_BLOCK_LENGTH = 256 << 10;
 
-    /** One edit can spoil two attempts of a short read, by setting and by removing the mark. More failures call for appends. */
-    static final int MAX_SHORT_READ_ATTEMPTS = 3;
-
     /** The JVM picks a copy routine by alignment, and an odd start keeps that branch predictable. */
     static final int FIRST_START = 1;
 

@@ -11,6 +11,7 @@ import com.sun.management.ThreadMXBean;
 import io.gossip.store.memory.Memory;
 import java.lang.management.ManagementFactory;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +87,58 @@ final class EditTest {
 
         assertTrue(full.write(0, 1, 40));
         assertFalse(full.write(0, 1, 39));
+    }
+
+    @Test
+    void shouldPauseEditsForLongerWhileTheyOftenDisturbReaders() {
+        assertEquals(40, deltasPausedByAReader());
+        assertEquals(78, deltasPausedByAReader());
+        IntStream.range(0, 6).forEach(i -> deltasPausedByAReader());
+        assertEquals(ViewDescriptor.MAX_RING_ROWS, deltasPausedByAReader());
+
+        IntStream.range(0, 2 * ViewDescriptor.MAX_RING_ROWS).forEach(i -> replica.write(i, 1, 40));
+
+        assertEquals(40, deltasPausedByAReader());
+    }
+
+    /** Requests appends, and writes until the next edit. */
+    private int deltasPausedByAReader() {
+        replica.record.requestAppends(replica.record.lastPublish());
+        int paused = 1;
+        while (!replica.write(0, 1, 40)) {
+            paused += replica.record.areEditsPaused() ? 1 : 0;
+        }
+        return paused;
+    }
+
+    @Test
+    void shouldUseTheLogWhenAKeyIsReadNonstop() throws InterruptedException {
+        assertLogIsUsedBeside(
+                () -> reader.read(OWNER, replica.keys.get(0), (counter, nonce, version, buffer, offset, length) -> {}));
+    }
+
+    @Test
+    void shouldUseTheLogWhenACursorIsPolledNonstop() throws InterruptedException {
+        assertLogIsUsedBeside(reader.cursor(OWNER, replica.keys.get(0))::refresh);
+    }
+
+    private void assertLogIsUsedBeside(final Runnable read) throws InterruptedException {
+        assertTrue(replica.write(0, 1, 40));
+        final Thread poller = new Thread(() -> {
+            while (!Thread.interrupted()) {
+                read.run();
+            }
+        });
+        poller.start();
+        try {
+            final long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+            while (replica.write(0, 1, 40)) {
+                assertTrue(System.nanoTime() - endNs < 0, "the reader has not requested appends");
+            }
+        } finally {
+            poller.interrupt();
+            poller.join();
+        }
     }
 
     private void assertEditsResume() {
