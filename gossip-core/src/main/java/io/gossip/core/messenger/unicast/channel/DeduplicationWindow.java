@@ -35,7 +35,7 @@ public final class DeduplicationWindow {
             return true;
         }
         if (position < 0) {
-            position = count == MAX_WORDS ? evictLowest(-position - 1) : makeRoom(-position - 1);
+            position = makeRoom(-position - 1);
             indexes[position] = index;
             words[position] = 0;
         }
@@ -45,16 +45,14 @@ public final class DeduplicationWindow {
         return isNew;
     }
 
-    /** Moves the words below a position down, and returns the position that is free. */
-    private int evictLowest(final int position) {
-        forgottenUpTo = indexes[0] * Long.SIZE + Long.SIZE - 1;
-        System.arraycopy(indexes, 1, indexes, 0, position - 1);
-        System.arraycopy(words, 1, words, 0, position - 1);
-        return position - 1;
-    }
-
-    /** Moves the words from a position on up, and returns that position. */
+    /** Frees a place before the word at a position, and returns it. A full window evicts its lowest word. */
     private int makeRoom(final int position) {
+        if (count == MAX_WORDS) {
+            forgottenUpTo = indexes[0] * Long.SIZE + Long.SIZE - 1;
+            System.arraycopy(indexes, 1, indexes, 0, position - 1);
+            System.arraycopy(words, 1, words, 0, position - 1);
+            return position - 1;
+        }
         if (count == words.length) {
             indexes = Arrays.copyOf(indexes, Math.max(2, 2 * count));
             words = Arrays.copyOf(words, indexes.length);

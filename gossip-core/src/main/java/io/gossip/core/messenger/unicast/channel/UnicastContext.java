@@ -28,7 +28,7 @@ public final class UnicastContext {
             final Findings findings,
             final UnicastSender.PingSender pinger,
             final long maxFirstWaitNs) {
-        final ExhaustionCheck exhaustion = new ExhaustionCheck(findings, timers, protocol.table(), limits);
+        final ExhaustionCheck exhaustion = new ExhaustionCheck(findings, this);
         this.protocol = protocol;
         this.limits = limits;
         this.maxFirstWaitNs = maxFirstWaitNs;

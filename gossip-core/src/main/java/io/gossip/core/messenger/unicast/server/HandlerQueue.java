@@ -1,9 +1,7 @@
 package io.gossip.core.messenger.unicast.server;
 
 import io.gossip.MessageLimits;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 
 /**
@@ -29,8 +27,8 @@ final class HandlerQueue {
     private static final long OVERLOAD_NS = 1_000_000_000;
 
     private final MessageLimits limits;
-    private final Set<InboundQuery> open = new LinkedHashSet<>();
-    private final Set<InboundQuery> waiting = new LinkedHashSet<>();
+    final Set<InboundQuery> admitted = new LinkedHashSet<>();
+    final Set<InboundQuery> waiting = new LinkedHashSet<>();
     private final Set<Asker> waitingMembers = new LinkedHashSet<>();
     private long bytes;
     private long refusedNs = Long.MIN_VALUE;
@@ -51,7 +49,7 @@ final class HandlerQueue {
         if (!hasSlot(query.asker) || exceedsBytes(query.asker)) {
             return false;
         }
-        open.add(query);
+        admitted.add(query);
         waiting.remove(query);
         endDeferral(query);
         query.asker.openCount++;
@@ -60,7 +58,7 @@ final class HandlerQueue {
 
     /** Lets a query that was not admitted wait for a slot, and returns false if it must be refused at once. */
     boolean tryDefer(final InboundQuery query, final long nowNs) {
-        final boolean mayWait = open.size() >= MIN_BURST
+        final boolean mayWait = admitted.size() >= MIN_BURST
                 && waiting.size() <= Math.min(MAX_WAITING, MAX_WAITING_PER_SLOT * limits.queueLength())
                 && !exceedsBytes(query.asker)
                 && nowNs >= refusedNs + OVERLOAD_NS;
@@ -77,10 +75,6 @@ final class HandlerQueue {
         }
     }
 
-    int usedSlots() {
-        return open.size();
-    }
-
     void onRefused(final long nowNs) {
         refusedNs = nowNs;
     }
@@ -88,7 +82,7 @@ final class HandlerQueue {
     /** Admits and returns a waiting query for which there is a slot, or returns null. */
     InboundQuery admitNextOrNull() {
         final InboundQuery oldest = admitFirstOrNull(waiting);
-        if (oldest != null || waiting.isEmpty() || open.size() >= limits.queueLength()) {
+        if (oldest != null || waiting.isEmpty() || admitted.size() >= limits.queueLength()) {
             return oldest;
         }
         // This skips at most two members, because no more can have used their share.
@@ -106,7 +100,7 @@ final class HandlerQueue {
     }
 
     void remove(final InboundQuery query) {
-        if (open.remove(query)) {
+        if (admitted.remove(query)) {
             query.asker.openCount--;
         } else if (waiting.remove(query)) {
             endDeferral(query);
@@ -117,14 +111,9 @@ final class HandlerQueue {
         bytes -= query.length();
     }
 
-    List<InboundQuery> toList() {
-        final List<InboundQuery> all = new ArrayList<>(open);
-        all.addAll(waiting);
-        return all;
-    }
-
     private boolean hasSlot(final Asker asker) {
-        return open.size() < limits.queueLength() && asker.openCount < Math.max(1, limits.queueLength() / MEMBER_SHARE);
+        return admitted.size() < limits.queueLength()
+                && asker.openCount < Math.max(1, limits.queueLength() / MEMBER_SHARE);
     }
 
     private boolean exceedsBytes(final Asker asker) {
