@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -182,6 +183,46 @@ class RequestBurstSimulation {
 
         assertTrue(load.count(RequestLoad.ANSWERED) >= 512);
         assertEquals(count, load.count(RequestLoad.ANSWERED) + load.count("BUSY"));
+    }
+
+    /** The answers of one member's 512 slots fit the cache and the timeout. Those of the whole burst exceed one of the two. */
+    @Tag("long")
+    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} ms")
+    @CsvSource({"5000, 30000", "2000, 3000"})
+    void shouldRefuseTheExcessOfABurstWhoseAnswersExceedAnExplicitRate(final int length, final int timeoutMillis) {
+        final MessageLimits ceiling = MessageLimits.defaults().withBytesPerSecond(512_000);
+        final VirtualCluster cluster = RequestLoad.start(VirtualCluster.builder()
+                .nodes(2).messageLimits(ceiling));
+        final RequestLoad load = new RequestLoad(cluster).serve("n1", length, 20);
+        for (int i = 0; i < 2_000; i++) {
+            load.ask("n0", "n1", 1, timeoutMillis);
+        }
+
+        load.awaitEnd();
+
+        assertTrue(load.count(RequestLoad.ANSWERED) >= 512);
+        assertEquals(2_000, load.count(RequestLoad.ANSWERED) + load.count("BUSY"));
+    }
+
+    /** The period is 20 microseconds for each member. That 33 random delays fall into one half of it is all but impossible. */
+    @Tag("long")
+    @ParameterizedTest(name = "{0} members")
+    @CsvSource({"32, 0", "33, 660000"})
+    void shouldSpreadTheAnswersOverTimeWhenManyMembersAreAsked(final int count, final long periodNs) {
+        final VirtualCluster cluster = RequestLoad.start(VirtualCluster.builder()
+                .nodes(1 + count).link(LinkModel.fixed(Duration.ofMillis(1))));
+        cluster.nodes().forEach(node -> node.messenger().answer(OTHER, request -> request.answer("")));
+        final LongSummaryStatistics arrivals = new LongSummaryStatistics();
+
+        cluster.node("n0")
+                .messenger()
+                .askAll(OTHER, "", Duration.ofSeconds(1))
+                .forEach((member, answer) -> arrivals.accept(cluster.elapsed().toNanos()));
+        cluster.run(Duration.ofSeconds(1));
+
+        assertEquals(count, arrivals.getCount());
+        final long spanNs = arrivals.getMax() - arrivals.getMin();
+        assertTrue(spanNs >= periodNs / 2 && spanNs <= periodNs, "spanNs=" + spanNs);
     }
 
     @Test

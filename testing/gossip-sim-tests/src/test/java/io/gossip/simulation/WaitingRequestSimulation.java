@@ -1,6 +1,8 @@
 package io.gossip.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeId;
 import io.gossip.Question;
@@ -75,6 +77,16 @@ class WaitingRequestSimulation {
         cluster.run(STEP);
 
         assertEquals(2 * MEMBER_SLOTS + 1, handled.size());
+    }
+
+    @Test
+    void shouldRefuseWithoutAWaitForASecondAfterARefusal() {
+        ask("n1", MEMBER_SLOTS + 1, TIMEOUT);
+        cluster.run(Duration.ofMillis(500));
+
+        assertTrue(ask("n1", 1, TIMEOUT).get(0).isCompletedExceptionally());
+        cluster.run(Duration.ofSeconds(1));
+        assertFalse(ask("n1", 1, TIMEOUT).get(0).isDone());
     }
 
     @Test
