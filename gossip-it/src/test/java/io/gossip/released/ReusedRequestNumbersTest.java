@@ -47,7 +47,8 @@ class ReusedRequestNumbersTest {
         released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SEVENTH));
         final VirtualMember old = released.newMember();
         old.join(cluster, "old", new NodeAddress("10.9.9.1", VirtualCluster.PORT).toString());
-        for (final Messenger server : List.of(old.messenger(), cluster.node("current").messenger())) {
+        for (final Messenger server :
+                List.of(old.messenger(), cluster.node("current").messenger())) {
             server.answer(ECHO, request -> {
                 handled.add(request.value());
                 request.answer(request.value());
@@ -102,7 +103,8 @@ class ReusedRequestNumbersTest {
 
     private void restartWithTheClockSetBack() {
         cluster.run(TIMEOUT);
-        final long counter = client.store().localNodeInfo(client.id()).generation().counter();
+        final long counter =
+                client.store().localNodeInfo(client.id()).generation().counter();
         cluster.crash("client");
         cluster.stepClock("client", Duration.ofMillis(counter + 1 - client.epochMs()));
         cluster.restart("client");

@@ -191,8 +191,8 @@ class RequestBurstSimulation {
     @CsvSource({"5000, 30000", "2000, 3000"})
     void shouldRefuseTheExcessOfABurstWhoseAnswersExceedAnExplicitRate(final int length, final int timeoutMillis) {
         final MessageLimits ceiling = MessageLimits.defaults().withBytesPerSecond(512_000);
-        final VirtualCluster cluster = RequestLoad.start(VirtualCluster.builder()
-                .nodes(2).messageLimits(ceiling));
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(2).messageLimits(ceiling));
         final RequestLoad load = new RequestLoad(cluster).serve("n1", length, 20);
         for (int i = 0; i < 2_000; i++) {
             load.ask("n0", "n1", 1, timeoutMillis);
@@ -209,8 +209,8 @@ class RequestBurstSimulation {
     @ParameterizedTest(name = "{0} members")
     @CsvSource({"32, 0", "33, 660000"})
     void shouldSpreadTheAnswersOverTimeWhenManyMembersAreAsked(final int count, final long periodNs) {
-        final VirtualCluster cluster = RequestLoad.start(VirtualCluster.builder()
-                .nodes(1 + count).link(LinkModel.fixed(Duration.ofMillis(1))));
+        final VirtualCluster cluster = RequestLoad.start(
+                VirtualCluster.builder().nodes(1 + count).link(LinkModel.fixed(Duration.ofMillis(1))));
         cluster.nodes().forEach(node -> node.messenger().answer(OTHER, request -> request.answer("")));
         final LongSummaryStatistics arrivals = new LongSummaryStatistics();
 

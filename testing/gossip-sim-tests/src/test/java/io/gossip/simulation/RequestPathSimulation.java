@@ -119,6 +119,21 @@ class RequestPathSimulation {
         }
     }
 
+    @Test
+    void shouldAnswerTwentyPeersWhenTheirUplinkIsTwoThirdsFull() {
+        for (final long seed : Seeds.range(1, 5)) {
+            final VirtualCluster cluster = start(21, seed, LinkModel.lan());
+            cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000));
+            final RequestLoad load = new RequestLoad(cluster);
+            cluster.nodes().forEach(node -> load.serve(node.id().value(), 1, 0));
+            for (int i = 0; i < 20 * 145; i++) {
+                load.ask("n0", "n" + (1 + i % 20), 1_000, 5_000);
+                cluster.run(Duration.ofSeconds(1).dividedBy(145));
+            }
+            load.assertAllAnswered();
+        }
+    }
+
     /** The first second is left to the burst that {@code bytesPerSecond} allows. The link queues for up to 500 ms. */
     @Test
     void shouldFillASharedUplinkWithoutDelayingWritesOrProbes() {
@@ -131,9 +146,9 @@ class RequestPathSimulation {
         cluster.run(Duration.ofSeconds(1));
         for (long mark = 0; mark < 200; mark++) {
             cluster.write("n0", MARK, mark);
-            cluster.run(Duration.ofMillis(30));
+            cluster.run(Duration.ofMillis(15));
             assertEquals(Optional.of(mark), cluster.node("n2").store().value(NodeId.of("n0"), MARK));
-            cluster.run(Duration.ofMillis(70));
+            cluster.run(Duration.ofMillis(85));
         }
         assertTrue(load.count(RequestLoad.ANSWERED) > 21 * 1_000);
         cluster.nodes().forEach(node -> assertEquals(0, node.node().counters().value(NodeCounter.SUSPICIONS)));

@@ -128,4 +128,37 @@ class RequestRouteSimulation {
         load.awaitEnd();
         assertEquals(nodes == 2 ? 200 : 400, load.count(RequestLoad.ANSWERED));
     }
+
+    /** Relayed answers arrive before any timer here, so no probe finds the direct path. */
+    @Test
+    void shouldLeaveTheRelayWhenALocalCutEnds() {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(3));
+        final RequestLoad load = new RequestLoad(cluster).serve("n1", 1, 0);
+        cut(cluster, "n0", "n1");
+        askSteadily(cluster, load, 100, 1_000);
+        cluster.heal();
+        askSteadily(cluster, load, 100, 1_000);
+        final long forwarded = cluster.node("n2").node().counters().value(NodeCounter.MESSAGES_FORWARDED);
+
+        askSteadily(cluster, load, 100, 1_000);
+
+        load.assertAllAnswered();
+        assertEquals(forwarded, cluster.node("n2").node().counters().value(NodeCounter.MESSAGES_FORWARDED));
+    }
+
+    /** A long request is repeated only after about half a second, so it does not wait until the cut is certain. */
+    @Test
+    void shouldRelayALongRequestOnceAProbeHasNeededARelay() {
+        final VirtualCluster cluster =
+                RequestLoad.start(VirtualCluster.builder().nodes(3));
+        final RequestLoad load = new RequestLoad(cluster).serve("n1", 1, 0);
+        cut(cluster, "n0", "n1");
+        cluster.run(Duration.ofSeconds(4));
+
+        load.ask("n0", "n1", 60_000, 5_000);
+        cluster.run(Duration.ofMillis(50));
+
+        assertEquals(1, load.count(RequestLoad.ANSWERED));
+    }
 }

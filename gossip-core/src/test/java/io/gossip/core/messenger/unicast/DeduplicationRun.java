@@ -124,8 +124,8 @@ final class DeduplicationRun {
                 : Letter.asking(kind, way, LEFT_MS, 0, topic, value);
         protocol.onLetter(letter, parts.member(1), nowNs);
         if (forgetsLargest) {
-            unicast.senders().of(Cluster.hash(1), nowNs).asked.forgottenUpTo = -1;
-            unicast.senders().of(Cluster.hash(1), nowNs).told.forgottenUpTo = -1;
+            unicast.senders.of(Cluster.hash(1), nowNs).asked.forgottenUpTo = -1;
+            unicast.senders.of(Cluster.hash(1), nowNs).told.forgottenUpTo = -1;
         }
     }
 }

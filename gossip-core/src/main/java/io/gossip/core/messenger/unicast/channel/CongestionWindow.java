@@ -54,10 +54,6 @@ final class CongestionWindow {
         return true;
     }
 
-    boolean isInForce() {
-        return length < UNLIMITED;
-    }
-
     void lift() {
         length = UNLIMITED;
         halvedAtNs = 0;
@@ -102,7 +98,8 @@ final class CongestionWindow {
     private void endRound(final long baseNs, final long nowNs) {
         final long roundTripNs = baseNs + (long) (queueSum / delivered);
         final long ownQueueNs = leastQueueNs - (nowNs < acceptedUntilNs ? Math.max(0, acceptedNs - baseNs) : 0);
-        final boolean mayBeOwn = delivered >= MIN_ROUND_LENGTH && (isInForce() || removed > delivered + delivered / 4);
+        final boolean mayBeOwn =
+                delivered >= MIN_ROUND_LENGTH && (length < UNLIMITED || removed > delivered + delivered / 4);
         if (ownQueueNs > LONG_QUEUE_NS && halvedAtNs != 0 && roundTripNs > halvedAtNs - halvedAtNs / 8) {
             acceptedNs = roundTripNs;
             acceptedUntilNs = nowNs + ACCEPTED_FOR_NS;

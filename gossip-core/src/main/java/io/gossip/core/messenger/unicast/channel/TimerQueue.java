@@ -27,10 +27,12 @@ public final class TimerQueue implements TimedTask {
 
     /** Sets or replaces the deadline of an entry. If memory runs out, the old one stays. */
     void schedule(final Entry entry, final long atNs) {
-        final Deadline deadline = new Deadline(atNs, scheduledCount++, entry);
-        deadlines.add(deadline);
-        cancel(entry);
-        entry.deadlineOrNull = deadline;
+        if (entry.deadlineOrNull == null || entry.deadlineOrNull.atNs != atNs) {
+            final Deadline deadline = new Deadline(atNs, scheduledCount++, entry);
+            deadlines.add(deadline);
+            cancel(entry);
+            entry.deadlineOrNull = deadline;
+        }
     }
 
     /** Runs an action once, and returns its entry. */

@@ -32,7 +32,7 @@ public final class UnicastContext {
         this.protocol = protocol;
         this.limits = limits;
         this.maxFirstWaitNs = maxFirstWaitNs;
-        this.sender = new UnicastSender(protocol, pinger, new UnicastBudget(limits), exhaustion);
+        this.sender = new UnicastSender(this, pinger, exhaustion);
         this.queue = new SendQueue(sender, exhaustion);
     }
 
@@ -56,12 +56,12 @@ public final class UnicastContext {
         timers.schedule(delivery, Math.min(delivery.endNs, atNs));
     }
 
-    /** Ends all work on a letter. */
+    /** Ends all work on a letter. Its timer goes last, so that it still expires if memory runs out here. */
     public void cancel(final Delivery delivery) {
-        timers.cancel(delivery);
         if (delivery.channel != null) {
             delivery.channel.remove(delivery, nowNs());
         }
+        timers.cancel(delivery);
     }
 
     public void count(final NodeCounter counter) {

@@ -12,19 +12,17 @@ final class ApplicationQuery extends OutboundQuery {
     /** The number of queries that had left the {@link RequestWindow} when this one entered it. */
     long acknowledgedBefore;
 
-    private final QueryClient client;
     private boolean isResponsePromised;
 
     ApplicationQuery(final Request request, final Recipient recipient, final long endNs) {
         super(request, recipient, endNs);
-        this.client = recipient.client;
     }
 
     @Override
     protected boolean maySend(final long nowNs) {
         final boolean isOlderRelease = !context.sender.supportsReceipts(peer.hash);
-        final long pauseEndNs = recipient.window.pauseEndNs(this, client.numbers.peek(), isOlderRelease, nowNs);
-        if (pauseEndNs <= nowNs || (isOlderRelease && (peer.isFlushed() || client.isLeaving))) {
+        final long pauseEndNs = recipient.window.pauseEndNs(this, isOlderRelease, nowNs);
+        if (pauseEndNs <= nowNs || (isOlderRelease && (peer.isFlushed() || recipient.client.isLeaving))) {
             return true;
         }
         context.schedule(this, pauseEndNs);
@@ -33,13 +31,12 @@ final class ApplicationQuery extends OutboundQuery {
 
     @Override
     protected boolean mayUseCredit() {
-        return context.sender.supportsReceipts(peer.hash)
-                && recipient.window.mayExceedRate(client.numbers.peek(), context.nowNs());
+        return context.sender.supportsReceipts(peer.hash) && recipient.window.mayExceedRate(context.nowNs());
     }
 
     @Override
     protected void send(final long nowNs) {
-        client.assignNumber(this);
+        recipient.client.assignNumber(this);
         answeredOffset = recipient.takeAnsweredOffset(number);
         try {
             channel.send(this, 0, nowNs);
@@ -62,7 +59,7 @@ final class ApplicationQuery extends OutboundQuery {
         if (reply.kind() == LetterKind.AT_WORK) {
             isResponsePromised = reply.promisesResponse(channel.isStream);
             waitNs = Math.max(2 * probeTimeoutNs(), isResponsePromised ? SLOW_POLL_NS : 0);
-            backOff(isResponsePromised ? nowNs : sentNs);
+            backOff(true, isResponsePromised ? nowNs : sentNs);
         }
     }
 
@@ -73,7 +70,7 @@ final class ApplicationQuery extends OutboundQuery {
             context.schedule(this, TimedTask.NEVER);
             context.queue.resume(peer, nowNs);
         } else if (isResponsePromised) {
-            backOff(nowNs);
+            backOff(true, nowNs);
             context.sender.tryRepeat(toLetter(nowNs).toPoll(), traffic, peer.datagrams.route(nowNs));
         } else {
             repeat(toLetter(nowNs).toPoll(), nowNs);

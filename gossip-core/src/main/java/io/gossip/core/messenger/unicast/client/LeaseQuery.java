@@ -15,7 +15,7 @@ final class LeaseQuery extends OutboundQuery {
     protected void send(final long nowNs) {
         recipient.client.assignNumber(this);
         waitNs = peer.isSelf ? LossTimeout.MAX_WAIT_NS : probeTimeoutNs();
-        backOff(nowNs);
+        backOff(true, nowNs);
         context.sender.send(this, toLetter(nowNs), 0);
     }
 

@@ -99,20 +99,13 @@ abstract class OutboundQuery extends Delivery {
             copies++;
             onTransmission(via);
         }
-        backOffIf(isSent, nowNs);
+        backOff(isSent, nowNs);
     }
 
-    final void backOffIf(final boolean isSent, final long nowNs) {
-        if (isSent) {
-            backOff(nowNs);
-        } else {
-            context.schedule(this, nowNs + UnicastSender.RETRY_NS);
-        }
-    }
-
-    final void backOff(final long nowNs) {
-        context.schedule(this, nowNs + waitNs);
-        waitNs = Math.min(LossTimeout.MAX_WAIT_NS, 2 * waitNs);
+    /** Sets the timer after an attempt. One for which the budget had no room is soon made again. */
+    final void backOff(final boolean isSent, final long nowNs) {
+        context.schedule(this, nowNs + (isSent ? waitNs : UnicastSender.RETRY_NS));
+        waitNs = isSent ? Math.min(LossTimeout.MAX_WAIT_NS, 2 * waitNs) : waitNs;
     }
 
     /** Returns the timeout that follows from the failure detector's probes of the member. */

@@ -101,10 +101,7 @@ public final class QueryClient {
     /** Ends all pauses, because members ignore the queries of a node that has left. */
     public void onLeaving(final long nowNs) {
         isLeaving = true;
-        select(query -> query.number == 0).stream()
-                .map(query -> query.peer)
-                .distinct()
-                .forEach(peer -> peer.flush(nowNs));
+        select(query -> query.number == 0).forEach(query -> query.peer.flush(nowNs));
     }
 
     /** Handles an answer, a refusal or a receipt. {@code via} is the hash of the member that relayed it, or 0. */

@@ -90,7 +90,7 @@ public final class ResponseCollector<A> implements Answers<A>, ResponseListener 
     @Override
     public void close() {
         canceller.accept(this);
-        futures.execute(this::abortAll);
+        onAbort("closed");
     }
 
     @Override
@@ -137,14 +137,12 @@ public final class ResponseCollector<A> implements Answers<A>, ResponseListener 
 
     @Override
     public void onAbort(final String cause) {
-        futures.execute(this::abortAll);
-    }
-
-    private void abortAll() {
-        synchronized (this) {
-            open.forEach(node -> missing.put(node, NoAnswer.CANCELLED));
-            open.clear();
-        }
-        waiters.complete();
+        futures.execute(() -> {
+            synchronized (this) {
+                open.forEach(node -> missing.put(node, NoAnswer.CANCELLED));
+                open.clear();
+            }
+            waiters.complete();
+        });
     }
 }

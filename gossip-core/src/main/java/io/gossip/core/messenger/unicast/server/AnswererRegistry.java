@@ -16,7 +16,7 @@ import org.agrona.concurrent.EpochClock;
 
 /** Holds the application's answerers by topic, and passes incoming queries to them. Survives a stop and start. Thread-safe. */
 public final class AnswererRegistry {
-    private final Map<String, AnswererSubscription<?, ?>> byTopic = new ConcurrentHashMap<>();
+    final Map<String, AnswererSubscription<?, ?>> byTopic = new ConcurrentHashMap<>();
     private final ListenerScheduler scheduler;
     private final Consumer<LongConsumer> protocolThread;
     final EpochClock clock;
@@ -45,10 +45,6 @@ public final class AnswererRegistry {
         return subscription;
     }
 
-    void remove(final String topic, final AnswererSubscription<?, ?> subscription) {
-        byTopic.remove(topic, subscription);
-    }
-
     /** Queues a query for its answerer, and returns false if there is none. */
     boolean tryDispatch(final InboundQuery query) {
         final AnswererSubscription<?, ?> subscription =
@@ -63,8 +59,6 @@ public final class AnswererRegistry {
 
     public void close() {
         isClosed = true;
-        for (final AnswererSubscription<?, ?> subscription : byTopic.values()) {
-            subscription.close();
-        }
+        byTopic.values().forEach(Subscription::close);
     }
 }

@@ -103,7 +103,7 @@ final class AnswererSubscription<Q, A> extends SerialSubscription {
 
     @Override
     protected void onClose() {
-        registry.remove(question.topic().name(), this);
+        registry.byTopic.remove(question.topic().name(), this);
         refuseQueued();
     }
 

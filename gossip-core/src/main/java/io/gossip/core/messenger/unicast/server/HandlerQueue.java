@@ -31,7 +31,7 @@ final class HandlerQueue {
     final Set<InboundQuery> waiting = new LinkedHashSet<>();
     private final Set<Asker> waitingMembers = new LinkedHashSet<>();
     private long bytes;
-    private long refusedNs = Long.MIN_VALUE;
+    long refusedNs = Long.MIN_VALUE;
 
     HandlerQueue(final MessageLimits limits) {
         this.limits = limits;
@@ -73,10 +73,6 @@ final class HandlerQueue {
         if (query.asker.waiting.remove(query) && query.asker.waiting.isEmpty()) {
             waitingMembers.remove(query.asker);
         }
-    }
-
-    void onRefused(final long nowNs) {
-        refusedNs = nowNs;
     }
 
     /** Admits and returns a waiting query for which there is a slot, or returns null. */

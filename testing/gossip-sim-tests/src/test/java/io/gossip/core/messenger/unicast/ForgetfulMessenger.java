@@ -9,6 +9,6 @@ public final class ForgetfulMessenger {
 
     /** It does not know any more what members have told it. */
     public static void forget(final Messenger messenger) {
-        ((NodeMessenger) messenger).unicast().senders().byHash.clear();
+        ((NodeMessenger) messenger).unicast().senders.byHash.clear();
     }
 }
