@@ -102,7 +102,7 @@ abstract class OutboundQuery extends Delivery {
         backOff(isSent, nowNs);
     }
 
-    /** Sets the timer after an attempt. One for which the budget had no room is soon made again. */
+    /** Sets the timer after an attempt. If the budget has prevented it, the retry follows soon and without backoff. */
     final void backOff(final boolean isSent, final long nowNs) {
         context.schedule(this, nowNs + (isSent ? waitNs : UnicastSender.RETRY_NS));
         waitNs = isSent ? Math.min(LossTimeout.MAX_WAIT_NS, 2 * waitNs) : waitNs;
