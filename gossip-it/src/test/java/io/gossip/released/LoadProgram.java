@@ -39,6 +39,9 @@ import java.util.stream.Stream;
 public final class LoadProgram {
     static final List<String> IDS = List.of("a", "b", "c");
 
+    /** The system property that raises {@code bytesPerSecond} above its default. */
+    static final String RAISES_RATE = "raisesRate";
+
     /** Precedes the node's address. */
     static final String STARTED = "STARTED ";
 
@@ -90,6 +93,9 @@ public final class LoadProgram {
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> System.out.println(VIOLATION + failure));
         final Path folder = Path.of(arguments[2]);
+        final MessageLimits limits = Boolean.getBoolean(RAISES_RATE)
+                ? MessageLimits.defaults().withBytesPerSecond(8_000_000)
+                : MessageLimits.defaults();
         try (RandomAccessFile lastToken =
                         new RandomAccessFile(folder.resolve("token").toFile(), "rw");
                 Gossiper node = Gossiper.node(arguments[0])
@@ -97,7 +103,7 @@ public final class LoadProgram {
                         .durableDirectory(folder.resolve(arguments[0]))
                         .dutyTime(Duration.ofSeconds(2))
                         .toleratedPause(TIMEOUT)
-                        .messageLimits(MessageLimits.defaults().withBytesPerSecond(8_000_000))
+                        .messageLimits(limits)
                         .build();
                 Duties duties = Duties.of(node, IDS.toArray(String[]::new))) {
             final LoadProgram program = new LoadProgram(node, duties, lastToken);

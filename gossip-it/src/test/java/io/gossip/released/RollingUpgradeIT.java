@@ -20,10 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Three processes of release 7 are upgraded one by one and then rolled back, while each runs the {@link LoadProgram}. */
+/**
+ * Three processes of release 8 are upgraded one by one and then rolled back, while each runs the {@link LoadProgram}. {@code
+ * -Dreleased=COMMIT} selects another release, from release 7 on.
+ */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RollingUpgradeIT {
+    private final Release release = Release.of(System.getProperty("released", Release.EIGHTH.commit()));
+    private final String current = UserClassPath.bothTransports() + File.pathSeparator + UserClassPath.duties();
     private final Map<String, Member> running = new TreeMap<>();
     private final List<Member> launched = new ArrayList<>();
 
@@ -41,13 +46,12 @@ class RollingUpgradeIT {
     @EnumSource(TransportUnderTest.class)
     void shouldKeepWorkingDuringAnUpgradeAndARollback(final TransportUnderTest transport)
             throws IOException, InterruptedException {
-        final List<Path> jars = ReleasedBuild.findOrSkip(Release.SEVENTH).jars();
+        final List<Path> jars = ReleasedBuild.findOrSkip(release).jars();
         final Path duties = jars.stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("gossip-duties"))
                 .findFirst()
                 .orElseThrow();
         final String released = UserClassPath.aeronOf(jars) + File.pathSeparator + duties;
-        final String current = UserClassPath.bothTransports() + File.pathSeparator + UserClassPath.duties();
 
         for (final String id : LoadProgram.IDS) {
             launch(id, transport, released);
@@ -72,7 +76,7 @@ class RollingUpgradeIT {
             System.out.println(member.output());
             assertEquals(List.of(), member.output().printed(LoadProgram.VIOLATION));
             // Release 7 lets so many requests overtake a delayed one that its own receivers refuse it.
-            if (member.classPath().equals(current)) {
+            if (release != Release.SEVENTH || member.classPath().equals(current)) {
                 assertEquals(List.of(), member.output().printed(LoadProgram.UNANSWERED));
             }
         }
@@ -83,6 +87,10 @@ class RollingUpgradeIT {
         final List<String> command = new ArrayList<>(JavaInstallation.SHORT_LIVED);
         command.add(0, JavaInstallation.current().launcher());
         command.addAll(transport.jvmFlags());
+        // The releases need a raised rate for this load. Of the upgraded members, only the first keeps that setting.
+        if (!classPath.equals(current) || id.equals(LoadProgram.IDS.get(0))) {
+            command.add("-D" + LoadProgram.RAISES_RATE + "=true");
+        }
         command.addAll(List.of("-Xmx128m", "-cp", classPath, LoadProgram.class.getName()));
         command.addAll(List.of(id, transport.transportName(), folder.toString()));
         running.values().stream()
