@@ -6,6 +6,8 @@ import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.ConsoleHandler;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /** A node that says good-bye because its process ends, after the log has begun. */
@@ -24,6 +26,9 @@ public final class LeavingProcess {
             hasBegun.countDown();
             return true;
         });
+        if (hasOwnHook) {
+            LOG.addHandler(new StrictHandler());
+        }
         final Gossiper node = Gossiper.builder()
                 .nodeId("leaving")
                 .transport("udp")
@@ -40,12 +45,32 @@ public final class LeavingProcess {
     }
 
     private static void stop(final Gossiper node, final boolean addsHandler) {
-        while (Logger.getLogger("").getHandlers().length > 0) {
+        while (Logger.getLogger("").getHandlers().length + LOG.getHandlers().length > 0) {
             LockSupport.parkNanos(1_000_000);
         }
         if (addsHandler) {
             Logger.getLogger("").addHandler(new ConsoleHandler());
         }
         node.stop();
+    }
+
+    /** Throws once it is closed, as a handler may. That keeps the line from the console. */
+    private static final class StrictHandler extends Handler {
+        private volatile boolean isClosed;
+
+        @Override
+        public void publish(final LogRecord record) {
+            if (isClosed) {
+                throw new IllegalStateException("closed");
+            }
+        }
+
+        @Override
+        public void flush() {}
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
     }
 }
