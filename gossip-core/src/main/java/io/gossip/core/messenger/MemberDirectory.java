@@ -32,6 +32,11 @@ public record MemberDirectory(Snapshots snapshots, TopicDispatcher events) imple
     }
 
     @Override
+    public boolean areListenersKeepingUp() {
+        return events.areListenersKeepingUp();
+    }
+
+    @Override
     public void onDirectMessage(final NodeId from, final byte[] topic, final byte[] value) {
         if (isShown(from)) {
             events.onDirectMessage(from, topic, value);

@@ -14,16 +14,20 @@ import io.gossip.NodeUpdate;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.Topic;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
+import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
@@ -78,6 +82,34 @@ class EventVolumeSimulation {
         final Map<NodeId, NodeUpdate> all = new HashMap<>();
         cluster.nodes().forEach(node -> all.put(node.id(), NodeUpdate.member(node.address())));
         cluster.node(id).gossiper().updateCluster(all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n0", "n1"})
+    void shouldExceedTheDefaultRateOnlyWhileTheListenersKeepUp(final String subscriber) throws Exception {
+        final VirtualCluster cluster = start(3, MembershipMode.OPEN);
+        cluster.link(LinkModel.fixed(Duration.ofNanos(100_000)));
+        final Field memory = VirtualNode.class.getDeclaredField("memory");
+        memory.setAccessible(true);
+        final Queue<Runnable> calls = new ArrayDeque<>();
+        ((NodeMemory) memory.get(cluster.node(subscriber))).listenOn(calls::add, Runnable::run, failure -> {});
+        listen(cluster.node(subscriber));
+        publish(cluster.node("n0"), 1, 4_000);
+
+        // The default rate pays for a round with two peers every 4 ms.
+        assertEquals(40, millisForTenRounds(cluster), 5);
+        while (!calls.isEmpty()) {
+            calls.remove().run();
+        }
+        cluster.run(Duration.ofSeconds(1));
+        publish(cluster.node("n0"), 1, 200);
+        assertTrue(millisForTenRounds(cluster) < 20);
+    }
+
+    private static double millisForTenRounds(final VirtualCluster cluster) {
+        final Duration before = cluster.elapsed();
+        publish(cluster.node("n0"), 1, 10L * MessageLimits.defaults().eventSlots());
+        return cluster.elapsed().minus(before).toNanos() / 1e6;
     }
 
     @ParameterizedTest

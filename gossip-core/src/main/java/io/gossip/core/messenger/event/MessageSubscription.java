@@ -27,6 +27,9 @@ final class MessageSubscription<T> extends SerialSubscription {
     /** The limit for queued events, and separately for direct messages. It holds a burst from a thousand members. */
     static final int MAX_BYTES = 8 << 20;
 
+    /** A listener lags if more than this is queued for it, which is four times a publisher's default {@code eventBytes}. */
+    private static final int LAG_BYTES = 256 << 10;
+
     private final TopicFilter<T> filter;
     private final MessageListener<T> listener;
     private final boolean wantsEarlier;
@@ -131,6 +134,12 @@ final class MessageSubscription<T> extends SerialSubscription {
             directBytes += value.length;
         }
         signal();
+    }
+
+    boolean isLagging() {
+        synchronized (gaps) {
+            return eventBytes > LAG_BYTES;
+        }
     }
 
     void signalIfQueued() {

@@ -144,6 +144,16 @@ public final class TopicDispatcher {
         return self;
     }
 
+    /** Returns whether few events are queued for each listener, so that publishers may speed up. */
+    public boolean areListenersKeepingUp() {
+        for (final MessageSubscription<?> subscription : subscriptions.snapshot()) {
+            if (subscription.isLagging()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns whether there are subscriptions. */
     public boolean isListening() {
         return subscriptions.snapshot().length > 0;

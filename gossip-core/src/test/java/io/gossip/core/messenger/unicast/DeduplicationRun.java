@@ -74,6 +74,11 @@ final class DeduplicationRun {
         }
 
         @Override
+        public boolean areListenersKeepingUp() {
+            return true;
+        }
+
+        @Override
         public void onDirectMessage(final NodeId from, final byte[] topic, final byte[] value) {
             calls.merge(new String(value, StandardCharsets.UTF_8), 1, Integer::sum);
         }
