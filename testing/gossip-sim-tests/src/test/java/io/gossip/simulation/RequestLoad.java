@@ -58,6 +58,18 @@ final class RequestLoad {
         return this;
     }
 
+    /** Answers one request at a time. */
+    void serveSerially(final String server, final Duration work) {
+        final VirtualNode node = cluster.node(server);
+        final long[] idleAtNs = {node.nanoTime()};
+        node.messenger().answer(WORK, request -> {
+            idleAtNs[0] = Math.max(idleAtNs[0], node.nanoTime()) + work.toNanos();
+            node.runAfter(
+                    Duration.ofNanos(idleAtNs[0] - node.nanoTime()),
+                    () -> request.answer(text(idOf(request.value()), 1)));
+        });
+    }
+
     void ask(final String client, final String server, final int length, final int timeoutMillis) {
         ask(client, server, length, timeoutMillis, () -> {});
     }

@@ -56,6 +56,9 @@ final class ApplicationQuery extends OutboundQuery {
             return;
         }
         channel.onAcknowledged(this, reply, via, nowNs);
+        if (reply.hasQueueWarning()) {
+            channel.credit.revoke();
+        }
         if (reply.kind() == LetterKind.AT_WORK) {
             isResponsePromised = reply.promisesResponse(channel.isStream);
             waitNs = Math.max(2 * probeTimeoutNs(), isResponsePromised ? SLOW_POLL_NS : 0);

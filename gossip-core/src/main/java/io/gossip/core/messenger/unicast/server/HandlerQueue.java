@@ -107,6 +107,11 @@ final class HandlerQueue {
         bytes -= query.length();
     }
 
+    /** Returns whether the queue holds more than one member may use. Each of its callers may still have only few queries in it. */
+    boolean isFillingUp() {
+        return admitted.size() > limits.queueLength() / MEMBER_SHARE || bytes > limits.queueBytes() / MEMBER_SHARE;
+    }
+
     private boolean hasSlot(final Asker asker) {
         return admitted.size() < limits.queueLength()
                 && asker.openCount < Math.max(1, limits.queueLength() / MEMBER_SHARE);
