@@ -28,6 +28,25 @@ class RequestCeilingSimulation {
         assertWithinRate((load, peer) -> load.keepOpen(peer, "n0", 1, 40));
     }
 
+    /** The load needs under two thirds of the rate. If copies hold up receipts, each end makes the other send more copies. */
+    @Test
+    void shouldConfirmLongLettersWhileTheirCopiesUseUpTheRate() {
+        for (int seed = 1; seed <= 5; seed++) {
+            final VirtualCluster cluster = RequestLoad.start(VirtualCluster.builder()
+                    .nodes(3)
+                    .seed(seed)
+                    .link(LinkModel.fixed(Duration.ofMillis(5)).withLoss(0.12))
+                    .messageLimits(MessageLimits.defaults().withBytesPerSecond(16_384)));
+            final RequestLoad load = new RequestLoad(cluster).serve("n0", 4_000, 20);
+            for (int i = 0; i < 300; i++) {
+                load.ask("n1", "n0", 4_000, 5_000);
+                cluster.run(Duration.ofMillis(400));
+            }
+
+            load.assertAllAnswered();
+        }
+    }
+
     private static void assertWithinRate(final BiConsumer<RequestLoad, String> requests) {
         final long membership = bytesInASecond((load, peer) -> {});
         final long sent = bytesInASecond(requests) - membership;

@@ -78,7 +78,7 @@ class UnicastBudgetTest {
             while (hasBacklog && budget.hasRoom(APPLICATION, ms * NS_PER_MS)) {
                 budget.charge(APPLICATION, LENGTH);
             }
-            while (budget.tryReserveRepetition(LENGTH, ms * NS_PER_MS)) {
+            while (budget.tryReserveRepetition(LENGTH, false, ms * NS_PER_MS)) {
                 budget.charge(APPLICATION, LENGTH);
                 repeated += ms <= 1_000 ? 0 : LENGTH;
             }
