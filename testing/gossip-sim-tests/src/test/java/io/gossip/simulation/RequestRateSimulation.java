@@ -198,6 +198,22 @@ class RequestRateSimulation {
         assertTrue(copies < 2L * count, "copies=" + copies);
     }
 
+    /** The handler is too slow for credit, and both loads together stay within the default rate. */
+    @Test
+    void shouldNotSlowTheRequestsToOneMemberWhenTheLinkOfAnotherOverflows() {
+        start(4, LAN, MessageLimits.defaults());
+        cluster.bandwidth("n2", Bandwidth.ofKilobits(512).withQueue(Duration.ofMillis(50)));
+        final RequestLoad overload = new RequestLoad(cluster).serve("n2", 1, 0);
+        load.serve("n1", 1, 200);
+        for (int i = 0; i < 1_250; i++) {
+            askAtOnce(2, 1_000, 2_000);
+            overload.ask("n0", "n2", 1_000, 2_000);
+            cluster.run(Duration.ofMillis(8));
+        }
+
+        load.assertAllAnswered();
+    }
+
     @Test
     void shouldHoldRequestsBackWhileTheirMemberIsSilent() {
         start();
