@@ -7,7 +7,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.gossip.core.wire.sbe"
                    id="4721"
-                   version="5"
+                   version="6"
                    semanticVersion="0.3"
                    description="gossip packet contents"
                    byteOrder="littleEndian">

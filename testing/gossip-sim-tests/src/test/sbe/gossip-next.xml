@@ -6,7 +6,7 @@
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.gossip.wire.next"
                    id="4721"
-                   version="6"
+                   version="7"
                    semanticVersion="0.4"
                    description="gossip packet contents"
                    byteOrder="littleEndian">
@@ -44,7 +44,7 @@
         <field name="ownVersion" id="5" type="u63" description="version of the sender's own record"/>
         <field name="rootHash" id="6" type="uint64" description="hash of the sender's whole state. Nodes with equal root hashes have nothing to exchange"/>
         <field name="status" id="7" type="uint8" description="the sender's own view of its status; for display only"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
     </sbe:message>
 
     <sbe:message name="Ack" id="2" description="Answers a Ping, and summarizes the state of the sender">
@@ -54,19 +54,19 @@
         <field name="ownVersion" id="4" type="u63"/>
         <field name="rootHash" id="5" type="uint64"/>
         <field name="status" id="6" type="uint8"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
     </sbe:message>
 
     <sbe:message name="PingRequest" id="3" description="Asks the receiver to ping another member for the sender (an indirect probe)">
         <field name="sequence" id="1" type="uint32" description="returned in the Ack or Nack"/>
         <field name="budgetUs" id="2" type="uint32" description="microseconds within which the reply must arrive"/>
         <field name="target" id="3" type="uint64" description="keyed hash of the id to probe"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
     </sbe:message>
 
     <sbe:message name="Nack" id="4" description="Reports that the target of a PingRequest did not reply. Ahead of an Ack, it reports that the sender regards the receiver's generation as DOWN">
         <field name="sequence" id="1" type="uint32" description="sequence number of the PingRequest or Ping"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
     </sbe:message>
 
     <sbe:message name="Member" id="5" description="A membership update: the sender's view of one member">
@@ -77,7 +77,7 @@
         <field name="generation" id="5" type="generation" description="generation of the member"/>
         <field name="accuser" id="6" type="uint64" description="keyed hash of the first node that could not reach the member, or of the node that announces its leave with forget; 0 if it is alive or has left by itself"/>
         <field name="ageMs" id="9" type="uint32" sinceVersion="4" description="milliseconds for which the member has been dead or left, at least; 0 if that is unknown. It stops at 2^32 - 2"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <data name="nodeId" id="7" type="shortData" description="id of the member, 1 to 255 bytes without control characters"/>
         <data name="host" id="8" type="shortData" description="name or IP address, 1 to 253 bytes without blanks, brackets, slashes or control characters. The receiver drops an IPv6 zone after %"/>
     </sbe:message>
@@ -88,7 +88,7 @@
         <field name="generation" id="3" type="generation" description="generation of the joiner"/>
         <field name="ownVersion" id="4" type="u63" description="version of the joiner's own record"/>
         <field name="port" id="5" type="uint16" description="advertised port of the joiner, 1 to 65,535"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <data name="nodeId" id="6" type="shortData" description="id of the joiner, as in Member"/>
         <data name="host" id="7" type="shortData" description="advertised host of the joiner, as in Member"/>
         <data name="clusterId" id="8" type="shortData" description="at most 255 bytes"/>
@@ -102,14 +102,14 @@
         <field name="ownVersion" id="4" type="u63" description="highest known version in that generation"/>
         <field name="refutation" id="5" type="uint32" description="highest known refutation number in that generation"/>
         <field name="seenPort" id="6" type="uint16" sinceVersion="1" description="source port of the Join, or 0"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <data name="seenHost" id="7" type="shortData" sinceVersion="1" description="source host of the Join"/>
     </sbe:message>
 
     <sbe:message name="Sync" id="8" description="On the reliable lane, ends the sender's member table, which precedes it as Member messages in this packet and earlier ones. In a datagram, it only requests the receiver's table">
         <field name="flags" id="1" type="uint8" description="reply: the receiver is asked to send its own table"/>
         <field name="membersHash" id="2" type="uint64" description="members hash of the sender"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
     </sbe:message>
 
     <sbe:message name="Digest" id="9" description="Lists the sender's version of each owner's record">
@@ -118,12 +118,12 @@
         <field name="rangeTo" id="3" type="uint32" description="last owner prefix covered, inclusive"/>
         <field name="ownersHash" id="4" type="uint64"/>
         <field name="membersHash" id="5" type="uint64"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <group name="rows" id="6" dimensionType="groupSizeEncoding" description="the short form, used for most owners, in ascending order of prefix">
             <field name="ownerPrefix" id="1" type="uint32" description="upper half of the keyed hash of the owner's id"/>
             <field name="generationTag" id="2" type="uint32" description="tag of the generation; 0 if nothing is known of the owner"/>
             <field name="versionLow" id="3" type="uint32" description="lower half of the version"/>
-            <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+            <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         </group>
         <group name="entries" id="7" dimensionType="groupSizeEncoding" description="the exact form, for an owner that has an open stage, shares its prefix, or is pulled">
             <field name="owner" id="1" type="uint64" description="keyed hash of the owner's id"/>
@@ -131,7 +131,7 @@
             <field name="frontier" id="3" type="u63" description="highest version held, or that of the stage if one is open"/>
             <field name="floor" id="4" type="u63" description="highest purge floor that a chunk may have without being a reset"/>
             <field name="flags" id="5" type="uint8" description="complete: requests the whole delta in one chunk. Staged: a stage is open"/>
-            <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+            <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         </group>
     </sbe:message>
 
@@ -143,23 +143,23 @@
         <field name="toVersion" id="5" type="u63" description="end of the range, inclusive. The chunk holds every write of the range that is still current"/>
         <field name="targetVersion" id="6" type="u63" description="the sender's version of the record"/>
         <field name="purgeFloor" id="7" type="u63" description="tombstones up to this version are dropped"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <group name="entries" id="8" dimensionType="groupSizeEncoding" description="in ascending order of version">
             <field name="entryVersion" id="1" type="u63" description="version of the write"/>
             <field name="kind" id="2" type="uint8" description="a tombstone has no value. A purge has no key, and a u64 as its value. Other kinds are forwarded unchanged"/>
-            <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+            <field name="extra" id="99" type="uint32" sinceVersion="7"/>
             <data name="key" id="3" type="shortData" description="at most 255 bytes"/>
             <data name="value" id="4" type="longData"/>
         </group>
     </sbe:message>
 
     <sbe:message name="RumorIds" id="11" description="Announces writes that the receiver can request">
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <group name="ids" id="1" dimensionType="groupSizeEncoding">
             <field name="owner" id="1" type="uint64" description="keyed hash of the owner's id"/>
             <field name="generationTag" id="2" type="uint32" description="as in a row of a digest"/>
             <field name="versionLow" id="3" type="uint32" description="lower half of the version"/>
-            <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+            <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         </group>
     </sbe:message>
 
@@ -167,14 +167,14 @@
         <field name="rangeFrom" id="1" type="uint32" description="first owner prefix covered, inclusive"/>
         <field name="rangeTo" id="2" type="uint32" description="last owner prefix covered, inclusive"/>
         <field name="membersHash" id="3" type="uint64"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <group name="cells" id="4" dimensionType="groupSizeEncoding" description="in order. The first cells of a longer sketch form a shorter sketch">
             <field name="ownerPrefix" id="1" type="uint32" description="xor over all rows in the cell, like the next three fields"/>
             <field name="generationTag" id="2" type="uint32"/>
             <field name="versionLow" id="3" type="uint32"/>
             <field name="checksum" id="4" type="uint64"/>
             <field name="rowCount" id="5" type="uint16" description="number of rows in the cell, modulo 2^16"/>
-            <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+            <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         </group>
     </sbe:message>
 
@@ -182,14 +182,14 @@
         <field name="rangeFrom" id="1" type="uint64" description="first keyed hash of an id covered, inclusive"/>
         <field name="rangeTo" id="2" type="uint64" description="last keyed hash covered, inclusive"/>
         <field name="token" id="3" type="uint32" description="returned in the Taken. It is odd if the receiver is outside the range, because no member of the range has acknowledged the broadcast"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
     </sbe:message>
 
     <sbe:message name="Taken" id="14" sinceVersion="1" description="Acknowledges broadcasts: the sender has the writes or has requested them, and forwards them">
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <group name="tokens" id="1" dimensionType="groupSizeEncoding">
             <field name="token" id="1" type="uint32" description="token of the Share or ZoneShare"/>
-            <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+            <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         </group>
     </sbe:message>
 
@@ -204,7 +204,7 @@
         <field name="spreadUs" id="8" type="uint32" description="microseconds over which the replies are to be spread"/>
         <field name="session" id="11" type="uint32" sinceVersion="5" description="random for each process of the requester; 0 if unknown. A reply repeats it"/>
         <field name="answeredOffset" id="12" type="uint32" sinceVersion="5" description="the requester has the response to the request whose number is lower by this much; 0 for none"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <data name="topic" id="9" type="shortData" description="at most 64 bytes; empty in replies"/>
         <data name="value" id="10" type="longData" description="for the kind held: u63 counter, u64 nonce and u63 version of the source's record"/>
     </sbe:message>
@@ -213,7 +213,7 @@
         <field name="number" id="1" type="uint32" description="identifies the fragmented packet"/>
         <field name="index" id="2" type="uint16" description="position of the fragment, from 0 and below count"/>
         <field name="count" id="3" type="uint16" description="number of fragments, at most 128"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <data name="bytes" id="4" type="longData" description="at most 1,100 bytes"/>
     </sbe:message>
 
@@ -221,7 +221,7 @@
         <field name="rangeFrom" id="1" type="uint64" description="first position covered, inclusive"/>
         <field name="rangeTo" id="2" type="uint64" description="last position covered, inclusive"/>
         <field name="token" id="3" type="uint32" description="as in a Share"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
     </sbe:message>
 
     <sbe:message name="Declaration" id="18" sinceVersion="3" description="The sender's failure domain, and a summary of the declared members of which it needs a majority">
@@ -232,11 +232,11 @@
         <field name="sum" id="5" type="uint64" description="sum of the keyed hashes of their ids, modulo 2^64"/>
         <field name="sumOfSquares" id="6" type="uint64" description="the same for the squares of the hashes"/>
         <field name="sumOfCubes" id="7" type="uint64" description="the same for their cubes"/>
-        <field name="extra" id="99" type="uint32" sinceVersion="6"/>
+        <field name="extra" id="99" type="uint32" sinceVersion="7"/>
         <data name="domain" id="8" type="shortData" description="failure domain of the sender, at most 255 bytes without control characters"/>
     </sbe:message>
 
-    <sbe:message name="Novelty" id="99" sinceVersion="6" description="Nobody of an earlier version knows what this is.">
+    <sbe:message name="Novelty" id="99" sinceVersion="7" description="Nobody of an earlier version knows what this is.">
         <field name="number" id="1" type="uint64"/>
         <data name="text" id="2" type="shortData"/>
     </sbe:message>

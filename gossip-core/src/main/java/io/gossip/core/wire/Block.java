@@ -49,7 +49,7 @@ enum Block {
     SHARE(ShareDecoder.BLOCK_LENGTH, 20),
     TAKEN(TakenDecoder.BLOCK_LENGTH, 0),
     TAKEN_TOKEN(TakenDecoder.TokensDecoder.sbeBlockLength(), 4),
-    LETTER(LetterDecoder.BLOCK_LENGTH, 38),
+    LETTER(LetterDecoder.BLOCK_LENGTH, 38, 38, 38, 38, 38, 46),
     ZONE_SHARE(ZoneShareDecoder.BLOCK_LENGTH, 20),
     DECLARATION(DeclarationDecoder.BLOCK_LENGTH, 49);
 

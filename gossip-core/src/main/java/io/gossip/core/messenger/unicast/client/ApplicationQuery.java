@@ -31,7 +31,7 @@ final class ApplicationQuery extends OutboundQuery {
 
     @Override
     protected boolean mayUseCredit() {
-        return context.sender.supportsReceipts(peer.hash) && recipient.window.mayExceedRate(context.nowNs());
+        return context.sender.reportsBacklogs(peer.hash) && recipient.window.mayExceedRate(context.nowNs());
     }
 
     @Override

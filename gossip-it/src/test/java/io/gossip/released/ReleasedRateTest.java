@@ -1,0 +1,78 @@
+package io.gossip.released;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.BackPressureException;
+import io.gossip.MessageLimits;
+import io.gossip.Messenger;
+import io.gossip.NodeId;
+import io.gossip.Question;
+import io.gossip.Topic;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.LinkModel;
+import java.io.IOException;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A member of release 8 cannot report a backlog, so the default rate must protect its handlers and listeners. */
+@Tag("long")
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class ReleasedRateTest {
+    private static final Question<String, String> JOB = Question.utf8("job");
+    private static final Topic<String> DONE = Topic.utf8("done");
+    private static final NodeId OLD = NodeId.of("old");
+    private static final Duration LATENCY = Duration.ofNanos(100_000);
+
+    private final VirtualCluster cluster =
+            VirtualCluster.builder().nodes(1).link(LinkModel.fixed(LATENCY)).start();
+    private final Messenger sender = cluster.node("n0").messenger();
+    private int received;
+
+    @Test
+    void shouldKeepRequestsWithinTheDefaultRate() throws IOException {
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
+            join(released).answer(JOB, request -> {
+                received += request.value().length();
+                request.answer("");
+            });
+            for (int i = 0; i < 2_000; i++) {
+                final var unused = sender.ask(OLD, JOB, "x".repeat(1_000), Duration.ofSeconds(10));
+                cluster.run(Duration.ofNanos(500_000));
+            }
+
+            // The initial burst is worth another second.
+            assertReceivedMostOf(2L * MessageLimits.defaults().bytesPerSecond());
+        }
+    }
+
+    @Test
+    void shouldKeepEventsWithinTheDefaultRate() throws IOException {
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
+            join(released).subscribe(DONE, event -> received++);
+            final Duration end = cluster.elapsed().plusMillis(100);
+            while (cluster.elapsed().compareTo(end) < 0) {
+                try {
+                    sender.publish(DONE, "");
+                } catch (final BackPressureException e) {
+                    cluster.run(LATENCY);
+                }
+            }
+
+            // The slots are free at first, and the default rate pays for a round of acknowledgements every 2 ms.
+            assertReceivedMostOf((1 + 50L) * MessageLimits.defaults().eventSlots());
+        }
+    }
+
+    private Messenger join(final ReleasedCore released) {
+        final VirtualMember member = released.newMember();
+        member.join(cluster, OLD.value(), "10.9.9.1:" + VirtualCluster.PORT);
+        cluster.run(Duration.ofSeconds(12));
+        return member.messenger();
+    }
+
+    private void assertReceivedMostOf(final long limit) {
+        assertTrue(received > limit / 2 && received <= limit, "received=" + received + " limit=" + limit);
+    }
+}
