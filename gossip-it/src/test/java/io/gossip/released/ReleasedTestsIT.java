@@ -69,7 +69,8 @@ class ReleasedTestsIT {
         // Surefire would add the POM's patterns to the selected tests.
         final Path pom = sources.resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom).replaceAll("<include>\\*\\*/\\*\\w+\\.java</include>", ""));
-        CommitBuilder.requireSuccess(FinishedProcess.run(builder.maven(sources, "test-compile"), TIMEOUT));
+        // With -Dlong, this also fetches the older versions of Aeron that the long tests need.
+        CommitBuilder.requireSuccess(FinishedProcess.run(builder.maven(sources, "-Dlong", "test-compile"), TIMEOUT));
         final PublicApiTests tests = new PublicApiTests(targets());
         Files.write(internalMethods, tests.internalMethods());
         Files.write(testClasses, tests.classes());
