@@ -235,6 +235,32 @@ final class EditTest {
     }
 
     @Test
+    void shouldAllocateNothingWhenARecordIsReadAgainAfterEdits() {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final View view = new View();
+        // The compiler may allocate in any round.
+        long least = Long.MAX_VALUE;
+        for (int round = 0; round < 10; round++) {
+            final EditedReplica edited = new EditedReplica(40, 40);
+            final CopyBuffer whole = new CopyBuffer();
+            final CopyBuffer recent = new CopyBuffer();
+            edited.record.show(view);
+            whole.addEntriesAfter(view, 0);
+            recent.addEntriesAfter(view, 30);
+            whole.clear();
+            recent.clear();
+            IntStream.range(0, 10).forEach(i -> assertTrue(edited.write(4 * i, 1, 40)));
+            edited.record.show(view);
+
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            whole.addEntriesAfter(view, 0);
+            recent.addEntriesAfter(view, 40);
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        assertEquals(0, least);
+    }
+
+    @Test
     void shouldAlignTheFieldsThatReadersShare() {
         IntStream.of(
                         ViewDescriptor.COUNTER_OFFSET,
