@@ -9,10 +9,13 @@ import io.gossip.MembershipMode;
 import io.gossip.StoreKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,18 +69,34 @@ class JoinDownloadSimulation {
     @CsvSource({"true, 200", "false, 200", "false, 2000"})
     void shouldFinishWithinASecondWhenTheFirstSeedDiesOrStalls(final boolean dies, final int tickMs) {
         start(3, GossipIntervals.lan().withTick(ofMillis(tickMs)));
-        final VirtualNode joiner = cluster.add("joiner");
-        cluster.link("joiner", LinkModel.fixed(ofMillis(3)));
-        cluster.link("n0", "joiner", LinkModel.fixed(ofMillis(1)));
-        while (joiner.traffic(Lane.RELIABLE).bytesReceived() == 0) {
-            cluster.run(ofMillis(1));
-        }
+        final VirtualNode joiner = joinThroughFirstSeed();
         if (dies) {
             cluster.crash("n0");
         } else {
             cluster.pause("n0");
         }
         cluster.await("the records", () -> hasRecords(joiner), ofSeconds(1));
+    }
+
+    @Test
+    void shouldFinishWithinASecondWhenTheFirstSeedIsSlow() {
+        start(3, GossipIntervals.lan());
+        cluster.nodes().forEach(node -> node.store().updateSelf(batch -> IntStream.range(0, 10)
+                .forEach(i -> batch.put(StoreKey.bytes("part" + i), new byte[RECORD_LENGTH]))));
+        cluster.run(ofSeconds(5));
+        final VirtualNode joiner = joinThroughFirstSeed();
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(1_000));
+        cluster.await("the records", () -> hasRecords(joiner), ofSeconds(1));
+    }
+
+    private VirtualNode joinThroughFirstSeed() {
+        final VirtualNode joiner = cluster.add("joiner");
+        cluster.link("joiner", LinkModel.fixed(ofMillis(3)));
+        cluster.link("n0", "joiner", LinkModel.fixed(ofMillis(1)));
+        while (joiner.traffic(Lane.RELIABLE).bytesReceived() == 0) {
+            cluster.run(ofMillis(1));
+        }
+        return joiner;
     }
 
     @ParameterizedTest
