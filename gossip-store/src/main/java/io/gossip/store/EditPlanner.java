@@ -47,7 +47,9 @@ final class EditPlanner {
         final int count = chunk.runCount();
         final long commit = bytes.getLong(base + COMMIT_OFFSET);
         final int rows = ViewDescriptor.committedRows(commit);
-        if (!isEditable(bytes, base, rows, count) || !tryLocateRun(chunk)) {
+        if (!isEditable(bytes, base, rows, count)
+                || !tryLocateRun(chunk)
+                || !hasReserve(owner, bytes, base, rows, count)) {
             return false;
         }
         final ByteBuffer from = chunk.entryBuffer().memory();
@@ -93,6 +95,19 @@ final class EditPlanner {
         runStart = buffer.memoryIndex(offset, length);
         runEnd = runStart + length;
         return runEnd == bounded(runEnd);
+    }
+
+    /**
+     * Any later delta may need the log, and the JVM may have no direct memory left by then. Edits therefore wait until compactions have taken
+     * the block's free space, and the memory for the next block.
+     */
+    private boolean hasReserve(
+            final PeerRecord owner, final ByteBuffer bytes, final int base, final int rows, final int count) {
+        final boolean lacksSpare = bytes.getInt(base + LOWEST_ENTRY_OFFSET) == ViewDescriptor.rowOffset(rows)
+                && CompactionPolicy.isSpareUseful(
+                        bytes.getInt(base + ENTRY_BYTES_OFFSET) + (long) rows * ViewDescriptor.ROW_LENGTH,
+                        (long) count * ViewDescriptor.ROW_LENGTH + runEnd - runStart);
+        return !lacksSpare && owner.memory().hasFree(bytes.getInt(base + LENGTH_OFFSET));
     }
 
     /** The bytes of a record with more entries than keys are limited. A block must not stay larger than the log would make it. */

@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class EditTest {
     private static final EntryVisitor IGNORE_ENTRY = (version, kind, buffer, key, keyLength, value, length) -> {};
@@ -27,10 +29,10 @@ final class EditTest {
         assertTrue(replica.write(0, Edit.MAX_ENTRIES, 40));
         assertFalse(replica.write(0, Edit.MAX_ENTRIES + 1, 40));
         final int longest = Edit.MAX_LENGTH - EntryDescriptor.OVERHEAD - 1;
-        assertTrue(new EditedReplica(2, longest).write(0, 1, longest));
-        assertFalse(new EditedReplica(2, longest + 1).write(0, 1, longest + 1));
-        assertTrue(new EditedReplica(240, 1_000).write(0, 1, 1_000));
-        assertFalse(new EditedReplica(260, 1_000).write(0, 1, 1_000));
+        assertTrue(new EditedReplica(3, longest).write(0, 1, longest));
+        assertFalse(new EditedReplica(3, longest + 1).write(0, 1, longest + 1));
+        assertTrue(new EditedReplica(200, 1_000).write(0, 1, 1_000));
+        assertFalse(new EditedReplica(220, 1_000).write(0, 1, 1_000));
         assertTrue(new EditedReplica(ViewDescriptor.MAX_RING_ROWS, 1).write(0, 1, 1));
         assertFalse(new EditedReplica(ViewDescriptor.MAX_RING_ROWS + 1, 1).write(0, 1, 1));
     }
@@ -82,11 +84,11 @@ final class EditTest {
     void shouldLeaveANewLengthToTheLogWhenTheBytesOfTheRecordAreLimited() {
         final EditedReplica full = new EditedReplica(20, 40, 20);
         full.merge(full.emptyDelta(1).tombstone(21, "gone"));
-        // Whole records leave no free space, so the size of the block is no reason to decline.
+        // Such large deltas leave no free space, so the size of the block is no reason to decline.
         IntStream.range(0, 30).forEach(i -> full.write(0, 20, 40));
 
-        assertTrue(full.write(0, 1, 40));
-        assertFalse(full.write(0, 1, 39));
+        assertTrue(full.write(0, 12, 40));
+        assertFalse(full.write(0, 12, 39));
     }
 
     @Test
@@ -207,6 +209,41 @@ final class EditTest {
 
         memory.free(other);
         assertEditsResume();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, 1_000, 3_000})
+    void shouldKeepMergingWhenDirectMemoryRunsOutAfterEdits(final int valueLength) {
+        final EditedReplica steady = new EditedReplica(40, 40);
+        final Memory memory = steady.record.memory();
+        steady.write(0, 40, valueLength);
+        steady.write(0, 1, 40);
+        takeFreeBlocks(memory);
+        IntStream.range(0, 2_000).forEach(i -> steady.write(0, 1, 40));
+        assertTrue(steady.write(0, 1, 40));
+
+        memory.refuseWhile(() -> true);
+
+        // Each merge asserts that it is published.
+        steady.merge(steady.emptyDelta(1)
+                .tombstone(steady.record.version() + 1, steady.keys.get(1).name()));
+        IntStream.range(0, 100).forEach(i -> steady.write(2, 1, valueLength));
+    }
+
+    /** Stands for the records of members that join. */
+    private static void takeFreeBlocks(final Memory memory) {
+        memory.trim();
+        while (memory.hasFree(1_000)) {
+            memory.allocate(1_000);
+        }
+    }
+
+    @Test
+    void shouldGiveAWholeRecordFreeSpaceBeforeItIsEdited() {
+        replica.write(0, 40, 40);
+
+        assertFalse(replica.write(0, 1, 40));
+        assertTrue(replica.write(0, 1, 40));
     }
 
     @Test

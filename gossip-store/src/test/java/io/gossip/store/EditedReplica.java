@@ -39,10 +39,27 @@ final class EditedReplica extends MergeRules implements ReplicaListener {
         store.replica().hold(OWNER);
         store.replica().listener(this);
         record = (PeerRecord) store.record(OWNER);
+        // Later keys are short, so that a record can reach the limit of rows before that of bytes.
         keys = IntStream.range(0, keyCount)
-                .mapToObj(i -> StoreKey.bytes(i + "k".repeat(i % 4 * 7)))
+                .mapToObj(i -> StoreKey.bytes(i + "k".repeat(i < 1_000 ? i % 4 * 7 : 0)))
                 .toList();
-        merge(delta(0, keyCount, valueLength));
+        load(valueLength);
+    }
+
+    /** Brings the record in two chunks, which gives its block free space, and frees a second block. It can then be edited at once. */
+    private void load(final int valueLength) {
+        final int count = keys.size();
+        store.replica().merge(part(0, count - 1, valueLength));
+        merge(part(count - 1, count, valueLength));
+        final View view = new View();
+        record.show(view);
+        record.memory().free(record.memory().allocate(view.length()));
+    }
+
+    private ChunkBuffer part(final int from, final int to, final int valueLength) {
+        final ChunkBuffer chunk = ChunkBuffer.unlimited().begin(record.hash(), 1, 1, from, keys.size(), 0, 0);
+        addValues(chunk, from, to - from, valueLength).end(to);
+        return chunk;
     }
 
     ChunkBuffer emptyDelta(final int count) {
@@ -55,9 +72,12 @@ final class EditedReplica extends MergeRules implements ReplicaListener {
 
     /** Returns the next delta, which fills the values of consecutive keys with their versions. */
     ChunkBuffer delta(final int firstKey, final int count, final int valueLength) {
-        final ChunkBuffer chunk = emptyDelta(count);
+        return addValues(emptyDelta(count), firstKey, count, valueLength);
+    }
+
+    private ChunkBuffer addValues(final ChunkBuffer chunk, final int firstKey, final int count, final int valueLength) {
         for (int i = 0; i < count; i++) {
-            final long version = record.version() + 1 + i;
+            final long version = chunk.fromVersionExclusive() + 1 + i;
             final byte[] value = new byte[valueLength];
             Arrays.fill(value, (byte) version);
             chunk.set(version, keys.get((firstKey + i) % keys.size()).name(), value);

@@ -45,6 +45,11 @@ final class DedicatedSegments {
         return reserved;
     }
 
+    boolean hasSpare(final int size) {
+        final Segment spare = spares[classOf(size)];
+        return spare != null && spare.capacity() >= size;
+    }
+
     /** Removes and returns an unused segment for that size, or null. Reserving it again may take {@code room} bytes. */
     Segment poll(final int size, final long room) {
         final int sizeClass = classOf(size);

@@ -36,6 +36,10 @@ final class RecentBlocks {
         return true;
     }
 
+    boolean contains(final int size) {
+        return sizes[place(size)] == size && blocks[place(size)] != Memory.NONE;
+    }
+
     /** @return a block of exactly that size, no longer kept, or {@link Memory#NONE} */
     long take(final int size) {
         final int place = place(size);
