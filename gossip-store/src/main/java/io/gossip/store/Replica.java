@@ -195,4 +195,16 @@ public interface Replica {
     default int refusedLength() {
         return 0;
     }
+
+    /**
+     * Returns whether releasing some peers' records would make room for a chunk that has just been refused for memory. The size of a record
+     * is unknown until its last chunk, so an earlier one must leave a reserve.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
+    @Internal
+    default boolean wouldFitWithout(final ChunkSource refused, final long[] ownerHashes) {
+        return false;
+    }
 }

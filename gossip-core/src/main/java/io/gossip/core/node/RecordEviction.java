@@ -8,7 +8,6 @@ import io.gossip.core.send.ProtocolContext;
 import io.gossip.store.ChunkSource;
 import io.gossip.store.ExceededLimit;
 import io.gossip.store.MergeOutcome;
-import io.gossip.store.OwnerDigest;
 import io.gossip.store.Replica;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -41,7 +40,6 @@ final class RecordEviction {
     private final Replica replica;
     private final Swim swim;
     private final Pulls pulls;
-    private final OwnerDigest digest = new OwnerDigest();
     private long nextCheckNs = Long.MIN_VALUE;
     private long nextShortageReleaseNs = Long.MIN_VALUE;
     private long checkedFailedMemory;
@@ -80,34 +78,28 @@ final class RecordEviction {
     }
 
     private boolean mayReleaseFailed(final ChunkSource chunk, final long nowNs) {
-        final long gain = failedMemory(replica.refusedLength());
-        if (!needsRoom() || gain == 0 || table.findPresent(chunk.ownerHash()) == null) {
+        if (!needsRoom() || table.findPresent(chunk.ownerHash()) == null) {
             return false;
         }
-        if (replica.exceeded() == ExceededLimit.MEMORY) {
-            final long free = memory.config.limits().maxMemory() - replica.usedMemory();
-            return free + gain >= requiredRoom(chunk);
-        }
-        return pulls.refusals().isShortageLasting(chunk.ownerHash(), nowNs)
-                && nowNs >= nextShortageReleaseNs
-                && gain >= requiredRoom(chunk);
+        final boolean isLasting = replica.exceeded() == ExceededLimit.MEMORY
+                || (pulls.refusals().isShortageLasting(chunk.ownerHash(), nowNs) && nowNs >= nextShortageReleaseNs);
+        return isLasting && canFailedMakeRoom(chunk);
     }
 
-    /**
-     * A stage is copied into the refused block, so both need room. While further chunks are to come, the record's size is unknown. A third
-     * share is then kept in reserve, so that a record that can never fit is given up before it has displaced all others.
-     */
-    private long requiredRoom(final ChunkSource chunk) {
-        replica.digest(chunk.ownerHash(), digest);
-        final long blocks = chunk.toVersion() < chunk.targetVersion() ? 3 : digest.isStaged() ? 2 : 1;
-        return blocks * replica.refusedLength();
+    private boolean canFailedMakeRoom(final ChunkSource chunk) {
+        final long[] owners = table.failed().stream()
+                .filter(member -> gainOf(member, replica.refusedLength()) > 0)
+                .mapToLong(Member::hash)
+                .toArray();
+        return owners.length > 0 && replica.wouldFitWithout(chunk, owners);
     }
 
     /** Releases records, the earliest failure first, until the chunk is merged. */
     private MergeOutcome releaseFailed(final ChunkSource chunk, final long nowNs) {
         final long usedBefore = replica.usedMemory();
         for (final Member member : table.failed()) {
-            if (gainOf(member, replica.refusedLength()) == 0) {
+            final int blockLength = replica.refusedLength();
+            if (gainOf(member, blockLength) == 0) {
                 continue;
             }
             release.accept(member);
@@ -120,6 +112,10 @@ final class RecordEviction {
                 nextShortageReleaseNs = nowNs + SHORTAGE_RETRY_NS;
                 break;
             }
+            // The last chunk of a delta needs a block for the stage, and then a larger one for the record.
+            if (replica.refusedLength() != blockLength && !canFailedMakeRoom(chunk)) {
+                break;
+            }
         }
         return MergeOutcome.REFUSED;
     }
@@ -130,7 +126,7 @@ final class RecordEviction {
             checkedFailedMemory = 0;
         } else if (nowNs >= nextCheckNs) {
             nextCheckNs = nowNs + CHECK_INTERVAL_NS;
-            final long evictable = failedMemory(0);
+            final long evictable = failedMemory();
             if (evictable > checkedFailedMemory) {
                 resumeRefused(evictable, nowNs);
             }
@@ -164,11 +160,11 @@ final class RecordEviction {
         return length;
     }
 
-    /** Returns the bytes that failed members can give up for a block of the given length. */
-    private long failedMemory(final int blockLength) {
+    /** Returns the bytes that failed members can give up. */
+    private long failedMemory() {
         long length = 0;
         for (final Member member : table.failed()) {
-            length += gainOf(member, blockLength);
+            length += gainOf(member, 0);
         }
         return length;
     }

@@ -55,6 +55,11 @@ final class FreeBlocks {
         return bin(size + (1 << log - STEP_BITS) - 1);
     }
 
+    /** Returns whether {@link #find} would accept a free block of the first size for the second. */
+    static boolean serves(final int freeSize, final int size) {
+        return bin(freeSize) >= binThatFits(size);
+    }
+
     void add(final long block, final int size) {
         final int bin = bin(size);
         final long first = heads[bin];

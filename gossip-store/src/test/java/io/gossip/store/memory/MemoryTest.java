@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.spi.NioBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +37,53 @@ final class MemoryTest {
             }
             return true;
         }
+    }
+
+    @Test
+    void shouldPredictWhetherFreeingBlocksMakesRoomForARefusedOne() {
+        final SplittableRandom random = new SplittableRandom(1);
+        final int rounds = 200;
+        int fitted = 0;
+        for (int round = 0; round < rounds; round++) {
+            final Memory memory = new Memory(300_000, true);
+            final int maxLength = round % 2 == 0 ? 5_000 : 90_000;
+            final List<Long> blocks = new ArrayList<>();
+            for (long address = memory.allocate(100);
+                    address != Memory.NONE;
+                    address = memory.allocate(random.nextInt(maxLength))) {
+                blocks.add(address);
+                if (random.nextInt(4) == 0) {
+                    memory.free(blocks.remove(random.nextInt(blocks.size())));
+                }
+            }
+            final int length = memory.refusedLength() + random.nextInt(10_000);
+            if (memory.allocate(length) != Memory.NONE) {
+                continue; // a segment of its own needs less room than a shared one
+            }
+            final long[] freed = blocks.stream()
+                    .filter(address -> random.nextInt(4) == 0)
+                    .mapToLong(Long::longValue)
+                    .sorted()
+                    .toArray();
+
+            final boolean fits = memory.roomWithout(freed) >= length;
+
+            Arrays.stream(freed).forEach(memory::free);
+            assertEquals(memory.allocate(length) != Memory.NONE, fits, "round=" + round);
+            fitted += fits ? 1 : 0;
+        }
+        assertTrue(fitted > rounds / 4 && fitted < 3 * rounds / 4, "fitted=" + fitted);
+    }
+
+    @Test
+    void shouldNotCountTheTemporaryBlockOfARefusedAttemptAsRoom() {
+        final Memory memory = new Memory(300_000, true);
+        final long held = memory.allocate(70_000);
+        final long temporary = memory.allocate(150_000);
+        assertEquals(Memory.NONE, memory.allocate(200_000));
+        memory.free(temporary);
+
+        assertTrue(memory.roomWithout(new long[] {held}) < 200_000);
     }
 
     @ParameterizedTest

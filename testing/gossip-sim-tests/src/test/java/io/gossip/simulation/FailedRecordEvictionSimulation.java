@@ -60,9 +60,13 @@ class FailedRecordEvictionSimulation {
     }
 
     private void add(final String id, final int size) {
-        cluster.add(id).store().updateSelf(batch -> IntStream.range(0, size)
-                .forEach(i -> batch.put(PARTS.key(Integer.toString(i)), new byte[1_000])));
+        write(cluster.add(id), size);
         cluster.run(ofSeconds(3));
+    }
+
+    private static void write(final VirtualNode node, final int size) {
+        node.store().updateSelf(batch -> IntStream.range(0, size)
+                .forEach(i -> batch.put(PARTS.key(Integer.toString(i)), new byte[1_000])));
     }
 
     private void addDead(final int count, final int size) {
@@ -178,6 +182,28 @@ class FailedRecordEvictionSimulation {
         cluster.run(ofMinutes(10));
         assertFalse(holds("large"));
         assertTrue(heldDead().size() >= count / 3, () -> "kept=" + heldDead());
+    }
+
+    @Test
+    void shouldKeepSomeRecordsWhenSeveralLiveOnesCanNeverFit() {
+        start(4_000);
+        addDead(10, 200);
+        cluster.run(COUNTS_FOR);
+        IntStream.range(0, 3).forEach(i -> write(cluster.add("large" + i), 5_000));
+        cluster.run(ofMinutes(3));
+        assertTrue(heldDead().size() >= 10 / 3, () -> "kept=" + heldDead());
+    }
+
+    @Test
+    void shouldKeepRecordsWhenTheirMemoryWouldLeaveOnlyShortGaps() {
+        start(1_100);
+        addDead(3, 1);
+        IntStream.range(0, 17).forEach(i -> add("live" + i, 40));
+        cluster.run(COUNTS_FOR);
+        cluster.add("large").store().updateSelf(PARTS.key("0"), new byte[200_000]);
+        cluster.run(ofSeconds(3));
+        assertFalse(holds("large"));
+        assertEquals(3, heldDead().size());
     }
 
     @Test
