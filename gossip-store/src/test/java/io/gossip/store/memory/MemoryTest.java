@@ -86,6 +86,15 @@ final class MemoryTest {
         assertTrue(memory.roomWithout(new long[] {held}) < 200_000);
     }
 
+    @Test
+    void shouldBeScarceBeforeTheLimitIsReached() {
+        final Memory memory = new Memory(300_000, true);
+        memory.allocate(190_000);
+        assertFalse(memory.isScarce());
+        memory.allocate(20_000);
+        assertTrue(memory.isScarce());
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void shouldNeverGiveOutTheSameByteTwiceWhenBlocksComeAndGoAtRandom(final long seed) {
