@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gossip.MessageLimits;
-import io.gossip.core.fixture.Parts;
 import io.gossip.core.finding.Findings;
+import io.gossip.core.fixture.Parts;
 import io.gossip.core.wire.Letter;
 import org.junit.jupiter.api.Test;
 
