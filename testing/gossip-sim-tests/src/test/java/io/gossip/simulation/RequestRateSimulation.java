@@ -214,6 +214,32 @@ class RequestRateSimulation {
         load.assertAllAnswered();
     }
 
+    /** The link carries the batch in under five seconds. */
+    @Test
+    void shouldKeepALinkBusyWhoseShortQueueOverflows() {
+        start(3, LinkModel.fixed(Duration.ofMillis(2)), MessageLimits.defaults());
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000).withQueue(Duration.ofMillis(20)));
+        load.serve("n1", 1, 0);
+        askAtOnce(1_000, 1_000, 30_000);
+        cluster.run(Duration.ofSeconds(6));
+
+        assertTrue(load.count(RequestLoad.ANSWERED) > 900, "answered=" + load.count(RequestLoad.ANSWERED));
+        load.assertAllAnswered();
+    }
+
+    /** Jitter looks like a queue, so some of the random losses count as overflows. */
+    @Test
+    void shouldSustainMostOfTheDefaultRateWithJitterAndLoss() {
+        start(3, LAN.withLatency(Duration.ofMillis(5), Duration.ofMillis(40)).withLoss(0.1), MessageLimits.defaults());
+        load.serve("n1", 1, 0);
+        for (int i = 0; i < 5_000; i++) {
+            askAtOnce(1, 1_000, 5_000);
+            cluster.run(Duration.ofMillis(3));
+        }
+
+        load.assertAllAnswered();
+    }
+
     @Test
     void shouldHoldRequestsBackWhileTheirMemberIsSilent() {
         start();
