@@ -131,13 +131,13 @@ class RequestRateSimulation {
 
     /** The handler keeps up with the default rate of all callers, but its queue cannot hold all that they are willing to have open. */
     @ParameterizedTest(name = "{0} slots, {1} bytes")
-    @CsvSource({"1024, 4194304", "48, 67108864"})
+    @CsvSource({"1024, 1600000", "24, 67108864"})
     void shouldNotLetManyCallersFillTheQueueOfASerialHandler(final int slots, final int bytes) {
-        start(21, LAN, MessageLimits.defaults().withQueueLength(slots).withQueueBytes(bytes));
-        load.serveSerially("n0", Duration.ofMillis(4));
-        for (int caller = 1; caller <= 20; caller++) {
+        start(9, LAN, MessageLimits.defaults().withQueueLength(slots).withQueueBytes(bytes));
+        load.serveSerially("n0", Duration.ofMillis(10));
+        for (int caller = 1; caller <= 8; caller++) {
             load.keepOpen("n" + caller, "n0", 60_000, 4);
-            cluster.run(Duration.ofMillis(200));
+            cluster.run(Duration.ofMillis(400));
         }
 
         load.assertAllAnswered();
