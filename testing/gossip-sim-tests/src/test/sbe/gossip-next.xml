@@ -200,7 +200,7 @@
         <field name="source" id="4" type="uint64" description="keyed hash of the id of its author"/>
         <field name="target" id="5" type="uint64" description="keyed hash of the id of its recipient"/>
         <field name="life" id="6" type="uint32" description="generation tag of the recipient; 0 in replies, in the kinds from leaving on, and in the one-way messages of schema version 1"/>
-        <field name="leftMs" id="7" type="uint32" description="milliseconds for which the requester will still wait. In a response, 1 asks for a receipt. In the receipt of a request, 1 warns of a long queue"/>
+        <field name="leftMs" id="7" type="uint32" description="milliseconds for which the requester will still wait. In a response, 1 asks for a receipt. In the receipt of a request, 1 is a rate warning"/>
         <field name="spreadUs" id="8" type="uint32" description="microseconds over which the replies are to be spread"/>
         <field name="session" id="11" type="uint32" sinceVersion="5" description="random for each process of the requester; 0 if unknown. A reply repeats it"/>
         <field name="answeredOffset" id="12" type="uint32" sinceVersion="5" description="the requester has the response to the request whose number is lower by this much; 0 for none"/>

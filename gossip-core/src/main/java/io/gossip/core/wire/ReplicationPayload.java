@@ -8,9 +8,6 @@ import java.nio.ByteOrder;
 
 /** Encodes and reads the value of a letter that asks whether a member has replicated a record: its generation and a version. */
 public final class ReplicationPayload {
-    /** The reason in the answer of a member at which an event listener has a backlog. */
-    public static final int LISTENER_LAGS = 3;
-
     private static final int LENGTH = 3 * Long.BYTES;
     private static final int NONCE_OFFSET = Long.BYTES;
     private static final int VERSION_OFFSET = 2 * Long.BYTES;

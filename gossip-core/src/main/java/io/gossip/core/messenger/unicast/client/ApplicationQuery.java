@@ -31,7 +31,7 @@ final class ApplicationQuery extends OutboundQuery {
 
     @Override
     protected boolean mayUseCredit() {
-        return context.sender.reportsBacklogs(peer.hash) && recipient.window.mayExceedRate(context.nowNs());
+        return !keepsToRate && context.sender.supportsRateWarnings(peer.hash) && recipient.window.mayExceedRate(context.nowNs());
     }
 
     @Override
@@ -56,7 +56,7 @@ final class ApplicationQuery extends OutboundQuery {
             return;
         }
         channel.onAcknowledged(this, reply, via, nowNs);
-        if (reply.hasQueueWarning()) {
+        if (reply.hasRateWarning()) {
             channel.credit.revoke();
         }
         if (reply.kind() == LetterKind.AT_WORK) {

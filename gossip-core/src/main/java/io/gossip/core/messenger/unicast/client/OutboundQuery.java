@@ -36,6 +36,9 @@ abstract class OutboundQuery extends Delivery {
     /** Whether the member has confirmed that it has the query. */
     boolean isInProgress;
 
+    /** Whether the query and its response must keep to the default rate, for the sake of another recipient of the request. */
+    boolean keepsToRate;
+
     /** Whether a copy has taken a relay that may have removed its session. */
     boolean hasTakenOlderRelay;
 
@@ -61,7 +64,7 @@ abstract class OutboundQuery extends Delivery {
         final long leftMs = TimeUnit.NANOSECONDS.toMillis(endNs - nowNs - 1) + 1;
         final int count = request.nodes().size();
         final long spreadUs = count > MAX_MEMBERS_WITHOUT_JITTER ? count * JITTER_US_PER_MEMBER : 0;
-        return Letter.asking(request.kind(), way(), leftMs, spreadUs, topic, request.value());
+        return Letter.asking(request.kind(), way(), leftMs, spreadUs, topic, request.value()).withRateWarningIf(keepsToRate);
     }
 
     final Letter.Way way() {

@@ -41,6 +41,7 @@ public final class QueryClient {
 
     public void ask(final Request request, final long nowNs) {
         final ProtocolContext protocol = context.protocol;
+        final boolean keepsToRate = request.nodes().size() > 1 && outrunsRecipient(request);
         for (final NodeId id : request.nodes()) {
             final boolean isSelf = id.equals(protocol.self().id());
             final Member member = protocol.table().find(id);
@@ -56,8 +57,24 @@ public final class QueryClient {
             recipient.generationTag =
                     isSelf ? protocol.generationTag() : protocol.generationTagOf(member.incarnation());
             count(request, NodeCounter.QUESTIONS_ASKED);
-            open(request, recipient, nowNs + request.limitNs()).start(nowNs);
+            final OutboundQuery query = open(request, recipient, nowNs + request.limitNs());
+            query.keepsToRate = keepsToRate;
+            query.start(nowNs);
         }
+    }
+
+    /** Returns whether one recipient is far behind another, as happens if the caller waits only for a quorum of responses. */
+    private boolean outrunsRecipient(final Request request) {
+        int least = Integer.MAX_VALUE;
+        int most = 0;
+        for (final NodeId id : request.nodes()) {
+            final Member member = context.protocol.table().find(id);
+            final Recipient recipient = member == null ? null : recipients.get(member.hash());
+            final int backlog = recipient == null ? 0 : recipient.window.openCount() + recipient.peer.queuedCount;
+            least = Math.min(least, backlog);
+            most = Math.max(most, backlog);
+        }
+        return RequestWindow.isLongLead(most - least, request.value().length);
     }
 
     private static NoAnswer failureOrNull(final Request request, final Member member) {
