@@ -1,38 +1,41 @@
 package io.gossip.core.messenger.unicast.channel;
 
 import io.gossip.core.task.TimedTask;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Holds timers that can be moved and cancelled in logarithmic time, so that a finished query leaves nothing behind. Not thread-safe. */
+/** A binary heap whose timers can be moved and cancelled in logarithmic time, so that a finished query leaves nothing behind. Not thread-safe. */
 public final class TimerQueue implements TimedTask {
+    private static final int UNSCHEDULED = -1;
+
     /** A timer whose action has thrown runs again after this delay. */
     private static final long RETRY_NS = 5_000_000;
 
     /** An action with at most one deadline. */
     public abstract static class Entry {
-        private Deadline deadlineOrNull;
+        private long atNs;
+        private long order;
+        private int index = UNSCHEDULED;
 
         /** Runs the action, which must either schedule this entry for a later time or cancel it. */
         protected abstract void onTimer(long nowNs);
     }
 
-    /** Equal times keep their order, so that the copies of a burst do not overtake each other. */
-    private record Deadline(long atNs, long order, Entry entry) {}
-
-    private final NavigableSet<Deadline> deadlines =
-            new TreeSet<>((a, b) -> a.atNs == b.atNs ? Long.compare(a.order, b.order) : Long.compare(a.atNs, b.atNs));
+    private final List<Entry> heap = new ArrayList<>();
     private long scheduledCount;
 
-    /** Sets or replaces the deadline of an entry. If memory runs out, the old one stays. */
+    /** Sets or replaces the deadline of an entry. Replacing one allocates nothing, so timers also run while memory is short. */
     void schedule(final Entry entry, final long atNs) {
-        if (entry.deadlineOrNull == null || entry.deadlineOrNull.atNs != atNs) {
-            final Deadline deadline = new Deadline(atNs, scheduledCount++, entry);
-            deadlines.add(deadline);
-            cancel(entry);
-            entry.deadlineOrNull = deadline;
+        if (entry.index == UNSCHEDULED) {
+            heap.add(entry);
+            entry.index = heap.size() - 1;
+        } else if (entry.atNs == atNs) {
+            return;
         }
+        entry.atNs = atNs;
+        entry.order = scheduledCount++;
+        sift(entry, entry.index);
     }
 
     /** Runs an action once, and returns its entry. */
@@ -49,21 +52,53 @@ public final class TimerQueue implements TimedTask {
     }
 
     void cancel(final Entry entry) {
-        if (entry != null && entry.deadlineOrNull != null) {
-            deadlines.remove(entry.deadlineOrNull);
-            entry.deadlineOrNull = null;
+        if (entry != null && entry.index != UNSCHEDULED) {
+            final Entry last = heap.remove(heap.size() - 1);
+            if (entry.index < heap.size()) {
+                sift(last, entry.index);
+            }
+            entry.index = UNSCHEDULED;
         }
+    }
+
+    private void sift(final Entry entry, final int from) {
+        int index = from;
+        while (index > 0 && precedes(entry, heap.get((index - 1) / 2))) {
+            place(heap.get((index - 1) / 2), index);
+            index = (index - 1) / 2;
+        }
+        for (int child = 2 * index + 1; child < heap.size(); child = 2 * index + 1) {
+            if (child + 1 < heap.size() && precedes(heap.get(child + 1), heap.get(child))) {
+                child++;
+            }
+            if (precedes(entry, heap.get(child))) {
+                break;
+            }
+            place(heap.get(child), index);
+            index = child;
+        }
+        place(entry, index);
+    }
+
+    /** Equal deadlines keep their order, so that the copies of a burst do not overtake each other. */
+    private static boolean precedes(final Entry first, final Entry second) {
+        return first.atNs == second.atNs ? first.order < second.order : first.atNs < second.atNs;
+    }
+
+    private void place(final Entry entry, final int index) {
+        heap.set(index, entry);
+        entry.index = index;
     }
 
     @Override
     public long deadlineNs() {
-        return deadlines.isEmpty() ? NEVER : deadlines.first().atNs;
+        return heap.isEmpty() ? NEVER : heap.get(0).atNs;
     }
 
     @Override
     public void run(final long nowNs) {
         while (deadlineNs() <= nowNs) {
-            final Entry entry = deadlines.first().entry;
+            final Entry entry = heap.get(0);
             schedule(entry, nowNs + RETRY_NS);
             entry.onTimer(nowNs);
         }

@@ -96,10 +96,15 @@ public final class QueryClient {
             query = new ApplicationQuery(request, recipient, endNs);
         }
         context.schedule(query, TimedTask.NEVER);
-        byListener
-                .computeIfAbsent(request.listener(), key -> new LinkedHashSet<>(2))
-                .add(query);
+        byListener.merge(request.listener(), Set.of(query), QueryClient::union);
         return query;
+    }
+
+    /** Most listeners have one query, whose immutable set takes far less memory. */
+    private static Set<OutboundQuery> union(final Set<OutboundQuery> open, final Set<OutboundQuery> added) {
+        final Set<OutboundQuery> all = open.size() == 1 ? new LinkedHashSet<>(open) : open;
+        all.addAll(added);
+        return all;
     }
 
     void assignNumber(final OutboundQuery query) {
@@ -173,10 +178,12 @@ public final class QueryClient {
     void close(final OutboundQuery query) {
         context.cancel(query);
         final Set<OutboundQuery> open = byListener.get(query.request.listener());
-        if (open != null && open.remove(query)) {
+        if (open != null && open.contains(query)) {
             query.onClosed();
-            if (open.isEmpty()) {
+            if (open.size() == 1) {
                 byListener.remove(query.request.listener());
+            } else {
+                open.remove(query);
             }
             byNumber.remove(query.number);
         }
