@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reassembles packets from datagram fragments. Each sender has one packet in progress, which its next packet replaces. At most
- * {@value #MAX_PARTS} fragments are kept for each of {@value #MAX_SENDERS} senders, and the oldest sender is evicted. Payload memory
+ * Reassembles packets from datagram fragments. A sender may have several in progress, because the network can reorder them. At most
+ * {@value #MAX_PARTS} fragments are kept for each of {@value #MAX_PACKETS} packets. Payload memory
  * is allocated only for received fragments, and is reused. Protocol thread only.
  */
 public final class PartAssembly {
@@ -21,7 +21,7 @@ public final class PartAssembly {
     /** Maximum length of a fragmented packet. */
     public static final int MAX_LENGTH = MAX_PARTS * PART_LENGTH;
 
-    private static final int MAX_SENDERS = 8;
+    private static final int MAX_PACKETS = 8;
     /** Longer than the transmission of any packet. */
     private static final long TIMEOUT_NS = 10_000_000_000L;
 
@@ -98,7 +98,7 @@ public final class PartAssembly {
             return null;
         }
         latestNs = nowNs;
-        final Assembly assembly = assemblyFor(sender);
+        final Assembly assembly = assemblyFor(sender, part);
         if (!assembly.isOf(sender, part)) {
             assemblies.remove(assembly);
             assemblies.add(assembly);
@@ -115,21 +115,36 @@ public final class PartAssembly {
         return packet;
     }
 
-    /** Returns the sender's packet in progress, or else an unused assembly, or else the oldest. */
-    private Assembly assemblyFor(final long sender) {
+    /** Returns the fragment's packet if it is in progress, or else an unused assembly, or else one to evict. */
+    private Assembly assemblyFor(final long sender, final PartDecoder part) {
         Assembly unused = null;
         for (int i = 0; i < assemblies.size(); i++) {
             final Assembly assembly = assemblies.get(i);
             if (assembly.missing == 0) {
                 unused = assembly;
-            } else if (assembly.sender == sender) {
+            } else if (assembly.isOf(sender, part)) {
                 return assembly;
             }
         }
         if (unused != null) {
             return unused;
         }
-        return assemblies.size() < MAX_SENDERS ? new Assembly() : assemblies.get(0);
+        return assemblies.size() < MAX_PACKETS ? new Assembly() : victimFor(sender);
+    }
+
+    /** Returns the oldest packet whose sender has begun or now begins a later one, or else the oldest of all. */
+    private Assembly victimFor(final long sender) {
+        for (int i = 0; i < assemblies.size(); i++) {
+            final Assembly older = assemblies.get(i);
+            boolean hasSuccessor = older.sender == sender;
+            for (int j = i + 1; j < assemblies.size(); j++) {
+                hasSuccessor |= assemblies.get(j).sender == older.sender;
+            }
+            if (hasSuccessor) {
+                return older;
+            }
+        }
+        return assemblies.get(0);
     }
 
     /** Drops all incomplete packets and all memory if no fragment has arrived within the timeout. */

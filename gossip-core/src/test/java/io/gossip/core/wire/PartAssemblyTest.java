@@ -58,6 +58,26 @@ class PartAssemblyTest {
     }
 
     @Test
+    void shouldCompleteBothPacketsOfASenderWhenTheirFragmentsAreInterleaved() {
+        assertNull(add(SENDER, 1, 0, 2, "a"));
+        assertNull(add(SENDER, 2, 0, 2, "c"));
+        assertEquals("ab", add(SENDER, 1, 1, 2, "b"));
+        assertEquals("cd", add(SENDER, 2, 1, 2, "d"));
+    }
+
+    @Test
+    void shouldKeepTheLatestPacketOfEachOfEightSenders() {
+        for (int sender = 1; sender <= 8; sender++) {
+            for (int number = 1; number <= sender; number++) {
+                assertNull(add(sender, number, 0, 2, "a"));
+            }
+        }
+        for (int sender = 1; sender <= 8; sender++) {
+            assertEquals("ab", add(sender, sender, 1, 2, "b"));
+        }
+    }
+
+    @Test
     void shouldKeepApartWhatSendersSendAndForgetTheFirstOfNine() {
         for (int sender = 1; sender <= 9; sender++) {
             assertNull(add(sender, 1, 0, 2, "from " + sender));

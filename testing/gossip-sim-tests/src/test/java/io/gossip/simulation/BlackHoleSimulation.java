@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Gossiper;
+import io.gossip.Messenger;
 import io.gossip.NodeId;
 import io.gossip.Question;
+import io.gossip.Topic;
 import io.gossip.core.seal.SealKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
@@ -15,6 +17,7 @@ import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +60,26 @@ class BlackHoleSimulation {
         assertEquals(MEMBERS, joiner.values(KEY).size());
         cluster.await(
                 "the seed reports it", () -> Problems.codes(cluster, "n0").contains(PROBLEM), Duration.ofSeconds(15));
+    }
+
+    @Test
+    void shouldDeliverABurstToAHealthyMemberWhenAnotherPathHasShortenedTheDatagrams() {
+        final VirtualCluster cluster = settled(VirtualCluster.builder().nodes(3));
+        final Messenger sender = cluster.node("n0").messenger();
+        final String text = "x".repeat(1_250);
+        narrowPathsOf(cluster, "n2");
+        final var unused = sender.ask(NodeId.of("n2"), Question.utf8("look-up"), text, Duration.ofSeconds(15));
+        cluster.await("the report", () -> Problems.codes(cluster, "n0").contains(PROBLEM), Duration.ofSeconds(15));
+        final Topic<String> topic = Topic.utf8("note");
+        final AtomicInteger received = new AtomicInteger();
+        cluster.node("n1").messenger().subscribe(topic, note -> received.incrementAndGet());
+
+        for (int i = 0; i < 100; i++) {
+            sender.tell(NodeId.of("n1"), topic, text);
+        }
+        cluster.run(Duration.ofSeconds(1));
+
+        assertEquals(100, received.get());
     }
 
     @Test
