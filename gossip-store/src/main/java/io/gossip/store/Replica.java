@@ -175,7 +175,7 @@ public interface Replica {
     }
 
     /**
-     * Returns the bytes that one peer's record occupies, without its stage.
+     * Returns the bytes that one peer's record and its stage occupy.
      *
      * @hidden
      */

@@ -87,6 +87,18 @@ final class MemoryTest {
     }
 
     @Test
+    void shouldCountAFreedSegmentWhenTheTemporaryBlockLayInASharedOne() {
+        final Memory memory = new Memory(500_000, true);
+        memory.free(memory.allocate(40_000));
+        final long held = memory.allocate(200_000);
+        final long temporary = memory.allocate(200_000);
+        assertEquals(Memory.NONE, memory.allocate(200_000));
+        memory.free(temporary);
+
+        assertTrue(memory.roomWithout(new long[] {held}) >= 200_000);
+    }
+
+    @Test
     void shouldBeScarceBeforeTheLimitIsReached() {
         final Memory memory = new Memory(300_000, true);
         memory.allocate(190_000);

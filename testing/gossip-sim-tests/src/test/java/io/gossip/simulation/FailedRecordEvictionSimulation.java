@@ -128,6 +128,21 @@ class FailedRecordEvictionSimulation {
         assertEquals(List.of(0), heldDead());
     }
 
+    @ParameterizedTest
+    @CsvSource({"5, 220", "8, 200", "12, 180"})
+    void shouldLoadALiveRecordWhenDownloadsOfFailedMembersFillTheMemory(final int count, final int size) {
+        start(100_000);
+        addDead(count, size);
+        IntStream.range(0, count).forEach(i -> assertTrue(reader.gossiper().forget(NodeId.of("dead" + i))));
+        limits = limits.withMaxMemory(1 << 20);
+        reader = cluster.add("small");
+        cluster.run(Duration.ofMillis(250));
+
+        write(cluster.node("peer"), size);
+
+        cluster.await("the record", () -> holds("peer"), ofSeconds(20));
+    }
+
     @Test
     void shouldKeepADeclaredMemberUntilItIsRemoved() {
         start(2_000, MembershipMode.MANAGED);
