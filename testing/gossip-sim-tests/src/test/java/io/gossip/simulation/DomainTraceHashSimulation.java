@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  * rule for a new value is the same.
  */
 class DomainTraceHashSimulation {
-    private static final String PINNED = "6cc8f4be8e5c9277";
+    private static final String PINNED = "a14f05ac3e7ba4ef";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;

@@ -117,7 +117,8 @@ class RateWarningSimulation {
         final long[] idleAtNs = {node.nanoTime()};
         node.messenger().answer(WORK, request -> {
             idleAtNs[0] = Math.max(idleAtNs[0], node.nanoTime()) + work.toNanos();
-            node.runAfter(Duration.ofNanos(idleAtNs[0] - node.nanoTime()), () -> request.answer("x".repeat(answerLength)));
+            node.runAfter(
+                    Duration.ofNanos(idleAtNs[0] - node.nanoTime()), () -> request.answer("x".repeat(answerLength)));
         });
     }
 

@@ -31,7 +31,9 @@ final class ApplicationQuery extends OutboundQuery {
 
     @Override
     protected boolean mayUseCredit() {
-        return !keepsToRate && context.sender.supportsRateWarnings(peer.hash) && recipient.window.mayExceedRate(context.nowNs());
+        return !keepsToRate
+                && context.sender.supportsRateWarnings(peer.hash)
+                && recipient.window.mayExceedRate(context.nowNs());
     }
 
     @Override

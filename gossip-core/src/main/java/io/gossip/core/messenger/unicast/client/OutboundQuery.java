@@ -64,7 +64,8 @@ abstract class OutboundQuery extends Delivery {
         final long leftMs = TimeUnit.NANOSECONDS.toMillis(endNs - nowNs - 1) + 1;
         final int count = request.nodes().size();
         final long spreadUs = count > MAX_MEMBERS_WITHOUT_JITTER ? count * JITTER_US_PER_MEMBER : 0;
-        return Letter.asking(request.kind(), way(), leftMs, spreadUs, topic, request.value()).withRateWarningIf(keepsToRate);
+        return Letter.asking(request.kind(), way(), leftMs, spreadUs, topic, request.value())
+                .withRateWarningIf(keepsToRate);
     }
 
     final Letter.Way way() {

@@ -2,7 +2,9 @@ package io.gossip.core.messenger.unicast.channel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.sun.management.ThreadMXBean;
 import io.gossip.core.task.TimedTask;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -20,6 +22,20 @@ class TimerQueueTest {
             dueNs = TimedTask.NEVER;
             timers.cancel(this);
         }
+    }
+
+    @Test
+    void shouldAllocateNothingWhenATimerIsMoved() {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final Alarm alarm = new Alarm();
+        // The first round adds the timer, and the compiler may allocate in any round.
+        long least = Long.MAX_VALUE;
+        for (int round = 0; round < 10; round++) {
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            timers.schedule(alarm, round);
+            least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+        }
+        assertEquals(0, least);
     }
 
     @Test
