@@ -176,7 +176,7 @@
 
     <sbe:message name="Letter" id="15" sinceVersion="1" description="An application message, request or reply for one member. Other members relay it unchanged">
         <field name="kind" id="1" type="uint8"/>
-        <field name="reason" id="2" type="uint8" description="why a request has no answer; the value gives details. In a receipt, 1 if the letter came directly, and 2 if it was relayed"/>
+        <field name="reason" id="2" type="uint8" description="why a request has no answer; the value gives details. In a receipt, 1 if the letter came directly, and 2 if it was relayed. In a request or an answer, 1 is a rate warning"/>
         <field name="number" id="3" type="u63" description="rises with each message and request of the source, over all its generations. A reply repeats it. Schema version 1 has 0 in one-way messages"/>
         <field name="source" id="4" type="uint64" description="keyed hash of the id of its author"/>
         <field name="target" id="5" type="uint64" description="keyed hash of the id of its recipient"/>

@@ -48,6 +48,21 @@ class ReleasedRateTest {
     }
 
     @Test
+    void shouldKeepAnswersWithinTheDefaultRate() throws IOException {
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
+            final Messenger caller = join(released);
+            sender.answer(JOB, request -> request.answer("x".repeat(4_000)));
+            for (int i = 0; i < 500; i++) {
+                final var unused = caller.ask(NodeId.of("n0"), JOB, "", Duration.ofSeconds(10))
+                        .thenAccept(answer -> received += answer.length());
+                cluster.run(Duration.ofMillis(2));
+            }
+
+            assertReceivedMostOf(2L * MessageLimits.defaults().bytesPerSecond());
+        }
+    }
+
+    @Test
     void shouldKeepEventsWithinTheDefaultRate() throws IOException {
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
             join(released).subscribe(DONE, event -> received++);

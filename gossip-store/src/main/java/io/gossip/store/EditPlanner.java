@@ -98,8 +98,8 @@ final class EditPlanner {
     }
 
     /**
-     * Any later delta may need the log, and the JVM may have no direct memory left by then. Edits therefore wait until compactions have taken
-     * the block's free space, and the memory for the next block.
+     * Any later delta may need the log, and the JVM may have no direct memory left by then. Edits therefore wait until compactions have given
+     * the block free space, and have obtained the memory for the next block.
      */
     private boolean hasReserve(
             final PeerRecord owner, final ByteBuffer bytes, final int base, final int rows, final int count) {

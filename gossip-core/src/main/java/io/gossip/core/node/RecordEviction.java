@@ -96,19 +96,20 @@ final class RecordEviction {
 
     /** Releases records, the earliest failure first, until the chunk is merged. */
     private MergeOutcome releaseFailed(final ChunkSource chunk, final long nowNs) {
-        final long usedBefore = replica.usedMemory();
+        long released = 0;
         for (final Member member : table.failed()) {
             final int blockLength = replica.refusedLength();
-            if (gainOf(member, blockLength) == 0) {
+            final long gain = gainOf(member, blockLength);
+            if (gain == 0) {
                 continue;
             }
+            released += gain;
             release.accept(member);
             final MergeOutcome outcome = replica.merge(chunk);
             if (outcome != MergeOutcome.REFUSED || !needsRoom()) {
                 return outcome;
             }
-            if (replica.exceeded() == ExceededLimit.SYSTEM_MEMORY
-                    && usedBefore - replica.usedMemory() >= replica.refusedLength()) {
+            if (replica.exceeded() == ExceededLimit.SYSTEM_MEMORY && released >= replica.refusedLength()) {
                 nextShortageReleaseNs = nowNs + SHORTAGE_RETRY_NS;
                 break;
             }

@@ -73,7 +73,7 @@ class RateWarningSimulation {
     }
 
     @ParameterizedTest(name = "requests of {0} bytes, answers of {1}, {2} ms each")
-    @CsvSource({"2000, 1, 8", "1, 6000, 8", "12000, 1, 50"})
+    @CsvSource({"2000, 1, 8", "1, 6000, 8", "12000, 1, 50", "1, 32000, 50"})
     void shouldNotOutrunTheSlowestMemberOfAQuorum(final int length, final int answerLength, final int millis) {
         serve("n3", answerLength, Duration.ofMillis(millis));
         askQuorum(length, answerLength);

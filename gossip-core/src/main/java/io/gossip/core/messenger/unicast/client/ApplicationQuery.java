@@ -31,9 +31,7 @@ final class ApplicationQuery extends OutboundQuery {
 
     @Override
     protected boolean mayUseCredit() {
-        return !keepsToRate
-                && context.sender.supportsRateWarnings(peer.hash)
-                && recipient.window.mayExceedRate(context.nowNs());
+        return !keepsToRate && recipient.window.mayExceedRate(context.nowNs());
     }
 
     @Override
@@ -51,6 +49,9 @@ final class ApplicationQuery extends OutboundQuery {
     @Override
     void onReply(final Letter reply, final long via, final long nowNs) {
         recipient.window.onReply(this, reply, nowNs);
+        if (reply.kind() == LetterKind.ANSWER) {
+            recipient.lastAnswerLength = reply.value().length;
+        }
         if (reply.kind() != LetterKind.AT_WORK && !reply.requestsReceipt()) {
             recipient.onAnswered(number);
         }

@@ -67,14 +67,19 @@ public final class QueryClient {
     private boolean outrunsRecipient(final Request request) {
         int least = Integer.MAX_VALUE;
         int most = 0;
+        int length = request.value().length;
         for (final NodeId id : request.nodes()) {
             final Member member = context.protocol.table().find(id);
+            if (member != null && !member.isPresent()) {
+                continue;
+            }
             final Recipient recipient = member == null ? null : recipients.get(member.hash());
             final int backlog = recipient == null ? 0 : recipient.window.openCount() + recipient.peer.queuedCount;
             least = Math.min(least, backlog);
             most = Math.max(most, backlog);
+            length = Math.max(length, recipient == null ? 0 : recipient.lastAnswerLength);
         }
-        return RequestWindow.isLongLead(most - least, request.value().length);
+        return RequestWindow.isLongLead(most - least, length);
     }
 
     private static NoAnswer failureOrNull(final Request request, final Member member) {
