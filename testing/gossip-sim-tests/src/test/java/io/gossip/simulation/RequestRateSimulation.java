@@ -227,6 +227,19 @@ class RequestRateSimulation {
         load.assertAllAnswered();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"n2", "n3"})
+    void shouldAnswerLongRequestsWhenOneOfTwoRelaysIsNarrow(final String narrow) {
+        start(4, LinkModel.fixed(Duration.ofMillis(30)), MessageLimits.defaults());
+        cluster.bandwidth(narrow, Bandwidth.ofKilobits(480).withQueue(Duration.ofMillis(500)));
+        cluster.cut("n0", "n1");
+        cluster.cut("n1", "n0");
+        load.serve("n0", 1, 0).keepOpen("n1", "n0", 2_000, 30);
+        cluster.run(Duration.ofSeconds(15));
+
+        load.assertAllAnswered();
+    }
+
     /** Jitter looks like a queue, so some of the random losses count as overflows. */
     @Test
     void shouldSustainMostOfTheDefaultRateWithJitterAndLoss() {
