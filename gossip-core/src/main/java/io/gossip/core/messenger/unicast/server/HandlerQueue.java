@@ -107,7 +107,7 @@ final class HandlerQueue {
         bytes -= query.length();
     }
 
-    /** Returns whether the queue holds more than one member may use. Each of its callers may still have only few queries in it. */
+    /** Returns whether the queue is over half full, which many callers can cause with a few queries each. */
     boolean isFillingUp() {
         return admitted.size() > limits.queueLength() / MEMBER_SHARE || bytes > limits.queueBytes() / MEMBER_SHARE;
     }
