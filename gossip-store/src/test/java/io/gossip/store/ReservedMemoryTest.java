@@ -91,6 +91,27 @@ final class ReservedMemoryTest {
     }
 
     @Test
+    void shouldCountAnUnfinishedDownloadAsMemoryThatItsReleaseFrees() {
+        fill(owner, 20);
+        final OwnRecordStore store = open(NodeId.of("joiner"), StoreLimits.defaults());
+        final Replica joiner = store.replica();
+        joiner.hold(OWNER);
+        final Memory memory = store.record(OWNER).memory();
+        final OwnerDigest digest = new OwnerDigest();
+        final ChunkBuffer chunk = ChunkBuffer.limited(16, Long.MAX_VALUE);
+        joiner.digest(HASH.of(OWNER), digest);
+        owner.replica().cut(digest, chunk);
+        assertEquals(MergeOutcome.STAGED, joiner.merge(chunk));
+        final long before = memory.used();
+        final long gain = joiner.usedMemory(HASH.of(OWNER));
+
+        joiner.release(OWNER);
+
+        assertTrue(gain >= 16L * VALUE.length, "gain=" + gain);
+        assertEquals(before - gain, memory.used());
+    }
+
+    @Test
     void shouldReuseAReleasedSegmentThatWasNotCollectedYet() {
         final Memory memory = new Memory(Long.MAX_VALUE, true);
         final long address = memory.allocate(1_000_000);
