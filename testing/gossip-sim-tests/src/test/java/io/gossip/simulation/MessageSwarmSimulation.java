@@ -3,6 +3,7 @@ package io.gossip.simulation;
 import io.gossip.sim.swarm.FaultyPathWorkload;
 import io.gossip.sim.swarm.LeavingServerWorkload;
 import io.gossip.sim.swarm.MessageWorkload;
+import io.gossip.sim.swarm.RateWarningWorkload;
 import io.gossip.sim.swarm.Swarm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,19 @@ class MessageSwarmSimulation {
         Swarm.withoutWrites()
                 .with(FaultyPathWorkload::new)
                 .with(LeavingServerWorkload::new)
+                .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
+                .run(seed);
+    }
+
+    static long[] rateSeeds() {
+        return Seeds.few(6);
+    }
+
+    @ParameterizedTest
+    @MethodSource("rateSeeds")
+    void shouldNotOverrunWhatTheDefaultRateProtects(final long seed) {
+        Swarm.withoutWrites()
+                .with(RateWarningWorkload::new)
                 .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
                 .run(seed);
     }
