@@ -92,7 +92,9 @@ class ReleasedTestsIT {
                         "-Dmaven.resources.skip=true",
                         "-Dexec.skip=true",
                         "-Dmaven.test.failure.ignore=true",
-                        "-Dtest.jvms=1",
+                        // Several JVMs each take one class at a time. A single one would run a dozen
+                        // classes of Aeron tests at once, and their drivers would starve.
+                        "-Dtest.jvms=2",
                         "-Dtries=100",
                         // After release 7, many tests of the public API have the tag "long".
                         "-DexcludedGroups=" + (release.compareTo(Release.SEVENTH) > 0 ? "" : "long"),
