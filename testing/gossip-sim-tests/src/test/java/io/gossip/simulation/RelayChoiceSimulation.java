@@ -1,0 +1,71 @@
+package io.gossip.simulation;
+
+import io.gossip.NodeCounter;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LinkModel;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** When another relay replaces the route of requests whose direct path is cut. */
+@Tag("long")
+class RelayChoiceSimulation {
+    private static final LinkModel LINK = LinkModel.fixed(Duration.ofMillis(10));
+
+    private VirtualCluster cluster;
+    private RequestLoad load;
+
+    static long[] seeds() {
+        return Seeds.few(8);
+    }
+
+    private void start(final long seed) {
+        cluster = RequestLoad.start(VirtualCluster.builder().nodes(5).seed(seed).link(LINK));
+        load = new RequestLoad(cluster);
+        cluster.cut("n0", "n1");
+        cluster.cut("n1", "n0");
+    }
+
+    private void askSteadily(final int count, final int length, final int timeoutMillis) {
+        for (int i = 0; i < count; i++) {
+            load.ask("n0", "n1", length, timeoutMillis);
+            cluster.run(Duration.ofMillis(50));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepTheOnlyFastRelayDespiteLoss(final long seed) {
+        start(seed);
+        load.serve("n1", 4_000, 0);
+        cluster.link(LINK.withLoss(0.03));
+        cluster.bandwidth("n3", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
+        cluster.bandwidth("n4", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
+        cluster.run(Duration.ofSeconds(10));
+
+        askSteadily(300, 4_000, 5_000);
+
+        load.assertAllAnswered();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldReplaceAFrozenRelayWithinAFewRoundTrips(final long seed) {
+        start(seed);
+        load.serve("n1", 1, 0);
+        askSteadily(40, 100, 5_000);
+        final VirtualNode relay = Collections.max(
+                cluster.nodes(),
+                Comparator.comparingLong(node -> node.node().counters().value(NodeCounter.MESSAGES_FORWARDED)));
+        cluster.pause(relay.id().value());
+
+        askSteadily(40, 100, 400);
+
+        load.assertAllAnswered();
+    }
+}

@@ -1,0 +1,79 @@
+package io.gossip.simulation;
+
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LinkModel;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A channel that overflows a queue falls below the default rate. Jitter, a longer path and random loss are not taken for an overflow. */
+@Tag("long")
+class RequestOverflowSimulation {
+    private static final int MEMBERS = 6;
+    private static final LinkModel STEADY = LinkModel.fixed(Duration.ofMillis(5));
+    private static final LinkModel JITTER = STEADY.withLatency(Duration.ofMillis(5), Duration.ofMillis(30));
+
+    private final VirtualCluster cluster =
+            RequestLoad.start(VirtualCluster.builder().nodes(MEMBERS).seed(1).link(STEADY));
+    private final RequestLoad load = new RequestLoad(cluster).serve("n1", 1, 0);
+
+    @Test
+    void shouldAnswerAllRequestsOverALinkOfHalfTheDefaultRate() {
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000).withQueue(Duration.ofMillis(50)));
+        load.keepOpen("n0", "n1", 1_000, 64);
+        cluster.run(Duration.ofSeconds(15));
+
+        load.assertAllAnswered();
+    }
+
+    @Test
+    void shouldSendABurstAtOnceDespiteJitter() {
+        cluster.link(JITTER);
+        for (int server = 2; server < MEMBERS; server++) {
+            load.serve("n" + server, 1, 0);
+        }
+        for (int burst = 0; burst < 6; burst++) {
+            for (int i = 0; i < 400; i++) {
+                load.ask("n0", "n" + (1 + i % (MEMBERS - 1)), 1_000, 100);
+            }
+            cluster.run(Duration.ofSeconds(3));
+        }
+
+        load.assertAllAnswered();
+    }
+
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 0.03})
+    void shouldNotSlowAPathWithJitterWhenOthersOverflow(final double loss) {
+        cluster.link("n1", JITTER.withLoss(loss));
+        final RequestLoad overload = new RequestLoad(cluster);
+        for (int narrow = 2; narrow < MEMBERS; narrow++) {
+            cluster.bandwidth("n" + narrow, Bandwidth.ofKilobits(128).withQueue(Duration.ofMillis(100)));
+            overload.serve("n" + narrow, 1, 0);
+        }
+        for (int i = 0; i < 1_250; i++) {
+            load.ask("n0", "n1", 1_000, 2_000);
+            load.ask("n0", "n1", 1_000, 2_000);
+            overload.ask("n0", "n" + (2 + i % (MEMBERS - 2)), 1_000, 2_000);
+            cluster.run(Duration.ofMillis(12));
+        }
+
+        load.assertAllAnswered();
+    }
+
+    @Test
+    void shouldSustainMostOfTheDefaultRateWhenThePathBecomesLongerAndLossy() {
+        load.ask("n0", "n1", 1_000, 3_000);
+        cluster.run(Duration.ofSeconds(1));
+        cluster.link(LinkModel.fixed(Duration.ofMillis(10)).withLoss(0.1));
+        for (int i = 0; i < 6_000; i++) {
+            load.ask("n0", "n1", 1_000, 3_000);
+            cluster.run(Duration.ofMillis(3));
+        }
+
+        load.assertAllAnswered();
+    }
+}
