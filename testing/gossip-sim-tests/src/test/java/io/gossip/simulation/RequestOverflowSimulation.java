@@ -29,6 +29,20 @@ class RequestOverflowSimulation {
         load.assertAllAnswered();
     }
 
+    /** The queue takes only a few of the answers that arrive together. */
+    @Test
+    void shouldSpreadTheCopiesOfABurstThatKeepsOverflowingATinyQueue() {
+        cluster.link(LinkModel.fixed(Duration.ofMillis(35)));
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(1_000).withQueue(Duration.ofMillis(10)));
+        cluster.run(Duration.ofSeconds(30));
+        load.serve("n2", 300, 0);
+        for (int i = 0; i < 80; i++) {
+            load.ask("n0", "n2", 1, 3_000);
+        }
+
+        load.assertAllAnswered();
+    }
+
     @Test
     void shouldSendABurstAtOnceDespiteJitter() {
         cluster.link(JITTER);
