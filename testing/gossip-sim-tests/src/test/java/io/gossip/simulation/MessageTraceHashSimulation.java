@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
-        assertEquals("6ce524185d3e2843", hashOf(0, 6));
+        assertEquals("e7220ca2ce530dc7", hashOf(0, 6));
     }
 
     @Test
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("3de51b8a9eb02fe7", hashOf(6, 36));
+        assertEquals("eb4aa45bfe6319f6", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {

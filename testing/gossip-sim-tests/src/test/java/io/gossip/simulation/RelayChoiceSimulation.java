@@ -1,5 +1,7 @@
 package io.gossip.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.gossip.NodeCounter;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
@@ -51,6 +53,22 @@ class RelayChoiceSimulation {
         askSteadily(300, 4_000, 5_000);
 
         load.assertAllAnswered();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldPreferADistantRelayToLossyOnes(final long seed) {
+        start(seed);
+        load.serve("n1", 1, 0);
+        cluster.link("n2", LinkModel.fixed(Duration.ofMillis(30)));
+        cluster.link("n3", LINK.withLoss(0.2));
+        cluster.link("n4", LINK.withLoss(0.2));
+
+        askSteadily(400, 1_000, 5_000);
+
+        load.assertAllAnswered();
+        final long copies = cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
+        assertTrue(copies < 400 / 4, "copies=" + copies);
     }
 
     @ParameterizedTest

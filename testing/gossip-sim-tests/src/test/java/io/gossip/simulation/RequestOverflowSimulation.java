@@ -1,5 +1,8 @@
 package io.gossip.simulation;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.NodeCounter;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
@@ -27,6 +30,24 @@ class RequestOverflowSimulation {
         cluster.run(Duration.ofSeconds(15));
 
         load.assertAllAnswered();
+    }
+
+    @Test
+    void shouldRepeatFewerThanAQuarterOfTheRequestsOnceAnOverflowIsDetected() {
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000).withQueue(Duration.ofMillis(20)));
+        load.keepOpen("n0", "n1", 1_000, 200);
+        cluster.run(Duration.ofSeconds(4));
+        final long before = copies();
+        load.reset();
+        cluster.run(Duration.ofSeconds(15));
+        load.assertAllAnswered();
+
+        final long copies = copies() - before;
+        assertTrue(copies < load.count(RequestLoad.ANSWERED) / 4, "copies=" + copies);
+    }
+
+    private long copies() {
+        return cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
     }
 
     /** The queue takes only a few of the answers that arrive together. */

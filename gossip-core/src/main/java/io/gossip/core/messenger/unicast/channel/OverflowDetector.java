@@ -6,7 +6,10 @@ package io.gossip.core.messenger.unicast.channel;
  */
 final class OverflowDetector {
     /** More than a random loss of 10 % in each direction causes. */
-    private static final double MAX_LOST_SHARE = 0.25;
+    private static final double START_SHARE = 0.25;
+
+    /** Lower, because a channel would otherwise settle at the share at which it is slowed. */
+    private static final double END_SHARE = 0.15;
 
     /** The share is a moving average over about this many bytes. That is a whole default burst, whose losses are detected together. */
     private static final double AVERAGED_LENGTH = 512_000;
@@ -17,6 +20,7 @@ final class OverflowDetector {
     private final LossTimeout roundTrips;
     private double sent;
     private double lost;
+    private boolean isLosing;
 
     OverflowDetector(final LossTimeout roundTrips) {
         this.roundTrips = roundTrips;
@@ -26,15 +30,17 @@ final class OverflowDetector {
         final double weight = AVERAGED_LENGTH / (AVERAGED_LENGTH + bytes);
         sent = sent * weight + bytes;
         lost *= weight;
+        isLosing = isLosing && lost > END_SHARE * sent;
     }
 
     void onLost(final long bytes) {
         if (roundTrips.isDelayed()) {
             lost += (double) bytes;
+            isLosing = isLosing || lost > START_SHARE * sent + TOLERATED_LENGTH;
         }
     }
 
     boolean isOverflowing() {
-        return lost > MAX_LOST_SHARE * sent + TOLERATED_LENGTH && roundTrips.isDelayed();
+        return isLosing && roundTrips.isDelayed();
     }
 }
