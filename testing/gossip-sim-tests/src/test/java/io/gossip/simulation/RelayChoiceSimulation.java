@@ -57,6 +57,23 @@ class RelayChoiceSimulation {
 
     @ParameterizedTest
     @MethodSource("seeds")
+    void shouldNotLetShortRequestsLeadLongOnesToANarrowRelay(final long seed) {
+        start(seed);
+        load.serve("n1", 1, 0);
+        cluster.link(LinkModel.fixed(Duration.ofMillis(1)).withLoss(0.03));
+        cluster.bandwidth("n3", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
+        cluster.bandwidth("n4", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
+
+        for (int i = 0; i < 60; i++) {
+            load.ask("n0", "n1", 20_000, 5_000);
+            askSteadily(5, 1, 5_000);
+        }
+
+        load.assertAllAnswered();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
     void shouldPreferADistantRelayToLossyOnes(final long seed) {
         start(seed);
         load.serve("n1", 1, 0);

@@ -97,7 +97,7 @@ abstract class OutboundQuery extends Delivery {
     abstract void onRetry(long nowNs);
 
     final void repeat(final Letter letter, final long nowNs) {
-        final long via = peer.isSelf ? 0 : peer.route.relayForCopy(copies);
+        final long via = peer.isSelf ? 0 : peer.datagrams.route.relayForCopy(copies);
         final boolean isSent = context.sender.tryRepeat(letter, traffic, via);
         if (isSent) {
             copies++;
