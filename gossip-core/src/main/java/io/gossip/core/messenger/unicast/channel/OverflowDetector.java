@@ -5,10 +5,10 @@ package io.gossip.core.messenger.unicast.channel;
  * random. So the letters must be delayed, and a large share of them lost. Protocol thread only.
  */
 final class OverflowDetector {
-    /** More than a random loss of 10 % in each direction causes. */
+    /** The loss rate at which an overflow begins. A random loss of 10 % in each direction stays below it. */
     private static final double START_SHARE = 0.25;
 
-    /** Lower, because a channel would otherwise settle at the share at which it is slowed. */
+    /** The loss rate at which an overflow ends. Without this hysteresis, a channel would settle at the higher rate. */
     private static final double END_SHARE = 0.15;
 
     /** The share is a moving average over about this many bytes. That is a whole default burst, whose losses are detected together. */
