@@ -20,6 +20,9 @@ final class DriverContexts {
     /** The protocol detects failures. This only limits how long Aeron keeps the resources of a dead peer. */
     private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
 
+    /** The part of its own pause that the driver counts. It leaves the other half of the timeout for the interval of heartbeats. */
+    private static final long COUNTED_PAUSE_NS = LIVENESS_NS / 2;
+
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -28,6 +31,7 @@ final class DriverContexts {
     static MediaDriver.Context create(final DriverSettings settings) {
         final MediaDriver.Context context = new MediaDriver.Context()
                 .threadingMode(ThreadingMode.valueOf(settings.threadingMode()))
+                .nanoClock(new DriverClock(System::nanoTime, COUNTED_PAUSE_NS))
                 .sharedThreadFactory(DriverContexts::daemon)
                 .sharedNetworkThreadFactory(DriverContexts::daemon)
                 .conductorThreadFactory(DriverContexts::daemon)
