@@ -77,7 +77,7 @@ final class ApplicationQuery extends OutboundQuery {
             context.queue.resume(peer, nowNs);
         } else if (isResponsePromised) {
             backOff(true, nowNs);
-            context.sender.tryRepeat(toLetter(nowNs).toPoll(), traffic, peer.datagrams.route(nowNs));
+            context.sender.tryRepeat(toLetter(nowNs).toPoll(), traffic, peer.datagrams.selectRelay(nowNs));
         } else {
             repeat(toLetter(nowNs).toPoll(), nowNs);
         }

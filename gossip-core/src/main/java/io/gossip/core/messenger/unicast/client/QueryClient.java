@@ -226,7 +226,7 @@ public final class QueryClient {
     public void cancel(final ResponseListener listener) {
         for (final OutboundQuery query : List.copyOf(byListener.getOrDefault(listener, Set.of()))) {
             if (query.number != 0) {
-                final long via = query.peer.datagrams.route(context.nowNs());
+                final long via = query.peer.datagrams.selectRelay(context.nowNs());
                 context.sender.trySendControl(Letter.cancelling(query.way()), query.traffic, via);
             }
             close(query);
