@@ -1,0 +1,78 @@
+package io.gossip.core.messenger.unicast.channel;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.MessageLimits;
+import io.gossip.core.finding.Findings;
+import io.gossip.core.fixture.Parts;
+import io.gossip.core.wire.Letter;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A route whose relay delivers letters in 100 ms receives one acknowledgement through another relay. */
+class RouteTest {
+    private static final long MS = 1_000_000;
+
+    private final Parts parts = new Parts().withMembers(3);
+    private final UnicastContext context = new UnicastContext(
+            parts.context(), MessageLimits.defaults(), new Findings(), (member, lane, sequence) -> 0, 1_000 * MS);
+    private final Peer peer = context.peer(parts.member(1).hash());
+    private final Route route = peer.datagrams.route;
+    private final long current = parts.member(2).hash();
+    private final long other = parts.member(3).hash();
+    private long nowNs;
+
+    private static final class SentLetter extends Delivery {
+        SentLetter(final Peer to, final long via, final long atNs) {
+            super(to, TrafficClass.APPLICATION, new byte[0], Long.MAX_VALUE);
+            relay = via;
+            firstSentNs = atNs;
+            sentNs = atNs;
+        }
+
+        @Override
+        protected Letter toLetter(final long nowNs) {
+            return Letter.cancelling(new Letter.Way(1, 0, peer.hash, 0));
+        }
+
+        @Override
+        protected void send(final long nowNs) {}
+
+        @Override
+        protected void onTimer(final long nowNs) {}
+    }
+
+    private void acknowledge(final long via, final long afterMs, final long roundTripMs) {
+        nowNs += afterMs * MS;
+        route.onAcknowledged(new SentLetter(peer, via, nowNs - roundTripMs * MS), via, nowNs);
+    }
+
+    @BeforeEach
+    void establishRoute() {
+        for (int i = 0; i < 100; i++) {
+            acknowledge(current, 100, 100);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, true", "60, false"})
+    void shouldLeaveAWorkingRelayOnlyForOneTwiceAsFast(final long roundTripMs, final boolean isReplaced) {
+        acknowledge(other, 1, roundTripMs);
+        assertEquals(isReplaced ? other : current, route.relay());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"180, true", "300, false"})
+    void shouldLeaveASilentRelayForOneHalfAsFast(final long roundTripMs, final boolean isReplaced) {
+        acknowledge(other, roundTripMs + 1, roundTripMs);
+        assertEquals(isReplaced ? other : current, route.relay());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, true", "999, false"})
+    void shouldAcceptAnyRelayAfterASecondOfSilence(final long silenceMs, final boolean isReplaced) {
+        acknowledge(other, silenceMs, 900);
+        assertEquals(isReplaced ? other : current, route.relay());
+    }
+}
