@@ -8,6 +8,7 @@ import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
 import io.gossip.testkit.transport.TransportPeer;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,10 +20,15 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class DriverPauseTest {
     private static final long PAUSE_MS = 2_500;
+    private static final long POLL_INTERVAL_MS = 20;
 
     /** Transports with the same folder share a driver. */
     private static TransportPeer open(final Path folder) {
-        return new TransportPeer(AeronTransport.open(AeronTransportConfig.builder(new NodeAddress("127.0.0.1", 0))
+        return open(folder, new NodeAddress("127.0.0.1", 0));
+    }
+
+    private static TransportPeer open(final Path folder, final NodeAddress address) {
+        return new TransportPeer(AeronTransport.open(AeronTransportConfig.builder(address)
                 .embeddedDirectory(folder)
                 .ipc(false)
                 .build()));
@@ -31,6 +37,13 @@ class DriverPauseTest {
     private static void sendOnBothLanes(final TransportPeer from, final TransportPeer to) {
         for (final Lane lane : Lane.values()) {
             assertEquals(Transport.SENT, from.send(lane, to, bytes(1, 60)));
+        }
+    }
+
+    private static void pollFor(final TransportPeer peer, final long ms) throws InterruptedException {
+        for (long elapsedMs = 0; elapsedMs < ms; elapsedMs += POLL_INTERVAL_MS) {
+            peer.poll();
+            Thread.sleep(POLL_INTERVAL_MS);
         }
     }
 
@@ -54,12 +67,47 @@ class DriverPauseTest {
             TransportPeer.until(() -> paused.received().size() == 2, sender, paused);
 
             sendOnBothLanes(sender, paused);
-            for (int i = 0; i < 100; i++) {
-                sender.poll();
-                Thread.sleep(PAUSE_MS / 100);
-            }
+            pollFor(sender, PAUSE_MS);
 
             TransportPeer.until(() -> paused.received().size() == 4, sender, paused);
+        }
+    }
+
+    @Test
+    void shouldAcceptAPeerThatConnectedDuringThePause(@TempDir final Path first, @TempDir final Path second)
+            throws InterruptedException {
+        try (TransportPeer sender = open(first);
+                TransportPeer paused = open(second)) {
+            sendOnBothLanes(sender, paused);
+            pollFor(sender, PAUSE_MS);
+
+            // The sender is not polled, so it cannot repeat its setup frames.
+            TransportPeer.until(
+                    () -> Objects.equals(
+                            2L, paused.transport().countersByLabel().get("images available")),
+                    paused);
+        }
+    }
+
+    @Test
+    void shouldQueueMessagesForAPeerThatCrashedBeforeThePause(@TempDir final Path first, @TempDir final Path second)
+            throws InterruptedException {
+        try (TransportPeer sender = open(first)) {
+            final NodeAddress address;
+            try (TransportPeer crashing = open(second)) {
+                address = crashing.address();
+                sendOnBothLanes(sender, crashing);
+                TransportPeer.until(() -> crashing.received().size() == 2, sender, crashing);
+                ((AeronTransport) crashing.transport()).breakDriver();
+            }
+            pollFor(sender, 200);
+            Thread.sleep(PAUSE_MS);
+            pollFor(sender, 400);
+            assertEquals(Transport.SENT, sender.send(Lane.RELIABLE, address, bytes(2, 60)));
+
+            try (TransportPeer restarted = open(second, address)) {
+                TransportPeer.until(() -> restarted.received().size() == 1, sender, restarted);
+            }
         }
     }
 

@@ -15,13 +15,10 @@ final class DriverContexts {
     private static final int BROADCAST_TRAILER_LENGTH = 128;
     private static final int ERROR_LENGTH = 4 * BUFFER_LENGTH;
     /** The most images of one lane of one node. Each costs memory, and unknown peers can ask for them. */
-    private static final int SESSION_LIMIT = 1_024;
+    static final int SESSION_LIMIT = 1_024;
 
     /** The protocol detects failures. This only limits how long Aeron keeps the resources of a dead peer. */
-    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
-
-    /** The part of its own pause that the driver counts. It leaves the other half of the timeout for the interval of heartbeats. */
-    private static final long COUNTED_PAUSE_NS = LIVENESS_NS / 2;
+    static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -31,7 +28,6 @@ final class DriverContexts {
     static MediaDriver.Context create(final DriverSettings settings) {
         final MediaDriver.Context context = new MediaDriver.Context()
                 .threadingMode(ThreadingMode.valueOf(settings.threadingMode()))
-                .nanoClock(new DriverClock(System::nanoTime, COUNTED_PAUSE_NS))
                 .sharedThreadFactory(DriverContexts::daemon)
                 .sharedNetworkThreadFactory(DriverContexts::daemon)
                 .conductorThreadFactory(DriverContexts::daemon)
