@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class DriverPauseTest {
-    private static final long PAUSE_MS = 2_500;
-    private static final long POLL_INTERVAL_MS = 20;
+    @TempDir
+    private Path observerFolder;
 
     /** Transports with the same folder share a driver. */
     private static TransportPeer open(final Path folder) {
@@ -40,11 +40,23 @@ class DriverPauseTest {
         }
     }
 
-    private static void pollFor(final TransportPeer peer, final long ms) throws InterruptedException {
-        for (long elapsedMs = 0; elapsedMs < ms; elapsedMs += POLL_INTERVAL_MS) {
-            peer.poll();
-            Thread.sleep(POLL_INTERVAL_MS);
+    private static long count(final TransportPeer peer, final String label) {
+        return Objects.requireNonNull(peer.transport().countersByLabel().get(label), label);
+    }
+
+    /** Stops polling a peer and runs the action. The pause lasts until an observer with a driver of its own has timed out that peer. */
+    private void pause(final TransportPeer paused, final Runnable action, final TransportPeer... running) {
+        try (TransportPeer observer = open(observerFolder)) {
+            sendOnBothLanes(paused, observer);
+            final TransportPeer[] others = with(observer, running);
+            TransportPeer.until(() -> observer.received().size() == 2, with(paused, others));
+            action.run();
+            TransportPeer.until(() -> count(observer, "images unavailable") > 0, others);
         }
+    }
+
+    private static TransportPeer[] with(final TransportPeer first, final TransportPeer... rest) {
+        return Stream.concat(Stream.of(first), Stream.of(rest)).toArray(TransportPeer[]::new);
     }
 
     private static void exchange(final TransportPeer... peers) {
@@ -59,39 +71,31 @@ class DriverPauseTest {
     }
 
     @Test
-    void shouldDeliverWhatArrivedDuringThePause(@TempDir final Path first, @TempDir final Path second)
-            throws InterruptedException {
+    void shouldDeliverWhatArrivedDuringThePause(@TempDir final Path first, @TempDir final Path second) {
         try (TransportPeer sender = open(first);
                 TransportPeer paused = open(second)) {
             sendOnBothLanes(sender, paused);
             TransportPeer.until(() -> paused.received().size() == 2, sender, paused);
 
-            sendOnBothLanes(sender, paused);
-            pollFor(sender, PAUSE_MS);
+            pause(paused, () -> sendOnBothLanes(sender, paused), sender);
 
             TransportPeer.until(() -> paused.received().size() == 4, sender, paused);
         }
     }
 
     @Test
-    void shouldAcceptAPeerThatConnectedDuringThePause(@TempDir final Path first, @TempDir final Path second)
-            throws InterruptedException {
+    void shouldAcceptAPeerThatConnectedDuringThePause(@TempDir final Path first, @TempDir final Path second) {
         try (TransportPeer sender = open(first);
                 TransportPeer paused = open(second)) {
-            sendOnBothLanes(sender, paused);
-            pollFor(sender, PAUSE_MS);
+            pause(paused, () -> sendOnBothLanes(sender, paused), sender);
 
             // The sender is not polled, so it cannot repeat its setup frames.
-            TransportPeer.until(
-                    () -> Objects.equals(
-                            2L, paused.transport().countersByLabel().get("images available")),
-                    paused);
+            TransportPeer.until(() -> count(paused, "images available") == 2, paused);
         }
     }
 
     @Test
-    void shouldQueueMessagesForAPeerThatCrashedBeforeThePause(@TempDir final Path first, @TempDir final Path second)
-            throws InterruptedException {
+    void shouldQueueMessagesForAPeerThatCrashedBeforeThePause(@TempDir final Path first, @TempDir final Path second) {
         try (TransportPeer sender = open(first)) {
             final NodeAddress address;
             try (TransportPeer crashing = open(second)) {
@@ -100,9 +104,8 @@ class DriverPauseTest {
                 TransportPeer.until(() -> crashing.received().size() == 2, sender, crashing);
                 ((AeronTransport) crashing.transport()).breakDriver();
             }
-            pollFor(sender, 200);
-            Thread.sleep(PAUSE_MS);
-            pollFor(sender, 400);
+            pause(sender, () -> {});
+            sender.poll();
             assertEquals(Transport.SENT, sender.send(Lane.RELIABLE, address, bytes(2, 60)));
 
             try (TransportPeer restarted = open(second, address)) {
@@ -112,15 +115,15 @@ class DriverPauseTest {
     }
 
     @Test
-    void shouldKeepTheConnectionsOfNodesThatPauseTogether(@TempDir final Path folder) throws InterruptedException {
+    void shouldKeepTheConnectionsOfNodesThatPauseTogether(@TempDir final Path folder) {
         try (TransportPeer a = open(folder);
                 TransportPeer b = open(folder);
                 TransportPeer c = open(folder)) {
             exchange(a, b, c);
-            Thread.sleep(PAUSE_MS);
+            pause(a, () -> {});
             exchange(a, b, c);
 
-            assertEquals(0, a.transport().countersByLabel().get("images unavailable"));
+            assertEquals(0, count(a, "images unavailable"));
         }
     }
 }
