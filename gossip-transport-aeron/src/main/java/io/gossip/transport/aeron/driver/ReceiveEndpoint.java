@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A node's receive socket in an embedded driver. It diverts overtaken packets, and reads its whole backlog after a pause. A node that invokes
+ * A node's receive socket in an embedded driver. It diverts overtaken packets, and reads its backlog after a pause. A node that invokes
  * the driver sleeps on it.
  */
 final class ReceiveEndpoint extends ReceiveChannelEndpoint {
