@@ -25,13 +25,15 @@
     <!-- What Agrona's buffers need of the JVM, here as in any program that uses this transport. -->
     <aeron.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</aeron.flags>
     <!--
-      Aeron's socket pollers allocate an iterator in each duty cycle until C2 has compiled them with the iterator inlined. On a busy machine
-      that can take longer than the allocation tests run, so they are compiled early and in the foreground.
+      Aeron's socket pollers allocate an iterator in each duty cycle until C2 has compiled them with the iterator inlined. They are compiled
+      early, and without their callees, whose rare branches would deoptimize them. PollerWarmUp waits for the result. Do not compile them
+      in the foreground: the driver would stop until C2 is free, which can take longer than the timeout of its images.
     -->
     <poller.flags>
       -XX:CompileCommand=quiet
       -XX:CompileCommand=CompileThresholdScaling,*Poller::pollTransports,0.002
-      -XX:CompileCommand=BackgroundCompilation,*Poller::pollTransports,false
+      -XX:CompileCommand=dontinline,*TransportPoller::poll
+      -XX:CompileCommand=dontinline,*SelectorImpl::selectNow
       -XX:CompileCommand=inline,java.util.ArrayList*::next
     </poller.flags>
   </properties>

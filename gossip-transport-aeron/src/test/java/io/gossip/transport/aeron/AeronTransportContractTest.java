@@ -14,8 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,13 @@ class AeronTransportContractTest {
     @BeforeAll
     static void startDriver() {
         keeper = openAt(new NodeAddress("127.0.0.1", 0));
+    }
+
+    @BeforeEach
+    void warmUpBeforeMeasuringAllocation(final TestInfo test) {
+        if (test.getTestMethod().orElseThrow().getName().equals("shouldAllocateNothingInSteadyState")) {
+            PollerWarmUp.run(folder);
+        }
     }
 
     @AfterAll
