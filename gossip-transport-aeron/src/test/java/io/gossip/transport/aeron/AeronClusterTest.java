@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Whole nodes over Aeron, in one JVM. */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -38,7 +37,7 @@ class AeronClusterTest {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final String DRIVER_THREAD = "driver-conductor";
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private final List<Gossiper> nodes = new ArrayList<>();

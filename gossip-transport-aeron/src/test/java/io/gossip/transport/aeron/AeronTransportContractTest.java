@@ -20,11 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The contract for each way of running the driver, over IPC and over the network. */
 class AeronTransportContractTest {
-    @TempDir
+    @DriverFolder
     static Path folder;
 
     /** Keeps the driver running from one test to the next: most tests are over before one has started. */

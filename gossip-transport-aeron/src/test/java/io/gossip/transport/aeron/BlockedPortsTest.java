@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The problem {@code slow-exit-detection}. */
 class BlockedPortsTest {
@@ -23,7 +22,7 @@ class BlockedPortsTest {
 
     private final BlockedPorts ports = new BlockedPorts();
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private void failWhileFramesArrive(final int attempts) {

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -44,7 +43,7 @@ class BorrowedClientTest {
     private ApplicationAeron application;
 
     @BeforeEach
-    void connect(@TempDir final Path folder) {
+    void connect(@DriverFolder final Path folder) {
         application = new ApplicationAeron(folder.resolve("driver"));
     }
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +41,7 @@ class DriverLossTest {
     /** On a busy machine a driver that lives may be silent for some seconds. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private final List<TransportPeer> opened = new ArrayList<>();

@@ -13,13 +13,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** An embedded driver pauses for longer than the timeout of its images, as it does during a long garbage collection. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class DriverPauseTest {
-    @TempDir
+    @DriverFolder
     private Path observerFolder;
 
     /** Transports with the same folder share a driver. */
@@ -71,7 +70,7 @@ class DriverPauseTest {
     }
 
     @Test
-    void shouldDeliverWhatArrivedDuringThePause(@TempDir final Path first, @TempDir final Path second) {
+    void shouldDeliverWhatArrivedDuringThePause(@DriverFolder final Path first, @DriverFolder final Path second) {
         try (TransportPeer sender = open(first);
                 TransportPeer paused = open(second)) {
             sendOnBothLanes(sender, paused);
@@ -84,7 +83,7 @@ class DriverPauseTest {
     }
 
     @Test
-    void shouldAcceptAPeerThatConnectedDuringThePause(@TempDir final Path first, @TempDir final Path second) {
+    void shouldAcceptAPeerThatConnectedDuringThePause(@DriverFolder final Path first, @DriverFolder final Path second) {
         try (TransportPeer sender = open(first);
                 TransportPeer paused = open(second)) {
             pause(paused, () -> sendOnBothLanes(sender, paused), sender);
@@ -95,7 +94,8 @@ class DriverPauseTest {
     }
 
     @Test
-    void shouldQueueMessagesForAPeerThatCrashedBeforeThePause(@TempDir final Path first, @TempDir final Path second) {
+    void shouldQueueMessagesForAPeerThatCrashedBeforeThePause(
+            @DriverFolder final Path first, @DriverFolder final Path second) {
         try (TransportPeer sender = open(first)) {
             final NodeAddress address;
             try (TransportPeer crashing = open(second)) {
@@ -115,7 +115,7 @@ class DriverPauseTest {
     }
 
     @Test
-    void shouldKeepTheConnectionsOfNodesThatPauseTogether(@TempDir final Path folder) {
+    void shouldKeepTheConnectionsOfNodesThatPauseTogether(@DriverFolder final Path folder) {
         try (TransportPeer a = open(folder);
                 TransportPeer b = open(folder);
                 TransportPeer c = open(folder)) {

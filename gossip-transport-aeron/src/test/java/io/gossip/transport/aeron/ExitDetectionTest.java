@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExitDetectionTest {
     private static final NodeAddress ANY = new NodeAddress("127.0.0.1", 0);
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private final List<TransportPeer> opened = new ArrayList<>();

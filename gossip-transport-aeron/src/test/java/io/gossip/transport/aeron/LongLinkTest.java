@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +45,7 @@ class LongLinkTest {
     private static final int MESSAGE_STREAM_ID = 7_947;
     private static final int LARGE = 200_000;
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private final ArrayDeque<AutoCloseable> opened = new ArrayDeque<>();

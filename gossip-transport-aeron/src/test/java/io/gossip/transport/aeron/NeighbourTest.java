@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class NeighbourTest {
     private static final NodeAddress ANY = new NodeAddress("127.0.0.1", 0);
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private final List<TransportPeer> opened = new ArrayList<>();

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("long")
 @Tag("platform")
 class OlderAeronTest {
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private String run(final List<String> java, final String... options) throws IOException, InterruptedException {

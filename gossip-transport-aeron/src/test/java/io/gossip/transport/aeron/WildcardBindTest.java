@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A node that is bound to the wildcard address and advertises 127.0.0.2. Linux sends its replies from 127.0.0.1. */
 @EnabledOnOs(OS.LINUX)
@@ -26,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WildcardBindTest {
     private static final NodeAddress LOOPBACK = new NodeAddress("127.0.0.1", 0);
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private TransportPeer open(final NodeAddress bind, final NodeAddress advertise) {
