@@ -26,8 +26,8 @@
     <aeron.flags>--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED</aeron.flags>
     <!--
       Aeron's socket pollers allocate an iterator in each duty cycle until C2 has compiled them with the iterator inlined. They are compiled
-      early, and without their callees, whose rare branches would deoptimize them. PollerWarmUp waits for the result. Do not compile them
-      in the foreground: the driver would stop until C2 is free, which can take longer than the timeout of its images.
+      early, and without inlining their callees, whose rare branches would deoptimize them. PollerWarmUp waits for the result. Do not
+      compile them in the foreground: the driver would stop until C2 is free, which can take longer than the timeout of its images.
     -->
     <poller.flags>
       -XX:CompileCommand=quiet

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * A temporary folder for media drivers, in shared memory if that has room. A driver creates and deletes files in its duty cycle, so a
- * busy disk can stop it for longer than the timeout of its images, which loses packets.
+ * A temporary folder for media drivers, in shared memory if enough of it is free. A driver creates and deletes files in its duty
+ * cycle, so a busy disk can block it until its images time out and packets are lost.
  */
 @Target({ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)

@@ -15,10 +15,10 @@ final class DriverContexts {
     private static final int BROADCAST_TRAILER_LENGTH = 128;
     private static final int ERROR_LENGTH = 4 * BUFFER_LENGTH;
     /** The most images of one lane of one node. Each costs memory, and unknown peers can ask for them. */
-    static final int SESSION_LIMIT = 1_024;
+    private static final int SESSION_LIMIT = 1_024;
 
     /** The protocol detects failures. This only limits how long Aeron keeps the resources of a dead peer. */
-    static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long LIVENESS_NS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long LINGER_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(250);
