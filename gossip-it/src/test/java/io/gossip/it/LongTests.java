@@ -8,4 +8,9 @@ public final class LongTests {
     public static boolean areOn() {
         return Boolean.getBoolean("long");
     }
+
+    /** {@return whether this build also has {@code -Dfull}, which adds further seeds, sizes and releases} */
+    public static boolean areFull() {
+        return Boolean.getBoolean("full");
+    }
 }

@@ -1,10 +1,12 @@
 package io.gossip.released;
 
+import io.gossip.it.LongTests;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -20,7 +22,11 @@ enum Release {
     FIFTH("cf3de54f"),
     SIXTH("2004a7c2"),
     SEVENTH("250bc26f"),
-    EIGHTH("ef6523a7");
+    EIGHTH("ef6523a7"),
+    NINTH("aa93aad6");
+
+    /** Names {@link #sweep} for {@code @MethodSource}. */
+    static final String SWEEP = "io.gossip.released.Release#sweep";
 
     private final String commit;
 
@@ -34,6 +40,25 @@ enum Release {
                 .findAny()
                 .orElseThrow(() -> new IllegalArgumentException(
                         "not a release, commit=" + commit + " releases=" + List.of(values())));
+    }
+
+    static Release newest() {
+        return values()[values().length - 1];
+    }
+
+    /** Returns the given release and all later ones. */
+    static List<Release> since(final Release oldest) {
+        return List.copyOf(EnumSet.range(oldest, newest()));
+    }
+
+    /** Returns the releases for which a test is repeated: the first and the newest, or all with {@code -Dfull}. */
+    static List<Release> sweep() {
+        return sweepSince(FIRST);
+    }
+
+    /** Returns the same as {@link #sweep} for a test that needs at least the given release. */
+    static List<Release> sweepSince(final Release oldest) {
+        return LongTests.areFull() ? since(oldest) : List.copyOf(EnumSet.of(oldest, newest()));
     }
 
     String commit() {

@@ -107,6 +107,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 35_926)),
                         valuesOfEachType(),
                         Duration.ofNanos(315_359_993_783_450_127L));
+            case NINTH ->
+                new StoredData(
+                        "a",
+                        1_798_812_976_340L,
+                        List.of(new NodeAddress("127.0.0.1", 54_901)),
+                        valuesOfEachType(),
+                        Duration.ofNanos(315_359_990_727_689_591L));
         };
     }
 
