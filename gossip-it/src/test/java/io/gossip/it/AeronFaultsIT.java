@@ -3,12 +3,8 @@ package io.gossip.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.GossipEvent;
 import io.gossip.NodeAddress;
-import io.gossip.NodeStatus;
-import io.gossip.it.node.LossyRelay;
 import io.gossip.it.node.NodeProcess;
-import io.gossip.it.node.NodeState;
 import io.gossip.it.node.RemoteCluster;
 import io.gossip.it.node.RemoteNode;
 import io.gossip.it.process.JavaInstallation;
@@ -20,82 +16,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Processes over Aeron under packet loss, a freeze, the loss of a driver and without a usable TCP port. */
+/** Processes over Aeron under a freeze, the loss of a driver and without a usable TCP port. */
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
-@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class AeronFaultsIT {
-    private final Map<String, String> values = new TreeMap<>();
-
-    @TempDir
-    private Path folder;
-
-    private List<String> embedded() {
-        return List.of(NodeProcess.optionFlag("embeddedDirectory", folder.toString()));
-    }
-
-    private RemoteNode launch(final RemoteCluster cluster, final String id) {
-        return cluster.launch(cluster.settings(id), List.of(), embedded());
-    }
-
-    private void join(final RemoteNode... nodes) {
-        nodes[0].start();
-        Stream.of(nodes).skip(1).forEach(node -> node.start(nodes[0].address()));
-        writeAndAgree("joined", nodes);
-    }
-
-    private void writeAndAgree(final String value, final RemoteNode... nodes) {
-        for (final RemoteNode node : nodes) {
-            node.set("key", value);
-            values.put(node.id() + "/key", NodeState.shown(value));
-        }
-        RemoteCluster.awaitAgreement(values, nodes);
-    }
-
-    private static void awaitDown(final RemoteNode gone, final RemoteNode... others) {
-        RemoteCluster.await(
-                gone.id() + " is DOWN", state -> state.statuses().get(gone.id()) == NodeStatus.DOWN, others);
-    }
-
-    @Test
-    void shouldKeepAllMembersAndImagesUnderFivePercentLossWithoutTcp() throws IOException {
-        try (LossyRelay relay = new LossyRelay(5);
-                RemoteCluster cluster = new RemoteCluster(TransportUnderTest.AERON)) {
-            final RemoteNode[] nodes = Stream.of("a", "b", "c")
-                    .map(id -> relay.launch(cluster, id, UserClassPath.bothTransports(), embedded()))
-                    .toArray(RemoteNode[]::new);
-            join(nodes);
-            for (int i = 0; i < 5; i++) {
-                writeAndAgree(Integer.toString(i).repeat(30_000), nodes);
-            }
-            // The reliable publications are idle now, so only heartbeats keep their images alive.
-            RemoteCluster.watch(
-                    "all are UP",
-                    state -> Set.copyOf(state.statuses().values()).equals(Set.of(NodeStatus.UP)),
-                    Duration.ofSeconds(8),
-                    nodes);
-            for (final RemoteNode node : nodes) {
-                assertEquals(0, node.eventsSeen(GossipEvent.MemberFailed.class), node::id);
-                assertEquals(0, node.counter("transport publications disconnected"), node::id);
-            }
-            assertTrue(relay.dropped() > 10);
-
-            nodes[2].kill();
-            awaitDown(nodes[2], nodes[0], nodes[1]);
-        }
-    }
-
+class AeronFaultsIT extends AeronScenario {
     @Test
     void shouldRejoinWithTheSameDriverAfterAFreezeOfTenSeconds() {
         try (RemoteCluster cluster = new RemoteCluster(TransportUnderTest.AERON)) {

@@ -7,6 +7,7 @@ import io.gossip.GossipEvent;
 import io.gossip.it.node.NodeProcess;
 import io.gossip.it.node.RemoteCluster;
 import io.gossip.it.node.RemoteNode;
+import io.gossip.jqwik.DriverFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,7 +25,7 @@ class FrozenTransferIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final String RECEIVED = "transport message bytes received";
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     @ParameterizedTest

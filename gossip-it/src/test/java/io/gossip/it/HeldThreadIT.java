@@ -14,12 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process ends in the time that its nodes have to leave, whatever code of the application holds their threads. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
+@Isolated("limits the time that an exit takes")
 class HeldThreadIT {
     /** Not closely: waiting for each such thread once more would take 5 s longer, and that twice. */
     private static final Duration BOUND = HeldThreadProcess.LEAVE.plusSeconds(7);

@@ -27,7 +27,7 @@ class HostileTrafficIT {
 
     @Test
     void shouldWorkWhileGarbageComesToBothPorts() throws Exception {
-        try (RemoteCluster cluster = new RemoteCluster(TransportUnderTest.UDP)) {
+        try (RemoteCluster cluster = RemoteCluster.toleratingPauses(TransportUnderTest.UDP)) {
             final RemoteNode a = cluster.launch("a");
             final RemoteNode b = cluster.launch("b");
             final RemoteNode c = cluster.launch("c");
@@ -51,7 +51,7 @@ class HostileTrafficIT {
 
     @Test
     void shouldWorkWhileStrangersHoldConnectionsOpen() throws Exception {
-        try (RemoteCluster cluster = new RemoteCluster(TransportUnderTest.UDP)) {
+        try (RemoteCluster cluster = RemoteCluster.toleratingPauses(TransportUnderTest.UDP)) {
             final RemoteNode a = cluster.launch("a");
             final RemoteNode b = cluster.launch("b");
             final RemoteNode c = cluster.launch("c");

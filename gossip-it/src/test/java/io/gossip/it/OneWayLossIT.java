@@ -19,11 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -31,10 +29,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Five processes, four of them on one host and the last on another, between which packets are lost in one direction only: the cluster does not
  * split.
  */
-@Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Order(1)
 @Tag("long")
+@Isolated("a starved process would be declared DOWN")
 class OneWayLossIT {
     /** More than a round of probes and the longest suspicion in a cluster of five. */
     private static final Duration DETECTION = Duration.ofSeconds(6);

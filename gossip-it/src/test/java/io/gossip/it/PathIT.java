@@ -46,7 +46,7 @@ class PathIT {
     @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldMeetAtLinkLocalAddressesWhateverTheInterfacesAreCalled(final TransportUnderTest transport) {
         try (NetworkNamespaces hosts = NetworkNamespaces.create();
-                RemoteCluster cluster = new RemoteCluster(transport)) {
+                RemoteCluster cluster = RemoteCluster.toleratingPauses(transport)) {
             final RemoteNode a = cluster.launch(
                     cluster.settings("a").withBind(Side.LEFT.linkLocalPort(7001)), hosts.commandPrefix(Side.LEFT));
             final RemoteNode b = cluster.launch(
@@ -70,7 +70,7 @@ class PathIT {
             final int length,
             final String... expectedProblems) {
         try (NetworkNamespaces hosts = NetworkNamespaces.create();
-                RemoteCluster cluster = new RemoteCluster(transport)) {
+                RemoteCluster cluster = RemoteCluster.toleratingPauses(transport)) {
             final RemoteNode a = cluster.launch(
                     cluster.settings("a").withBind(Side.LEFT.port(7001)), hosts.commandPrefix(Side.LEFT));
             final RemoteNode b = cluster.launch(
@@ -125,7 +125,7 @@ class PathIT {
     void shouldWarnWhenBoundByANameThatMeansThisMachineOnly(
             final TransportUnderTest transport, @TempDir final Path directory) throws IOException {
         final Path names = Files.writeString(directory.resolve("hosts"), "127.0.1.1 web-1\n");
-        try (RemoteCluster cluster = new RemoteCluster(transport)) {
+        try (RemoteCluster cluster = RemoteCluster.toleratingPauses(transport)) {
             final RemoteNode node = cluster.launch(
                     cluster.settings("a").withBind(new NodeAddress("web-1", 0)),
                     List.of(),

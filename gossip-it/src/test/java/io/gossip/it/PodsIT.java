@@ -8,12 +8,10 @@ import io.gossip.it.pod.Pod;
 import io.gossip.it.pod.Pods;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,9 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * operator is promised to see.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Order(1)
-@Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
+@Isolated("a starved process would be declared DOWN")
 class PodsIT {
     private static final Manifest MANIFEST = Manifest.ofTheDocs();
 

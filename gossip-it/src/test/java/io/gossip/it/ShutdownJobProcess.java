@@ -19,6 +19,7 @@ public final class ShutdownJobProcess {
         final Gossiper node = Gossiper.node("w")
                 .transport("udp")
                 .bind("127.0.0.1:0")
+                .toleratedPause(Duration.ofSeconds(30))
                 .leaveAtShutdown(Duration.ofSeconds(1))
                 .build();
         final Duration hour = Duration.ofHours(1);

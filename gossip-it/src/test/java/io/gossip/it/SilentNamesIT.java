@@ -6,16 +6,16 @@ import io.gossip.it.pod.Manifest;
 import io.gossip.it.pod.Pod;
 import io.gossip.it.pod.Pods;
 import java.util.List;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Names are asked for all the time, and nothing hangs on the answers once pods have met. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Order(2)
 @Tag("long")
+@Isolated("a starved process would be declared DOWN")
 class SilentNamesIT {
     private static final String TWO_OF_THREE = "view UP shop-0=UP shop-1=UP shop-2=DOWN";
     private static final String WARNING = "log WARNING seeds not found";

@@ -32,7 +32,7 @@ class ThreeProcessesIT {
     @EnumSource
     void shouldAgreeAgainWhereverAKilledProcessReturnsAndTellOfADepartureAtOnce(final TransportUnderTest transport)
             throws SocketException, UnknownHostException {
-        try (RemoteCluster cluster = new RemoteCluster(transport)) {
+        try (RemoteCluster cluster = RemoteCluster.toleratingPauses(transport)) {
             final RemoteNode a = cluster.launch("a");
             final RemoteNode b = cluster.launch("b");
             final RemoteNode first = cluster.launch("c");

@@ -31,8 +31,11 @@ class UnlockAtShutdownIT {
 
     @Test
     void shouldFreeTheNameOfAJobThatFinishesAndNotDelayTheExitForOneThatDoesNot() throws Exception {
-        try (Gossiper voter =
-                        Gossiper.node("v").transport("udp").bind("127.0.0.1:0").build();
+        try (Gossiper voter = Gossiper.node("v")
+                        .transport("udp")
+                        .bind("127.0.0.1:0")
+                        .toleratedPause(Duration.ofSeconds(30))
+                        .build();
                 Duties duties = Duties.of(voter, "v")) {
             final BlockingQueue<Class<?>> ends = new LinkedBlockingQueue<>();
             voter.subscribe(event -> {

@@ -8,6 +8,7 @@ import io.gossip.it.node.NodeState;
 import io.gossip.it.node.RemoteCluster;
 import io.gossip.it.node.RemoteNode;
 import io.gossip.it.process.UserClassPath;
+import io.gossip.jqwik.DriverFolder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes of this build form one cluster over Aeron with a release that has no TCP port and sends every heartbeat. */
 @Tag("long")
@@ -27,7 +27,7 @@ class ReleasedAeronIT {
     private final Map<String, String> values = new TreeMap<>();
 
     @Test
-    void shouldAgreeUnderLossAndDetectAFreezeAndAKillOfEitherBuild(@TempDir final Path folder) throws IOException {
+    void shouldAgreeUnderLossAndDetectAFreezeAndAKillOfEitherBuild(@DriverFolder final Path folder) throws IOException {
         final String released =
                 UserClassPath.aeronOf(ReleasedBuild.findOrSkip(Release.THIRD).jars());
         final String present = UserClassPath.bothTransports();

@@ -7,7 +7,6 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +17,9 @@ final class KilledNode {
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);
     /** Lets the members open the connections with which they watch the new node. */
     private static final long MEMBERSHIP_MS = 1_000;
+
+    /** With less shared memory, this node leaves it to the drivers of the measured nodes. */
+    private static final long SPARE_MEMORY_BYTES = 1L << 30;
 
     private KilledNode() {}
 
@@ -38,7 +40,7 @@ final class KilledNode {
     /** Adds a process to the cluster, kills it, and returns the time until all nodes show it as DOWN. */
     static long timeUntilDownNs(final NodeVariant variant, final List<Gossiper> nodes)
             throws IOException, InterruptedException {
-        final Path folder = Files.createTempDirectory("gossip-bench-");
+        final Path folder = SharedDriver.createFolder(SPARE_MEMORY_BYTES);
         final List<String> command = JavaCommand.of(NodesProcess.FLAGS);
         command.addAll(List.of(
                 KilledNode.class.getName(),

@@ -22,9 +22,7 @@ final class SharedDriver implements AutoCloseable {
 
     /** Returns at once: its clients wait until it answers. */
     static SharedDriver start() throws IOException {
-        final Path parent = Files.isWritable(MEMORY)
-                ? Files.createTempDirectory(MEMORY, "gossip-bench-")
-                : Files.createTempDirectory("gossip-bench-");
+        final Path parent = createFolder(0);
         final List<String> command = JavaCommand.of(List.of(
                 "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                 "-Daeron.dir=" + parent.resolve("driver"),
@@ -37,6 +35,13 @@ final class SharedDriver implements AutoCloseable {
             delete(parent);
             throw e;
         }
+    }
+
+    /** Creates a temporary folder for a driver, in shared memory if at least the given amount of it is free. */
+    static Path createFolder(final long minFreeBytes) throws IOException {
+        return Files.isWritable(MEMORY) && MEMORY.toFile().getUsableSpace() >= minFreeBytes
+                ? Files.createTempDirectory(MEMORY, "gossip-bench-")
+                : Files.createTempDirectory("gossip-bench-");
     }
 
     Path directory() {

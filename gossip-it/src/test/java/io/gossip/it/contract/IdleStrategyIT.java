@@ -57,7 +57,7 @@ class IdleStrategyIT {
     }
 
     private static GossiperBuilder builder(final String id, final TransportUnderTest transport) {
-        return NodeSettings.open(id, transport.transportName()).toBuilder();
+        return NodeSettings.open(id, transport.transportName(), true).toBuilder();
     }
 
     @ParameterizedTest

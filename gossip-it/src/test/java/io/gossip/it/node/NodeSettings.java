@@ -20,6 +20,7 @@ import java.util.List;
  * @param gossipVersion its version
  * @param quorumTimeout how long a lost quorum is only suspected
  * @param durableDirectory where its values outlive the process; empty text for nowhere
+ * @param toleratesPauses whether a silent peer stays UP for 30 s
  */
 public record NodeSettings(
         String id,
@@ -29,7 +30,8 @@ public record NodeSettings(
         String clusterId,
         String gossipVersion,
         Duration quorumTimeout,
-        String durableDirectory) {
+        String durableDirectory,
+        boolean toleratesPauses) {
 
     /** Short enough to wait for, long enough to be seen. */
     private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(2);
@@ -40,35 +42,51 @@ public record NodeSettings(
     /** Instead of 6: a node that is alone waits for confirmations that nobody can give. */
     private static final int SUSPICION_BETA = 2;
 
+    /** Amounts to 30 s. Unlike {@code toleratedPause}, this setting exists in every release. */
+    private static final int TOLERANT_SUSPICION_ALPHA = 60;
+
     /** @return a node of an open cluster on any port of the loopback address */
-    public static NodeSettings open(final String id, final String transport) {
+    public static NodeSettings open(final String id, final String transport, final boolean toleratesPauses) {
         return new NodeSettings(
-                id, transport, new NodeAddress("127.0.0.1", 0), MembershipMode.OPEN, "it", "v1", QUORUM_TIMEOUT, "");
+                id,
+                transport,
+                new NodeAddress("127.0.0.1", 0),
+                MembershipMode.OPEN,
+                "it",
+                "v1",
+                QUORUM_TIMEOUT,
+                "",
+                toleratesPauses);
     }
 
     /** @return the same, listening elsewhere */
     public NodeSettings withBind(final NodeAddress value) {
-        return new NodeSettings(id, transport, value, mode, clusterId, gossipVersion, quorumTimeout, durableDirectory);
+        return new NodeSettings(
+                id, transport, value, mode, clusterId, gossipVersion, quorumTimeout, durableDirectory, toleratesPauses);
     }
 
     /** @return the same in another mode */
     public NodeSettings withMode(final MembershipMode value) {
-        return new NodeSettings(id, transport, bind, value, clusterId, gossipVersion, quorumTimeout, durableDirectory);
+        return new NodeSettings(
+                id, transport, bind, value, clusterId, gossipVersion, quorumTimeout, durableDirectory, toleratesPauses);
     }
 
     /** @return the same in another cluster */
     public NodeSettings withClusterId(final String value) {
-        return new NodeSettings(id, transport, bind, mode, value, gossipVersion, quorumTimeout, durableDirectory);
+        return new NodeSettings(
+                id, transport, bind, mode, value, gossipVersion, quorumTimeout, durableDirectory, toleratesPauses);
     }
 
     /** @return the same of another version */
     public NodeSettings withGossipVersion(final String value) {
-        return new NodeSettings(id, transport, bind, mode, clusterId, value, quorumTimeout, durableDirectory);
+        return new NodeSettings(
+                id, transport, bind, mode, clusterId, value, quorumTimeout, durableDirectory, toleratesPauses);
     }
 
     /** @return the same, whose values outlive the process */
     public NodeSettings withDurableDirectory(final Path value) {
-        return new NodeSettings(id, transport, bind, mode, clusterId, gossipVersion, quorumTimeout, value.toString());
+        return new NodeSettings(
+                id, transport, bind, mode, clusterId, gossipVersion, quorumTimeout, value.toString(), toleratesPauses);
     }
 
     /** @return the arguments that {@link #parse} reads */
@@ -81,7 +99,8 @@ public record NodeSettings(
                 clusterId,
                 gossipVersion,
                 quorumTimeout.toString(),
-                durableDirectory);
+                durableDirectory,
+                Boolean.toString(toleratesPauses));
     }
 
     static NodeSettings parse(final String... arguments) {
@@ -93,11 +112,14 @@ public record NodeSettings(
                 arguments[4],
                 arguments[5],
                 Duration.parse(arguments[6]),
-                arguments[7]);
+                arguments[7],
+                Boolean.parseBoolean(arguments[8]));
     }
 
     /** @return the same for a node in this process */
     public GossiperBuilder toBuilder() {
+        final GossipIntervals intervals =
+                GossipIntervals.lan().withSuspicionBeta(SUSPICION_BETA).withQuorumTimeout(quorumTimeout);
         final GossiperBuilder builder = Gossiper.builder()
                 .nodeId(id)
                 .transport(transport)
@@ -106,8 +128,7 @@ public record NodeSettings(
                 .clusterId(clusterId)
                 .gossipVersion(gossipVersion)
                 .joinTime(JOIN_TIME)
-                .intervals(
-                        GossipIntervals.lan().withSuspicionBeta(SUSPICION_BETA).withQuorumTimeout(quorumTimeout));
+                .intervals(toleratesPauses ? intervals.withSuspicionAlpha(TOLERANT_SUSPICION_ALPHA) : intervals);
         return durableDirectory.isEmpty() ? builder : builder.durableDirectory(Path.of(durableDirectory));
     }
 }

@@ -26,15 +26,26 @@ public final class RemoteCluster implements AutoCloseable {
     private static final long POLL_NS = Duration.ofMillis(100).toNanos();
 
     private final TransportUnderTest transport;
+    private final boolean toleratesPauses;
     private final List<RemoteNode> launched = new ArrayList<>();
 
     public RemoteCluster(final TransportUnderTest transport) {
+        this(transport, false);
+    }
+
+    private RemoteCluster(final TransportUnderTest transport, final boolean toleratesPauses) {
         this.transport = transport;
+        this.toleratesPauses = toleratesPauses;
+    }
+
+    /** Returns a cluster in which a busy machine causes no failure verdict, for tests whose subject is not failure detection. */
+    public static RemoteCluster toleratingPauses(final TransportUnderTest transport) {
+        return new RemoteCluster(transport, true);
     }
 
     /** @return settings of a node of an open cluster on the loopback address, over the transport under test */
     public NodeSettings settings(final String id) {
-        return NodeSettings.open(id, transport.transportName());
+        return NodeSettings.open(id, transport.transportName(), toleratesPauses);
     }
 
     /** @return a process with a node of an open cluster that is not started yet; it need not be waited for */

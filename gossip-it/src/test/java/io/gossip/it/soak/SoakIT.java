@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.it.TransportUnderTest;
 import io.gossip.it.namespace.FirewalledNetwork;
+import io.gossip.jqwik.DriverFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,9 @@ class SoakIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
+    @DriverFolder
+    private Path drivers;
+
     private final Random random = new Random(SEED);
     private final List<SoakMember> members = new ArrayList<>();
     private final List<String> history = new ArrayList<>();
@@ -76,7 +80,7 @@ class SoakIT {
         try (FirewalledNetwork network = new FirewalledNetwork(ALL.size())) {
             try {
                 for (final int member : ALL) {
-                    members.add(new SoakMember(member, transport, network, directory));
+                    members.add(new SoakMember(member, transport, network, directory, drivers));
                 }
                 runRounds(network);
             } catch (final AssertionError | ConditionTimeoutException | IOException e) {

@@ -22,7 +22,11 @@ final class SoakMember {
     private Process process;
 
     SoakMember(
-            final int number, final TransportUnderTest transport, final FirewalledNetwork network, final Path directory)
+            final int number,
+            final TransportUnderTest transport,
+            final FirewalledNetwork network,
+            final Path directory,
+            final Path drivers)
             throws IOException {
         final Path home = Files.createDirectory(directory.resolve(SoakProcess.id(number)));
         final List<String> command = new ArrayList<>(network.commandPrefix(number));
@@ -31,7 +35,7 @@ final class SoakMember {
         command.addAll(transport.jvmFlags());
         command.addAll(List.of("-Xmx96m", "-XX:+ExitOnOutOfMemoryError", "-cp", UserClassPath.bothTransports()));
         command.addAll(List.of(
-                SoakProcess.class.getName(), Integer.toString(number), transport.transportName(), home.toString()));
+                SoakProcess.class.getName(), Integer.toString(number), transport.transportName(), drivers.toString()));
         log = home.resolve("log");
         builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         start();

@@ -13,6 +13,7 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
+import io.gossip.jqwik.DriverFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

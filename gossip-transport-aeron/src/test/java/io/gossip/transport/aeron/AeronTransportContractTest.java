@@ -3,6 +3,7 @@ package io.gossip.transport.aeron;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;

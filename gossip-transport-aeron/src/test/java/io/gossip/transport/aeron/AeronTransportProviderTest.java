@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +28,7 @@ class AeronTransportProviderTest {
     }
 
     @Test
-    void shouldBeFoundByServiceLoaderAndApplyOptions(@TempDir final Path folder) {
+    void shouldBeFoundByServiceLoaderAndApplyOptions(@DriverFolder final Path folder) {
         final TransportProvider found = ServiceLoader.load(TransportProvider.class).stream()
                 .map(ServiceLoader.Provider::get)
                 .filter(provider -> provider.name().equals("aeron"))

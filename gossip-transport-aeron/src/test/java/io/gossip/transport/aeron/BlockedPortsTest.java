@@ -8,6 +8,7 @@ import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.NodeAddress;
 import io.gossip.NodeHealth.Problem;
+import io.gossip.jqwik.DriverFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

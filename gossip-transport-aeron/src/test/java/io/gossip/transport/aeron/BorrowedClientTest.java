@@ -10,6 +10,7 @@ import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.StoreKey;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportException;

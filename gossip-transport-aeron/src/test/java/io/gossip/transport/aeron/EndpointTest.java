@@ -12,6 +12,7 @@ import io.aeron.driver.media.PortManager;
 import io.aeron.driver.media.UdpChannel;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.TransportException;
 import io.gossip.testkit.transport.TransportPeer;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.SignHandler;
 import io.gossip.spi.Transport;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;

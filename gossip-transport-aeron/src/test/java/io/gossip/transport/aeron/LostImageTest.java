@@ -4,6 +4,7 @@ import static io.gossip.testkit.transport.TransportPeer.bytes;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Lane;
 import io.gossip.testkit.transport.TransportPeer;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import io.aeron.driver.DefaultCongestionControlSupplier;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;

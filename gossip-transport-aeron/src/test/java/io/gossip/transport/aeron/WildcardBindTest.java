@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
 import io.gossip.NodeHealth.Problem;
+import io.gossip.jqwik.DriverFolder;
 import io.gossip.spi.Lane;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;

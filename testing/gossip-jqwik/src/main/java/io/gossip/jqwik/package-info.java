@@ -1,2 +1,2 @@
-/** Sets the seeds and tries of this build's properties, and reports its failed tests. */
+/** Sets the seeds and tries of this build's properties, reports its failed tests, and provides folders for media drivers. */
 package io.gossip.jqwik;

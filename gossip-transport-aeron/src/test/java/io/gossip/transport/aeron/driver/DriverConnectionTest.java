@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.aeron.Subscription;
+import io.gossip.jqwik.DriverFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +19,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DriverConnectionTest {
@@ -26,7 +26,7 @@ class DriverConnectionTest {
     private static final int STREAM = 1;
     private static final int INTERRUPTS = 10_000;
 
-    @TempDir
+    @DriverFolder
     private Path folder;
 
     private DriverConnection open() {

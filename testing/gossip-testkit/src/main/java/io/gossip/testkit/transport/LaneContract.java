@@ -10,6 +10,8 @@ import io.gossip.NodeAddress;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.Transport;
+import java.util.Arrays;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -100,14 +102,38 @@ abstract class LaneContract extends TransportFixture {
         for (int i = 0; i < NODES; i++) {
             peers[i] = peer();
         }
-        for (final TransportPeer from : peers) {
+        for (int from = 0; from < NODES; from++) {
             for (final TransportPeer to : peers) {
-                assertEquals(Transport.SENT, from.send(lane, to, bytes(6, 60)));
+                assertEquals(Transport.SENT, peers[from].send(lane, to, bytes(from, 60)));
             }
         }
-        for (final TransportPeer peer : peers) {
-            TransportPeer.until(() -> peer.received().size() == NODES, peers);
+        for (final TransportPeer to : peers) {
+            for (int from = 0; from < NODES; from++) {
+                awaitPacket(lane, peers[from], to, bytes(from, 60), peers);
+            }
+            if (lane == Lane.RELIABLE) {
+                assertEquals(NODES, to.received().size());
+            }
         }
+    }
+
+    /** Waits for a packet that has been sent. The best-effort lane may lose it, so it is repeated there once a second. */
+    private static void awaitPacket(
+            final Lane lane,
+            final TransportPeer from,
+            final TransportPeer to,
+            final byte[] packet,
+            final TransportPeer[] all) {
+        final long[] sentNs = {System.nanoTime()};
+        TransportPeer.until(
+                () -> {
+                    if (lane == Lane.BEST_EFFORT && System.nanoTime() - sentNs[0] > TimeUnit.SECONDS.toNanos(1)) {
+                        sentNs[0] = System.nanoTime();
+                        from.send(lane, to, packet);
+                    }
+                    return to.received().stream().anyMatch(received -> Arrays.equals(packet, received.bytes()));
+                },
+                all);
     }
 
     @ParameterizedTest

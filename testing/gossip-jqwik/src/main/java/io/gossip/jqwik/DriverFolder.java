@@ -1,4 +1,4 @@
-package io.gossip.transport.aeron;
+package io.gossip.jqwik;
 
 import java.io.IOException;
 import java.lang.annotation.ElementType;
@@ -13,13 +13,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
- * A temporary folder for media drivers, in shared memory if enough of it is free. A driver creates and deletes files in its duty
+ * A temporary folder for Aeron's media drivers, in shared memory if enough of it is free. A driver creates and deletes files in its duty
  * cycle, so a busy disk can block it until its images time out and packets are lost.
  */
 @Target({ElementType.FIELD, ElementType.PARAMETER})
 @Retention(RetentionPolicy.RUNTIME)
 @TempDir(factory = DriverFolder.Factory.class)
-@interface DriverFolder {
+public @interface DriverFolder {
     /** Falls back to the ordinary temporary folder, as on macOS or in a container with little shared memory. */
     final class Factory implements TempDirFactory {
         private static final Path SHARED_MEMORY = Path.of("/dev/shm");
