@@ -17,11 +17,13 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Builds the command of an earlier commit, and the modules that it needs, into {@code target/released/COMMIT}. Any number of threads and
+ * Builds the command of an earlier commit, and the modules that it needs, into a folder of a cache. Any number of threads and
  * processes may ask at once: one builds, the others wait, and the folder appears only when it is complete.
  */
 final class CommitBuilder {
@@ -33,6 +35,8 @@ final class CommitBuilder {
                     + "|<annotationProcessorPaths>.*?</annotationProcessorPaths>",
             Pattern.DOTALL);
 
+    private static final Map<String, Object> MONITORS = new ConcurrentHashMap<>();
+
     private final Path checkout;
     private final String commit;
 
@@ -42,15 +46,15 @@ final class CommitBuilder {
     }
 
     /** Returns the folder with the jars. Skips the calling test if git cannot provide the commit, and fails it if the build fails. */
-    Path buildOrSkip() throws IOException {
-        final Path jars = checkout.resolve("target/released").resolve(commit);
+    Path buildOrSkip(final Path cache) throws IOException {
+        final Path jars = cache.resolve(commit);
         if (Files.isDirectory(jars)) {
             return jars;
         }
         skipWithoutCommit();
         Files.createDirectories(jars.getParent());
         // A file lock excludes other processes only. A second thread that asked for it would get an exception.
-        synchronized (CommitBuilder.class) {
+        synchronized (MONITORS.computeIfAbsent(commit, unused -> new Object())) {
             try (FileChannel lockFile = FileChannel.open(jars.resolveSibling(commit + ".lock"), CREATE, WRITE)) {
                 lockFile.lock();
                 if (!Files.isDirectory(jars)) {

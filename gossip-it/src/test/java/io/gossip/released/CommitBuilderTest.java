@@ -16,15 +16,16 @@ class CommitBuilderTest {
     @Test
     void shouldSkipWithAReasonWhenTheCheckoutHasNoHistory(@TempDir final Path export) {
         final CommitBuilder builder = new CommitBuilder(export, "0123456789");
-        final String reason =
-                assertThrows(TestAbortedException.class, builder::buildOrSkip).getMessage();
+        final String reason = assertThrows(
+                        TestAbortedException.class, () -> builder.buildOrSkip(export.resolve("cache")))
+                .getMessage();
         assertTrue(reason.contains("commit=0123456789") && reason.contains("--unshallow"), reason);
-        assertFalse(Files.exists(export.resolve("target")));
+        assertFalse(Files.exists(export.resolve("cache")));
     }
 
     @Test
     void shouldReuseAnEarlierBuild(@TempDir final Path export) throws IOException {
-        final Path jars = Files.createDirectories(export.resolve("target/released/0123456789"));
-        assertEquals(jars, new CommitBuilder(export, "0123456789").buildOrSkip());
+        final Path jars = Files.createDirectories(export.resolve("cache/0123456789"));
+        assertEquals(jars, new CommitBuilder(export, "0123456789").buildOrSkip(jars.getParent()));
     }
 }

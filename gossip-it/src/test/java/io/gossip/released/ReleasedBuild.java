@@ -21,7 +21,16 @@ record ReleasedBuild(Path folder) {
         assumeTrue(LongTests.areOn(), "releases are built from the git history only with -Dlong");
         final Path checkout =
                 Path.of(System.getProperty("basedir", "")).toAbsolutePath().getParent();
-        return new ReleasedBuild(new CommitBuilder(checkout, release.commit()).buildOrSkip());
+        return new ReleasedBuild(new CommitBuilder(checkout, release.commit())
+                .buildOrSkip(userCache().resolve("gossip/released")));
+    }
+
+    /** A release never changes, so its jars outlive {@code clean} and serve all checkouts. */
+    private static Path userCache() {
+        final String given = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
+        return given.isEmpty()
+                ? Path.of(System.getProperty("user.home"), ".cache")
+                : Path.of(given).toAbsolutePath();
     }
 
     /** {@return its jars, including that of the command} */

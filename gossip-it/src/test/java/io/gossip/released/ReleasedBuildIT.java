@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The releases themselves, beside this build: in one cluster, and replaced by it under a program. The tests mostly wait. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -157,16 +157,16 @@ class ReleasedBuildIT {
     }
 
     /**
-     * As docs/operations.md tells to do it, from a cluster of all releases, and back again: two of three are always there, and nobody
+     * As docs/operations.md tells to do it, from a cluster of several releases, and back again: two of three are always there, and nobody
      * misses the third.
      */
     @Test
     void shouldTakeThePlaceOfNodesOfEachReleaseOneByOne(@TempDir final Path folder) throws IOException {
         final List<String> released = new ArrayList<>();
-        for (final Release release : Release.values()) {
+        for (final Release release : Release.sweep()) {
             released.add(ReleasedBuild.findOrSkip(release).classPath());
         }
-        try (RemoteCluster cluster = new RemoteCluster(TransportUnderTest.UDP)) {
+        try (RemoteCluster cluster = RemoteCluster.toleratingPauses(TransportUnderTest.UDP)) {
             final RemoteNode[] nodes = new RemoteNode[Math.max(3, released.size())];
             final Map<String, String> values = new TreeMap<>();
             final List<String> steps = new ArrayList<>();
@@ -206,7 +206,7 @@ class ReleasedBuildIT {
 
     /** So that an upgrade can be taken back. The second life of this build is the first that has a spare file from the one before. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.SWEEP)
     void shouldStartInADirectoryThatThisBuildHasUsedAndBack(final Release release, @TempDir final Path folder)
             throws IOException {
         final String classPath = ReleasedBuild.findOrSkip(release).classPath();

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** An owner purges tombstones early, which the first three releases never do, while nodes of a release hold and relay its record. */
 @Tag("long")
@@ -38,7 +38,7 @@ class ReleasedChurnTest {
     private int jobs;
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.SWEEP)
     void shouldReviveNoKeyAndConvergeWhenPeersMissPurgedTombstones(final Release release) throws IOException {
         final ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(release));
         final VirtualCluster cluster = VirtualCluster.builder()

@@ -18,10 +18,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -45,7 +43,8 @@ class ReleasedCommandIT {
             .atMost(10, TimeUnit.MINUTES);
 
     /** Have keys, events and questions. */
-    private static final Set<Release> SINCE_SECOND = EnumSet.complementOf(EnumSet.of(Release.FIRST));
+    private static final List<Release> SINCE_SECOND =
+            Release.sweep().stream().skip(1).toList();
 
     private final Map<Release, PrintingProcess> agents = new EnumMap<>(Release.class);
 
@@ -103,20 +102,20 @@ class ReleasedCommandIT {
     void shouldTalkToEachOthersAgents() throws IOException {
         final Path keys = Release.SECOND.copy("keys", folder);
         Files.writeString(keys, "plain\n", StandardOpenOption.APPEND);
-        for (final Release release : Release.values()) {
+        for (final Release release : Release.sweep()) {
             ReleasedBuild.findOrSkip(release);
         }
         try (PresentAgent present = new PresentAgent(folder, keys, 0, writesTo(heardBy(PresentAgent.ID)))) {
-            for (final Release release : Release.values()) {
+            for (final Release release : Release.sweep()) {
                 agents.put(release, start(release, keys, present.address()));
             }
             agents.values().forEach(agent -> agent.await("\"started\""));
             final BuiltCommand command = BuiltCommand.present(folder);
             WAIT.until(() -> isComplete(command, PresentAgent.ID));
-            for (final Release release : Release.values()) {
+            for (final Release release : Release.sweep()) {
                 WAIT.until(() -> isComplete(command, release.commit()));
             }
-            for (final Release release : Release.values()) {
+            for (final Release release : Release.sweep()) {
                 final BuiltCommand released = BuiltCommand.of(ReleasedBuild.findOrSkip(release), folder);
                 assertTrue(isComplete(released, PresentAgent.ID));
                 expectDone(released, PresentAgent.ID, release);
@@ -198,7 +197,7 @@ class ReleasedCommandIT {
 
     private static boolean isComplete(final BuiltCommand command, final String agent) {
         final List<JsonNode> members = members(command, agent);
-        return members.size() == 1 + Release.values().length
+        return members.size() == 1 + Release.sweep().size()
                 && members.stream()
                         .allMatch(member -> member.get("status").textValue().equals("UP"));
     }

@@ -48,9 +48,14 @@ class ReleasedDutiesTest {
     private VirtualCluster cluster;
 
     static Stream<Arguments> seeds() {
-        return Stream.of(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH, Release.EIGHTH)
+        return Release.sweepSince(Release.THIRD).stream()
                 .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", 3))
                         .mapToObj(seed -> Arguments.of(release, seed)));
+    }
+
+    static Stream<Arguments> buildsWithReservations() {
+        return Release.sweepSince(Release.FOURTH).stream()
+                .flatMap(release -> Stream.of(Arguments.of(release, "rrrpp"), Arguments.of(release, "ppppr")));
     }
 
     @BeforeEach
@@ -227,18 +232,7 @@ class ReleasedDutiesTest {
 
     /** All voters stop together, and the other build finds only what they have stored. */
     @ParameterizedTest
-    @CsvSource({
-        "FOURTH, rrrpp",
-        "FOURTH, ppppr",
-        "FIFTH, rrrpp",
-        "FIFTH, ppppr",
-        "SIXTH, rrrpp",
-        "SIXTH, ppppr",
-        "SEVENTH, rrrpp",
-        "SEVENTH, ppppr",
-        "EIGHTH, rrrpp",
-        "EIGHTH, ppppr"
-    })
+    @MethodSource("buildsWithReservations")
     void shouldOpenTheStoredReservationsOfTheOtherBuild(final Release release, final String builds) throws IOException {
         load(release);
         start(builds, 1);
@@ -311,7 +305,7 @@ class ReleasedDutiesTest {
     @ParameterizedTest
     @CsvSource({"rrrppr, 0", "prrrpr, 1", "rrprrp, 2"})
     void shouldNeverHaveTwoHoldersWithVotersOfAllReleases(final String builds, final long seed) throws IOException {
-        load(Release.THIRD, Release.FOURTH, Release.FIFTH, Release.SIXTH, Release.SEVENTH, Release.EIGHTH);
+        load(Release.since(Release.THIRD).toArray(Release[]::new));
         playFaults(builds, seed);
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each release opens a directory with every kind of record that this build writes, and this build opens it again afterwards. */
 @Tag("long")
@@ -33,7 +33,7 @@ class ReleasedRollbackTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.SWEEP)
     void shouldKeepValuesGenerationAndPeersWhenAnAdoptedDirectoryIsRolledBack(final Release release)
             throws IOException {
         final String classPath = ReleasedBuild.findOrSkip(release).classPath();

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Writes in a cluster of which a part is still of a release; the first knows no ranges. */
 @Tag("long")
@@ -80,7 +80,7 @@ class ReleasedSpreadTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.SWEEP)
     void shouldSendNoMoreCopiesThanNodesOfTheReleaseDoAmongThemselves(final Release release) throws IOException {
         final double mixed = copies(ReleasedCore.of(ReleasedBuild.findOrSkip(release)));
         System.out.println(String.format(Locale.ROOT, "copies of a write: %.2f where half are of %s", mixed, release));

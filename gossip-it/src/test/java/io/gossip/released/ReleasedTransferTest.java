@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** After an interruption, a node of a release requests a record in one message. This build answers even if no message can hold it. */
 @Tag("long")
@@ -22,7 +22,7 @@ class ReleasedTransferTest {
     private static final String READER = "10.9.9.1:7946";
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.SWEEP)
     void shouldCompleteTheTransferToAReleasedReaderWhenItWasInterrupted(final Release release) throws IOException {
         final VirtualCluster cluster = VirtualCluster.builder().nodes(1).seed(1).start();
         cluster.bandwidth("n0", Bandwidth.ofKilobits(100_000));

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Joins and leaves beside a member of a release, which understands neither handshake. */
 @Tag("long")
@@ -38,7 +38,7 @@ class ReleasedTransitionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource(Release.SWEEP)
     void shouldLeaveInTheUsualTimeWithTheLastWrites(final Release release) throws IOException {
         final VirtualMember old = join(release);
         // The first release cannot confirm writes, so only one that fits a packet is sure to arrive in time.
@@ -57,7 +57,7 @@ class ReleasedTransitionsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "FIRST")
+    @MethodSource("sinceSecond")
     void shouldReportMissedEventsWhenThePublisherCannotTellWhichPrecededTheJoin(final Release release)
             throws IOException {
         final VirtualMember old = join(release);
@@ -82,5 +82,9 @@ class ReleasedTransitionsTest {
 
         final boolean canTell = release.compareTo(Release.SIXTH) >= 0;
         assertEquals(canTell ? List.of("after") : List.of("missed 1 of old", "after"), calls);
+    }
+
+    static List<Release> sinceSecond() {
+        return Release.sweepSince(Release.SECOND);
     }
 }

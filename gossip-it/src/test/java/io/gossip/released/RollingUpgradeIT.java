@@ -2,6 +2,7 @@ package io.gossip.released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.it.LongTests;
 import io.gossip.it.TransportUnderTest;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.PrintingProcess;
@@ -13,21 +14,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three processes of release 8 are upgraded one by one and then rolled back, while each runs the {@link LoadProgram}. {@code
+ * Three processes of the newest release are upgraded one by one and then rolled back, while each runs the {@link LoadProgram}. {@code
  * -Dreleased=COMMIT} selects another release, from release 7 on.
  */
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RollingUpgradeIT {
-    private final Release release = Release.of(System.getProperty("released", Release.EIGHTH.commit()));
     private final String current = UserClassPath.bothTransports() + File.pathSeparator + UserClassPath.duties();
     private final Map<String, Member> running = new TreeMap<>();
     private final List<Member> launched = new ArrayList<>();
@@ -42,9 +44,18 @@ class RollingUpgradeIT {
         launched.forEach(member -> member.output().kill());
     }
 
+    static Stream<Arguments> upgrades() {
+        final String commit = System.getProperty("released");
+        final List<Release> releases = commit != null
+                ? List.of(Release.of(commit))
+                : Release.since(LongTests.areFull() ? Release.EIGHTH : Release.newest());
+        return releases.stream().flatMap(release -> Stream.of(TransportUnderTest.values())
+                .map(transport -> Arguments.of(release, transport)));
+    }
+
     @ParameterizedTest
-    @EnumSource(TransportUnderTest.class)
-    void shouldKeepWorkingDuringAnUpgradeAndARollback(final TransportUnderTest transport)
+    @MethodSource("upgrades")
+    void shouldKeepWorkingDuringAnUpgradeAndARollback(final Release release, final TransportUnderTest transport)
             throws IOException, InterruptedException {
         final List<Path> jars = ReleasedBuild.findOrSkip(release).jars();
         final Path duties = jars.stream()

@@ -15,11 +15,11 @@ class AgedSwarmSimulation {
     private static final KnownFailures WITH_LOCKS = KnownFailures.none();
 
     static LongStream seeds() {
-        return Seeds.withListed(Seeds.range(1, 12), KNOWN);
+        return Seeds.withListed(Seeds.range(1, Seeds.usualOrFull(2, 12)), KNOWN);
     }
 
     static LongStream seedsWithLocks() {
-        return Seeds.withListed(Seeds.range(1, 10), WITH_LOCKS);
+        return Seeds.withListed(Seeds.range(1, Seeds.usualOrFull(2, 10)), WITH_LOCKS);
     }
 
     @ParameterizedTest

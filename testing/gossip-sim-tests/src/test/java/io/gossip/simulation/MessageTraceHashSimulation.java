@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pins the traces of requests, one-way messages, events and leases under faults, so that every JVM must give the same results. */
+@Tag("platform")
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
@@ -23,7 +24,6 @@ class MessageTraceHashSimulation {
 
     @Test
     @Tag("long")
-    @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
         assertEquals("845e34a3a4338d88", hashOf(6, 36));
     }

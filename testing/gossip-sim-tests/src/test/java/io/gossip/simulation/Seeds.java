@@ -31,6 +31,11 @@ public final class Seeds {
         return few(isLong() ? longCount : defaultCount);
     }
 
+    /** Returns the second number with {@code -Dfull}, and otherwise the first. */
+    public static int usualOrFull(final int usual, final int full) {
+        return Boolean.getBoolean("full") ? full : usual;
+    }
+
     /** Returns whether this build runs the long simulations. */
     static boolean isLong() {
         return Boolean.getBoolean("long");

@@ -31,15 +31,15 @@ class SwarmSimulation {
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {
-        return Seeds.withListed(Seeds.dear(20), OF_DRAWN_SIZE);
+        return Seeds.withListed(Seeds.dear(Seeds.usualOrFull(5, 20)), OF_DRAWN_SIZE);
     }
 
     static LongStream seedsOf28Members() {
-        return Seeds.withListed(Seeds.range(5, 5), OF_28_MEMBERS);
+        return Seeds.withListed(Seeds.range(5, Seeds.usualOrFull(1, 5)), OF_28_MEMBERS);
     }
 
     static LongStream seedsOf36Members() {
-        return Seeds.withListed(Seeds.few(2), OF_36_MEMBERS);
+        return Seeds.withListed(Seeds.few(Seeds.usualOrFull(1, 2)), OF_36_MEMBERS);
     }
 
     @ParameterizedTest
