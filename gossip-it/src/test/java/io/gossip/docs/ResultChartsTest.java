@@ -72,14 +72,14 @@ class ResultChartsTest {
             final String colour = name.startsWith("gossip") ? "#1f6feb" : "#8c959f";
             bars.append(String.format(
                     Locale.ROOT, """
-            <g transform="translate(170 %d)"><text x="-8" y="14" text-anchor="end">%s</text>\
+            <g transform="translate(210 %d)"><text x="-8" y="14" text-anchor="end">%s</text>\
             <rect width="%d" height="18" fill="%s"/><text x="%d" y="14">%s</text></g>
             """, 36 + i * ROW_HEIGHT, name, length, colour, length + 6, figures.get(i)));
         }
         return String.format(
                 Locale.ROOT,
                 """
-            <svg xmlns="http://www.w3.org/2000/svg" width="640" height="%d" font-family="sans-serif" font-size="14">
+            <svg xmlns="http://www.w3.org/2000/svg" width="680" height="%d" font-family="sans-serif" font-size="14">
             <rect width="100%%" height="100%%" fill="#fff"/>
             <text x="12" y="22" font-weight="bold">%s; shorter is better</text>
             %s</svg>
