@@ -32,7 +32,7 @@ class LinksTest {
             for (final MatchResult link :
                     LINK.matcher(withoutCode(page)).results().toList()) {
                 final Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
-                if (!Files.exists(target) || (link.group(2) != null && !hasHeading(target, link.group(2)))) {
+                if (!Files.exists(target) || (link.group(2) != null && !hasAnchor(target, link.group(2)))) {
                     broken.add(Sources.ROOT.relativize(page) + ": " + link.group());
                 }
                 count++;
@@ -55,6 +55,11 @@ class LinksTest {
             }
         }
         assertEquals(List.of(), missing);
+    }
+
+    /** A section that has moved leaves an explicit anchor behind. */
+    private static boolean hasAnchor(final Path page, final String anchor) {
+        return hasHeading(page, anchor) || withoutCode(page).contains("<a id=\"" + anchor + "\"></a>");
     }
 
     private static boolean hasHeading(final Path page, final String anchor) {

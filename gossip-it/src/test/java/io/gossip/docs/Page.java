@@ -21,6 +21,7 @@ record Page(Path file) {
             Pattern.compile("(" + BEGIN + "([a-z -]+) -->\n)((?:(?!<!--).)*)(?=<!-- end -->)", Pattern.DOTALL);
 
     private static final Pattern BLOCK = Pattern.compile("^```(\\w*)\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern EXAMPLE_LINK = Pattern.compile("]\\(([^)]+/example/(\\w+)\\.java)\\)");
 
     /**
      * Lines between two fences.
@@ -79,6 +80,22 @@ record Page(Path file) {
                 .results()
                 .map(block -> new Block(place(text, block.start(2)), block.group(1), block.group(2)))
                 .toList();
+    }
+
+    /** {@return the linked example classes that the page's own classes use, without their package, as a reader copies them} */
+    List<String> linkedClasses() throws IOException {
+        final List<String> ownClasses = blocks().stream()
+                .map(Block::text)
+                .filter(code -> code.startsWith("import "))
+                .toList();
+        final List<String> sources = new ArrayList<>();
+        for (final MatchResult link : EXAMPLE_LINK.matcher(text()).results().toList()) {
+            if (ownClasses.stream()
+                    .anyMatch(Pattern.compile("\\b" + link.group(2) + "\\b").asPredicate())) {
+                sources.add(Files.readString(file.resolveSibling(link.group(1))).replaceFirst("^package .*;\\s*", ""));
+            }
+        }
+        return sources.stream().distinct().toList();
     }
 
     /** {@return what says where a part of the text stands} */

@@ -80,6 +80,7 @@ class PagesTest {
             }
         }
         if (!isComplete) {
+            page.linkedClasses().forEach(others::add);
             others.run();
         }
     }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compiles the classes that shared-values.md prints, and runs its programs. The processes of its service receive SIGTERM. */
+/** Compiles the classes that shared-values.md prints or links, and runs its programs. The processes of its service receive SIGTERM. */
 @Tag("long")
 @DisabledOnOs(OS.WINDOWS)
 class SharedValuesIT {
@@ -43,9 +43,9 @@ class SharedValuesIT {
     @BeforeEach
     void compile() throws Exception {
         final Snippets classes = new Snippets(folder);
-        CLASS.matcher(Files.readString(Sources.ROOT.resolve("docs/shared-values.md")))
-                .results()
-                .forEach(block -> classes.add(block.group(1)));
+        final Page page = new Page(Sources.ROOT.resolve("docs/shared-values.md"));
+        page.linkedClasses().forEach(classes::add);
+        CLASS.matcher(page.text()).results().forEach(block -> classes.add(block.group(1)));
         classes.run();
     }
 
