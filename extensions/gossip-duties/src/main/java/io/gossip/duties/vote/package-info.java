@@ -68,7 +68,21 @@
  * A voter writes it to its own keys of the store, and replies after the write to disk. A restarted voter votes only after it has seen the
  * records of enough voters to form a majority with them. {@code ReservationTable} has the rules for deadlines.
  *
+ * <p>A holder sends its reservations to a voter that is starting, and to all voters whenever their leases have lapsed. It thus restores lost
+ * reservations before the names can be granted again, provided that it can send them within two thirds of a duty time. A voter refuses to
+ * restore one if it may have granted the name to another process in the meantime. Voters without disks cannot know this if they restart a
+ * second time while the holder is still away.
+ *
+ * <p>Deadlines are measured by the voters' monotonic clocks. The wall clock measures only the time for which a voter was down, and a voter
+ * that has restarted adopts the later deadlines of the running voters. A clock that jumps ahead during a restart therefore shortens a
+ * reservation on that voter only if it can reach no running voter that knows the right deadline. A clock that is set back prolongs a
+ * reservation by the voter's downtime at most.
+ *
  * <p>{@code WaitQueues} orders the waiters of a lock. On a release, each voter notifies the first waiter, which then requests the lock, and
- * the {@code QueuePoller} covers lost notifications.
+ * the {@code QueuePoller} covers lost notifications. A contended lock thus changes hands in two round trips, or three if it is reserved, and
+ * a waiter notices an expired lease within 250 ms. A waiter loses its place after 1.5 s if it has crashed, or gets no replies from a majority.
+ *
+ * <p>A request enters the queue only after its first refusal, so requests with short timeouts can keep splitting the vote while a voter is
+ * down. With two remaining voters that are 120 ms apart, that can leave a free lock without a holder for more than ten seconds.
  */
 package io.gossip.duties.vote;
