@@ -40,15 +40,10 @@ sleep 2
 kill -9 "${started[3]}"
 sleep 2
 
-# The page $1 as a file $2, edited by sed.
+# The page $1 as a file $2.
 save() {
-    curl -s "$1" | sed "s#<head>#<head><base href=\"$1\">#; ${3:-}" > "$folder/$2"
+    curl -s "$1" | sed "s#<head>#<head><base href=\"$1\">#" > "$folder/$2"
 }
-# The numbers that troubleshooting.md explains.
-save "$page" numbered.html "s#</style>#\
-.n::before { content: attr(data-n); display: inline-block; width: 22px; margin-right: 8px; border-radius: 11px; background: \#0969da; color: white;\
- font: 600 13px/22px sans-serif; text-align: center; }</style>#; s#id=\"summary\"#& class=\"n\" data-n=\"1\"#;\
- s#<h2>Quorum#<h2 class=\"n\" data-n=\"2\">Quorum#; s#<h2>Recent#<h2 class=\"n\" data-n=\"4\">Recent#; s#<h2 id=\"shown\"#<h2 class=\"n\" data-n=\"3\" id=\"shown\"#"
 
 # File, width, height, address, more options.
 picture() {
@@ -56,7 +51,6 @@ picture() {
         --window-size="$2,$3" --virtual-time-budget=4000 --screenshot="$1" "${@:5}" "$4" > /dev/null 2>&1
 }
 picture "$docs/live-page.png" 1060 790 "$page"
-picture "$docs/live-page-numbered.png" 1060 790 "file://$folder/numbered.html"
 
 [[ $# -gt 0 ]] || exit 0
 mkdir -p "$1"

@@ -17,7 +17,7 @@ enum ExternalSetting {
     NODE_ID,
     /** {@code clusterId}. */
     CLUSTER_ID,
-    /** {@code bind}. The default is {@code 0.0.0.0:7946}, or {@code [::]:7946} on a machine without IPv4. */
+    /** {@code bind}. The default is {@code :7946}, which means all addresses. */
     BIND,
     /** {@code advertise}. The default is the local address on the route to the seeds. */
     ADVERTISE,

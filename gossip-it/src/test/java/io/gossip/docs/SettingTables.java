@@ -17,12 +17,12 @@ import java.util.stream.Stream;
 final class SettingTables {
     /** Where the manual says more, by setting. */
     private static final Map<String, String> MORE = Map.ofEntries(
-            Map.entry("byteBudget", "flow-control.md#the-byte-budget"),
+            Map.entry("byteBudget", "#bandwidth"),
             Map.entry("configured", "#settings-from-outside"),
             Map.entry("countersFile", "monitoring.md#the-counters-file"),
-            Map.entry("durableDirectory", "store.md#durability"),
+            Map.entry("durableDirectory", "journal.md"),
             Map.entry("dutyTime", "leases.md"),
-            Map.entry("formerClusterId", "store.md#renaming-a-cluster-and-opening-a-backup"),
+            Map.entry("formerClusterId", "journal.md#renaming-a-cluster-and-opening-a-backup"),
             Map.entry("http", "monitoring.md#over-http"),
             Map.entry("idleStrategy", "transports.md#the-low-latency-recipe"),
             Map.entry("intervals", "#timing"),
