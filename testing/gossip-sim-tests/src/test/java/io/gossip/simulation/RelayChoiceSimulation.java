@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -57,19 +58,49 @@ class RelayChoiceSimulation {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void shouldNotLetShortRequestsLeadLongOnesToANarrowRelay(final long seed) {
+    void shouldAnswerShortAndLongRequestsWhenTwoOfThreeRelaysAreNarrow(final long seed) {
         start(seed);
         load.serve("n1", 1, 0);
         cluster.link(LinkModel.fixed(Duration.ofMillis(1)).withLoss(0.03));
         cluster.bandwidth("n3", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
         cluster.bandwidth("n4", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
 
-        for (int i = 0; i < 60; i++) {
-            load.ask("n0", "n1", 20_000, 5_000);
-            askSteadily(5, 1, 5_000);
-        }
+        askLongAndShort(60, 5_000);
 
         load.assertAllAnswered();
+    }
+
+    /**
+     * The narrow relays are the best for short requests, but need over a second to pass on a long one. Losses on the wide relay make a few
+     * long requests late too. If both lanes shared a route, about a fifth would be.
+     */
+    @Test
+    void shouldNotLetShortRequestsLeadLongOnesToANarrowRelay() {
+        final int rounds = 60;
+        int late = 0;
+        for (final long seed : seeds()) {
+            start(seed);
+            load.serve("n1", 1, 0);
+            cluster.link(LinkModel.fixed(Duration.ofMillis(1)));
+            cluster.link("n2", LINK.withLoss(0.03));
+            cluster.bandwidth("n3", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
+            cluster.bandwidth("n4", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
+            askLongAndShort(40, 5_000);
+            load.reset();
+            askLongAndShort(rounds, 1_000);
+            load.awaitEnd();
+            late += 6 * rounds - load.count(RequestLoad.ANSWERED);
+        }
+
+        assertTrue(late <= seeds().length * rounds / 10, "late=" + late);
+    }
+
+    /** Sends one long request with the given timeout and five short ones in each round. */
+    private void askLongAndShort(final int rounds, final int timeoutMillis) {
+        for (int i = 0; i < rounds; i++) {
+            load.ask("n0", "n1", 20_000, timeoutMillis);
+            askSteadily(5, 1, 5_000);
+        }
     }
 
     @ParameterizedTest

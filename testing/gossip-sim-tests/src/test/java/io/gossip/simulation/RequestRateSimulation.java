@@ -167,7 +167,9 @@ class RequestRateSimulation {
         load.serve("n1", 1, 0).keepOpen("n0", "n1", 450, 1_000);
         cluster.run(SECOND.multipliedBy(3));
 
-        assertTrue(load.count(RequestLoad.ANSWERED) < 30 * 256 + 4 * 1_000);
+        final int answered = load.count(RequestLoad.ANSWERED);
+        final int withoutCredit = 4 * 1_000;
+        assertTrue(answered > withoutCredit && answered < 30 * 256 + withoutCredit, "answered=" + answered);
     }
 
     @Test
