@@ -65,8 +65,12 @@ finish() {
     [[ -z $background ]] || kill -- "-$background" 2> /dev/null || true
     wait
     report | tee "$RESULTS/times.txt"
-    cat "$work/failures"
-    rm -rf "$work"
+    if [[ -s $work/failures ]]; then
+        cat "$work/failures"
+        echo "The reports of the simulations and of the laptop are kept in $work."
+    else
+        rm -rf "$work"
+    fi
 }
 
 touch "$RESULTS/started" "$work/steps" "$work/failures"
