@@ -102,4 +102,51 @@ class NoSettingsIT {
             }
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldMeetDeclaredPeersWhenEachHostHasADockerBridge(final boolean declaresFirst) throws IOException {
+        final List<String> ids = List.of("a", "b");
+        final List<PrintingProcess> nodes = new ArrayList<>();
+        try (Namespaces hosts = new Namespaces()) {
+            ids.forEach(hosts::add);
+            hosts.join("a", "eth0", "b", "eth0");
+            for (int i = 0; i < ids.size(); i++) {
+                final String host = ids.get(i);
+                hosts.join(host, "docker0", host, "container0");
+                hosts.ip(host, "addr add 10.77.0." + (i + 1) + "/24 dev eth0");
+                hosts.ip(host, "addr add 172.17.0.1/16 dev docker0");
+                List.of("eth0", "docker0", "container0").forEach(link -> hosts.ip(host, "link set " + link + " up"));
+            }
+            for (final String id : ids) {
+                nodes.add(launchDeclared(hosts, id, declaresFirst));
+            }
+            for (int i = 0; i < nodes.size(); i++) {
+                final PrintingProcess node = nodes.get(i);
+                node.await("result:");
+                assertEquals(
+                        List.of("result: up=true 10.77.0." + (i + 1) + ":7946"),
+                        node.printed("result:"),
+                        node::toString);
+                if (declaresFirst) {
+                    assertEquals(List.of(), node.printed("127.0.0.1"));
+                }
+            }
+        } finally {
+            nodes.forEach(PrintingProcess::kill);
+        }
+    }
+
+    private static PrintingProcess launchDeclared(final Namespaces hosts, final String id, final boolean declaresFirst)
+            throws IOException {
+        final List<String> command = new ArrayList<>(hosts.commandPrefix(id));
+        command.add(JavaInstallation.current().launcher());
+        command.addAll(JavaInstallation.SHORT_LIVED);
+        command.addAll(List.of(
+                "-cp", UserClassPath.udp(), DeclaredPeersProcess.class.getName(), id, Boolean.toString(declaresFirst)));
+        final PrintingProcess node = new PrintingProcess(
+                id, new ProcessBuilder(command).redirectErrorStream(true).start(), line -> {}, () -> {});
+        node.begin();
+        return node;
+    }
 }

@@ -15,6 +15,7 @@ import io.gossip.core.membership.MemberSnapshot;
 import io.gossip.core.view.Declaration;
 import io.gossip.core.view.Snapshots;
 import io.gossip.spi.Arguments;
+import io.gossip.spi.annotation.Internal;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -295,5 +296,16 @@ public final class Declarations {
     public boolean isFailureUnconfirmed(final NodeId node) {
         final MemberSnapshot member = snapshots.member(Arguments.notNull(node, "member"));
         return member != null && member.isFailureUnconfirmed();
+    }
+
+    /**
+     * {@return the declared addresses, which may include this node's}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    public Set<NodeAddress> addresses() {
+        return snapshots.declaration().addresses();
     }
 }

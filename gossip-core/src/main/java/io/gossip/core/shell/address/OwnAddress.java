@@ -13,6 +13,7 @@ import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -81,6 +82,15 @@ public final class OwnAddress {
             }
         }
         return own.isEmpty() ? only() : Optional.of(toNodeAddress(own.get(0)));
+    }
+
+    /** Returns the machine's only address, or else the one on the route to the first peer that {@link #towards} accepts. */
+    public Optional<NodeAddress> findWithoutSeeds(final Collection<NodeAddress> peers) {
+        Optional<NodeAddress> found = only();
+        for (final Iterator<NodeAddress> next = peers.iterator(); found.isEmpty() && next.hasNext(); ) {
+            found = towards(next.next());
+        }
+        return found;
     }
 
     private static Collection<NodeAddress> lookedUp(final Collection<NodeAddress> seeds) {

@@ -89,6 +89,7 @@ class TransportGateTest {
                         own,
                         List.of(),
                         new SeedFeed(List.of(), own, memory, lookups::add, random),
+                        memory.declarations(),
                         Duration.ZERO,
                         AdvertisedAddress.Fallback.NONE),
                 Optional.empty(),

@@ -1,0 +1,37 @@
+package io.gossip.it;
+
+import static java.time.Duration.ofMinutes;
+
+import io.gossip.Gossiper;
+import io.gossip.MembershipMode;
+import io.gossip.NodeAddress;
+import io.gossip.NodeId;
+import io.gossip.NodeStatus;
+import io.gossip.NodeUpdate;
+import java.io.IOException;
+import java.util.Map;
+
+/** A node without seeds or an address, which is given its peer only through {@code updateCluster}. */
+public final class DeclaredPeersProcess {
+    private DeclaredPeersProcess() {}
+
+    /** The arguments are the node's id, {@code a} or {@code b}, and whether it declares the members before its start. */
+    public static void main(final String... arguments) throws IOException {
+        final Map<NodeId, NodeUpdate> members = Map.of(
+                NodeId.of("a"), NodeUpdate.member(NodeAddress.parse("10.77.0.1:7946")),
+                NodeId.of("b"), NodeUpdate.member(NodeAddress.parse("10.77.0.2:7946")));
+        try (Gossiper node = Gossiper.builder()
+                .configured()
+                .nodeId(arguments[0])
+                .membershipMode(MembershipMode.MANAGED)
+                .build()) {
+            if (Boolean.parseBoolean(arguments[1])) {
+                node.updateCluster(members);
+            }
+            node.start();
+            node.updateCluster(members);
+            System.out.println("result: up=" + node.awaitStatus(NodeStatus.UP, ofMinutes(1)) + " " + node.address());
+            System.in.readAllBytes();
+        }
+    }
+}
