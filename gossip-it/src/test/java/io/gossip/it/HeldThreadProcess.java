@@ -59,6 +59,8 @@ final class HeldThreadProcess implements Runnable {
         LOG_HANDLER,
         /** Of a node that the application closes by a hook of its own. */
         CLOSED_LISTENER,
+        /** The same with {@code leaveAtShutdown}, so that the close waits for a leave that cannot finish. */
+        CLOSED_LEAVING_LISTENER,
         /** Of a node without a thread of its own, which the end of the JVM drives then. */
         INVOKED_LISTENER
     }
@@ -82,7 +84,7 @@ final class HeldThreadProcess implements Runnable {
                             ? builder.leaveAtClose(LEAVE)
                             : builder.leaveAtShutdown(LEAVE))
                     .build();
-            if (code == Code.CLOSED_LISTENER) {
+            if (code == Code.CLOSED_LISTENER || code == Code.CLOSED_LEAVING_LISTENER) {
                 Runtime.getRuntime().addShutdownHook(new Thread(node::close));
             }
             node.start(GossipStartConfiguration.alone());
@@ -121,7 +123,7 @@ final class HeldThreadProcess implements Runnable {
                 builder.agentMode(AgentMode.INVOKER)
                         .listenerExecutor(Runnable::run)
                         .listener(event -> run());
-            case LISTENER, CLOSED_LISTENER ->
+            case LISTENER, CLOSED_LISTENER, CLOSED_LEAVING_LISTENER ->
                 builder.listenerExecutor(Runnable::run).listener(event -> run());
             case LISTENER_EXECUTOR ->
                 builder.listener(event -> {}).listenerExecutor(task -> {

@@ -18,9 +18,20 @@ public record DaemonThreads(String name, ClassLoader loader, boolean inheritsThr
 
     @Override
     public Thread newThread(final Runnable task) {
-        final Thread thread = new Thread(null, task, name, 0, inheritsThreadLocals);
+        final Thread thread = new LibraryThread(task, name, inheritsThreadLocals);
         thread.setDaemon(true);
         thread.setContextClassLoader(loader);
         return thread;
+    }
+
+    /** Returns whether such a factory has created the current thread. Application code runs on it only as a callback. */
+    public static boolean isLibraryThread() {
+        return Thread.currentThread() instanceof LibraryThread;
+    }
+
+    private static final class LibraryThread extends Thread {
+        LibraryThread(final Runnable task, final String name, final boolean inheritsThreadLocals) {
+            super(null, task, name, 0, inheritsThreadLocals);
+        }
     }
 }
