@@ -149,6 +149,23 @@ final class Contacts {
         }
     }
 
+    /** Resets the backoff of a contact whose member has failed or left, and brings its next attempt forward to {@code firstNs}. */
+    void onVacated(final Contact contact, final long nowNs, final long firstNs) {
+        contact.wasVacated = true;
+        contact.backoffNs = firstBackoffNs;
+        contact.lostNs = nowNs;
+        schedule(contact, Math.min(contact.nextNs, firstNs));
+    }
+
+    /** Does the same for the seeds at which the member has answered without advertising them, such as its host name. */
+    void onAliasesVacated(final long memberHash, final long nowNs, final long firstNs) {
+        for (final Contact contact : all.values()) {
+            if (contact.answeredBy == memberHash && contact.takenBy != memberHash && !contact.isOnlyLearnt()) {
+                onVacated(contact, nowNs, firstNs);
+            }
+        }
+    }
+
     /** Resets the backoff and the replies of a queued contact. */
     void retry(final Contact contact, final long firstNs) {
         queue.remove(contact);

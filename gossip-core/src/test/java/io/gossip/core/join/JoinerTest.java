@@ -460,6 +460,27 @@ class JoinerTest {
         assertEquals(List.of(Cluster.address(1)), joinedAt(0));
     }
 
+    @ParameterizedTest
+    @CsvSource({"LEFT", "DEAD"})
+    void shouldRetryTheHostNameOfASeedEverySecondWhenItsMemberHasJustGone(final MemberState state) {
+        final NodeAddress name = NodeAddress.parse("first.example:7946");
+        joiner.addSeed(name, 0);
+        joiner.run(0);
+        joiner.onReply(reply(attemptOf(parts.transport.take().get(0)), JoinVerdict.ACCEPTED), Cluster.hash(1), 0);
+        parts.withMembers(2);
+        run();
+        parts.membership.apply(Cluster.claim(MemberState.LEFT, 1, Cluster.inc(1_000, 0)), true, 0);
+        if (state == MemberState.LEFT) {
+            joiner.onLeft(Cluster.hash(1), Cluster.address(1));
+        } else {
+            joiner.onFailed(parts.member(1), 0);
+        }
+
+        for (int second = 1; second <= 5; second++) {
+            assertTrue(joinedAt(TimeUnit.SECONDS.toNanos(second)).contains(name), "second=" + second);
+        }
+    }
+
     @Test
     void shouldForgetTheOldestKnownAddressWhenFull() {
         joiner.addSeed(Cluster.address(1), 0);
