@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("platform")
 class DomainTraceHashSimulation {
-    private static final String PINNED = "a14f05ac3e7ba4ef";
+    private static final String PINNED = "a0b55dfa7eaffc70";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;

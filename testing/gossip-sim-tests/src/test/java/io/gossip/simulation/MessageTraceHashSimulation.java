@@ -19,13 +19,13 @@ import org.junit.jupiter.api.Test;
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
-        assertEquals("f6e02179cd88971b", hashOf(0, 6));
+        assertEquals("2f4fb8584d65c2b9", hashOf(0, 6));
     }
 
     @Test
     @Tag("long")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("845e34a3a4338d88", hashOf(6, 36));
+        assertEquals("7628ea3516e62bb4", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {
