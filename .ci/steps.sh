@@ -4,7 +4,7 @@ rm -rf "$RESULTS"
 mkdir -p "$RESULTS"
 work=$(mktemp -d /tmp/gossip-ci.XXXXXX)
 chmod a+x "$work"
-background=
+background=()
 trap finish EXIT
 
 section() {
@@ -21,24 +21,27 @@ step() {
     return $status
 }
 
-# Runs function $1 at the lowest priority. It gets a process group, so that all its processes can be ended together.
-start_background() {
+# in_background NAME COMMAND...: starts a command at the lowest priority, in a process group so that all its processes can be ended.
+in_background() {
     set -m
     (
         sh -c 'renice -n 19 -p $PPID'
-        "$1"
-    ) > "$RESULTS/background.log" 2>&1 &
-    background=$!
+        "${@:2}"
+    ) > "$RESULTS/$1.log" 2>&1 &
+    background[$!]=$1
     set +m
 }
 
+# Prints the output of each background job when it has ended, and fails with the first that has failed.
 await_background() {
-    local status=0
-    section "waiting for the steps in the background"
-    wait "$background" || status=$?
-    background=
-    cat "$RESULTS/background.log"
-    return $status
+    local job status=0
+    for job in "${!background[@]}"; do
+        section "waiting for ${background[job]}"
+        wait "$job" || status=$?
+        cat "$RESULTS/${background[job]}.log"
+        unset "background[job]"
+        ((status == 0)) || return $status
+    done
 }
 
 # slowest_classes HEADING FOLDER: lists the slowest test classes that this run has reported below the folder.
@@ -62,7 +65,10 @@ report() {
 }
 
 finish() {
-    [[ -z $background ]] || kill -- "-$background" 2> /dev/null || true
+    local job
+    for job in "${!background[@]}"; do
+        kill -- "-$job" 2> /dev/null || true
+    done
     wait
     report | tee "$RESULTS/times.txt"
     if [[ -s $work/failures ]]; then

@@ -14,6 +14,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 @Tag("long")
+@Tag("full")
 class ConvergenceBenchmarkTest {
     private static final int NODES = 16;
     private static final int ITERATIONS = 3;

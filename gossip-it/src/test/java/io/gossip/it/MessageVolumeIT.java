@@ -35,6 +35,10 @@ class MessageVolumeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int NODES = 3;
     private static final int PER_TURN = 166_667;
+
+    /** Without {@code -Dfull}, a turn still exceeds the 32,768 request numbers of one generation. */
+    private static final int USUAL_PER_TURN = 40_000;
+
     private static final int IN_FLIGHT = 256;
 
     private final Gossiper[] nodes = new Gossiper[NODES];
@@ -112,8 +116,9 @@ class MessageVolumeIT {
         for (final Gossiper node : nodes) {
             node.await(store -> store.view().quorum().up() == NODES, TIMEOUT);
         }
+        final int count = LongTests.areFull() ? PER_TURN : USUAL_PER_TURN;
         final Semaphore permits = new Semaphore(IN_FLIGHT);
-        for (int i = 0; i < PER_TURN / (hasDefaultLimits ? 20 : 1) && violation.get() == null; i++) {
+        for (int i = 0; i < count / (hasDefaultLimits ? 20 : 1) && violation.get() == null; i++) {
             final long value = sent++;
             nodes[index].publishBlocking(EVENT, value, TIMEOUT);
             permits.acquire();

@@ -9,6 +9,7 @@ import io.gossip.duties.DistributedLock;
 import io.gossip.duties.Duties;
 import io.gossip.duties.FencedLock;
 import io.gossip.duties.LockAttempt;
+import io.gossip.it.LongTests;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.time.SeededRandom;
@@ -49,7 +50,7 @@ class ReleasedDutiesTest {
 
     static Stream<Arguments> seeds() {
         return Release.sweepSince(Release.THIRD).stream()
-                .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", 3))
+                .flatMap(release -> LongStream.range(0, Integer.getInteger("seeds", LongTests.areFull() ? 3 : 1))
                         .mapToObj(seed -> Arguments.of(release, seed)));
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.GossipStore;
 import io.gossip.NodeAddress;
 import io.gossip.StoreKey;
+import io.gossip.it.LongTests;
 import io.gossip.sim.Regions;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
@@ -103,7 +104,7 @@ class ReleasedRegionsTest {
 
     @Test
     void shouldEndTheFloodAndLoseNoData() throws IOException {
-        final int[] seconds = new int[Integer.getInteger("seeds", 7)];
+        final int[] seconds = new int[Integer.getInteger("seeds", LongTests.areFull() ? 7 : 3)];
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.SECOND))) {
             for (int seed = 0; seed < seconds.length; seed++) {
                 start(released, seed);

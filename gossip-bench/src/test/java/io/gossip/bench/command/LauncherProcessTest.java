@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts the launcher in a process of its own, with JMH's options, and reads what it prints and writes. */
 @Tag("long")
+@Tag("full")
 @Tag("platform")
 class LauncherProcessTest {
     @TempDir

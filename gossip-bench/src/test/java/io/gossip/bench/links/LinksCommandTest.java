@@ -41,6 +41,7 @@ class LinksCommandTest {
 
     @Test
     @Tag("long")
+    @Tag("full")
     void shouldSendNoFasterThanTheLinkAllows() throws IOException, InterruptedException {
         try (Network network = Network.open()) {
             assumeTrue(network.isIsolated(), Network.NO_NAMESPACE);

@@ -63,6 +63,7 @@ class LocksCommandTest {
     /** The class path of the tests has Curator already. */
     @Test
     @Tag("long")
+    @Tag("full")
     void shouldMeasureBothLibrariesAndRemoveTheirFiles() throws IOException {
         assertEquals(
                 0, execute(folder, "--modes fsync --contenders 2 --rounds 1 --seconds 1 --warm-up 0"), err::toString);

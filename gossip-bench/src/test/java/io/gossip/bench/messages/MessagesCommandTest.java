@@ -56,6 +56,7 @@ class MessagesCommandTest {
     /** The class path of the tests has JGroups already. */
     @Test
     @Tag("long")
+    @Tag("full")
     void shouldMeasureEachLoadBesideJGroups() throws IOException {
         assertEquals(0, execute("--only udp,jgroups --rounds 1 --seconds 1 --warm-up 0"), err::toString);
 

@@ -87,6 +87,7 @@ class PeersCommandTest {
 
     @Test
     @Tag("long")
+    @Tag("full")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "has no SIGSTOP")
     void shouldReportEveryTimeOfARealClusterAndLeaveNoProcess() throws IOException {
         final int exitCode =

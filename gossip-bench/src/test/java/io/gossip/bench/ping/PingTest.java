@@ -25,6 +25,7 @@ class PingTest {
 
     /** One of each kind, for a moment; the others differ in pauses only. */
     @Tag("long")
+    @Tag("full")
     @ParameterizedTest
     @EnumSource(names = {"CHANNEL_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "BARE_SPIN", "AERON_IPC_10000"})
     void shouldPlayBetweenTwoProcesses(final PingVariant variant) throws IOException {
@@ -36,6 +37,7 @@ class PingTest {
     }
 
     @Tag("long")
+    @Tag("full")
     @Test
     void shouldMeasureWritesAndAKillOnWholeNodes() throws IOException, InterruptedException {
         final Histogram latencies = new Histogram(3);

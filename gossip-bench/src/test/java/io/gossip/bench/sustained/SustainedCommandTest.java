@@ -116,6 +116,7 @@ class SustainedCommandTest {
 
     @Test
     @Tag("long")
+    @Tag("full")
     void shouldReportRealNodesAndLeaveNoProcess() throws Exception {
         assertEquals(
                 0, execute("--only=udp", "--rates=100", "--seconds=1", "--rounds=1", "--warm-up=0"), err::toString);

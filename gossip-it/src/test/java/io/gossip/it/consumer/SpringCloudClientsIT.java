@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Order(1)
 @Tag("long")
+@Tag("full")
 class SpringCloudClientsIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String GATEWAY = "/billing/invoice";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.condition.OS;
 @Order(1)
 @DisabledOnOs(OS.WINDOWS)
 @Tag("long")
+@Tag("full")
 class SpringCloudIT {
     private static List<String> application() {
         final List<String> command =

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The image of the documentation has all that a node needs, with duties and services, and all that other pages advise to do in it. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
+@Tag("full")
 class ImageIT {
     private static final Map<String, String> SETTINGS = Map.of(
             "GOSSIP_NODE_ID", "shop-0",

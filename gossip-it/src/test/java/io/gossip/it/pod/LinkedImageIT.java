@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The script of the installation page links a modular application into an image that runs a cluster. */
 @Tag("long")
+@Tag("full")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the script needs Bash")
 @Tag("platform")
 class LinkedImageIT {

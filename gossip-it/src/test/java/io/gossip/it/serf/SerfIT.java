@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /** A member of ours among three agents of serf. Each test has a network of its own, and mostly waits. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
+@Tag("full")
 @Isolated("a starved process would be declared DOWN")
 class SerfIT {
     private static final String KEY = "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=";

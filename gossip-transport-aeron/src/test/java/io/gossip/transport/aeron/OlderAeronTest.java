@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs {@link ThreeNodesMain} on each supported minor version of Aeron. */
 @Tag("long")
+@Tag("full")
 @Tag("platform")
 class OlderAeronTest {
     @DriverFolder

@@ -17,7 +17,7 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
  * <p>The system property {@code seed} selects another seed. With {@code seconds}, each property is repeated with new seeds for that
  * long, or until it fails.
  *
- * <p>A module whose properties are expensive sets {@code tries.few}. They then run a quarter of their tries, unless one of {@code long},
+ * <p>A module whose properties are expensive sets {@code tries.few}. They then run a quarter of their tries, unless one of {@code full},
  * {@code tries}, {@code seed} and {@code seconds} is given.
  */
 public final class SeedHook implements AroundPropertyHook {
@@ -46,7 +46,7 @@ public final class SeedHook implements AroundPropertyHook {
             return property.execute();
         }
         if (Boolean.getBoolean("tries.few")
-                && Stream.of("long", "tries", "seed", "seconds").allMatch(name -> System.getProperty(name) == null)) {
+                && Stream.of("full", "tries", "seed", "seconds").allMatch(name -> System.getProperty(name) == null)) {
             attributes.setTries((attributes.tries().orElse(Integer.getInteger("tries.default", 1_000)) + 3) / 4);
         }
         final long longestNs = TimeUnit.SECONDS.toNanos(given("seconds", 0));

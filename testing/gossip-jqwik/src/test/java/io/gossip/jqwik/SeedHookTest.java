@@ -76,11 +76,11 @@ class SeedHookTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"other, 25", "long, 100", "tries, 100", "seed, 100"})
-    void shouldRunFewTriesOnlyInTheDefaultBuild(final String given, final int tries) {
+    @CsvSource({"other, 25", "long, 25", "full, 100", "tries, 100", "seed, 100"})
+    void shouldRunFewTriesUnlessMoreAreRequested(final String given, final int tries) {
         final Properties before = (Properties) System.getProperties().clone();
         try {
-            List.of("long", "tries", "seed", "seconds").forEach(System::clearProperty);
+            List.of("full", "tries", "seed", "seconds").forEach(System::clearProperty);
             System.setProperty("tries.few", "true");
             System.setProperty(given, "1");
             assertEquals(0, run("draw"));

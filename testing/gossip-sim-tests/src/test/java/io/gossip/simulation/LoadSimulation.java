@@ -21,8 +21,6 @@ class LoadSimulation {
     /** Full links limit the adaptive and the fixed budget to about the same rate, so either run may be slightly later. */
     private static final double TOLERANCE = 1.1;
 
-    private static final int SEEDS = Seeds.usualOrFull(1, 3);
-
     private static void assertLate(final double medianMs, final double p99Ms, final Load.Result result) {
         assertTrue(result.medianMs() <= medianMs && result.p99Ms() <= p99Ms, result.toString());
         assertEquals(0, result.dead(), result.toString());
@@ -30,7 +28,7 @@ class LoadSimulation {
 
     @Test
     void shouldKeepUpWithAThousandWritesASecond() {
-        for (final long seed : Seeds.dear(SEEDS)) {
+        for (final long seed : Seeds.dear(3)) {
             final Load.Result result = Load.run(Load.Plan.usual(40, 1_000), 6, seed);
             assertLate(1, 30, result);
             assertEquals(Optional.empty(), result.worstFinding());
@@ -40,7 +38,7 @@ class LoadSimulation {
     /** Each member's link takes ten times what it needs. */
     @Test
     void shouldKeepUpWithTenThousandWritesASecond() {
-        for (final long seed : Seeds.few(SEEDS)) {
+        for (final long seed : Seeds.dear(3)) {
             final Load.Plan plan = Load.Plan.usual(40, 10_000).upTo(4_000_000).over(23_000_000);
             assertLate(5, 50, Load.run(plan, 3, seed));
         }
@@ -77,7 +75,7 @@ class LoadSimulation {
     @ParameterizedTest
     @ValueSource(longs = {50_000, 80_000})
     void shouldDeclareNobodyDeadWhenLinksAreFullAtTheByteBudget(final long link) {
-        for (final long seed : Seeds.dear(SEEDS)) {
+        for (final long seed : Seeds.dear(3)) {
             final Load.Result result = Load.run(Load.Plan.usual(20, 1_000).over(link), 18, seed);
 
             assertEquals(0, result.dead(), result.toString());
@@ -87,7 +85,7 @@ class LoadSimulation {
 
     @Test
     void shouldSpreadInFiveMillisecondsWhatAllWriteAtOnce() {
-        for (final long seed : Seeds.dear(SEEDS)) {
+        for (final long seed : Seeds.dear(3)) {
             assertAllWriteAtOnce(seed);
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class MessageSwarmSimulation {
     static long[] seeds() {
-        return Seeds.few(12);
+        return Seeds.dear(12);
     }
 
     @ParameterizedTest
@@ -26,7 +26,7 @@ class MessageSwarmSimulation {
     }
 
     static long[] pathSeeds() {
-        return Seeds.few(10);
+        return Seeds.dear(10);
     }
 
     @ParameterizedTest
@@ -40,7 +40,7 @@ class MessageSwarmSimulation {
     }
 
     static long[] rateSeeds() {
-        return Seeds.few(6);
+        return Seeds.dear(6);
     }
 
     @ParameterizedTest

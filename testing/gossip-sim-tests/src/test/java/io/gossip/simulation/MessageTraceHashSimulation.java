@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Pins the traces of requests, one-way messages, events and leases under faults, so that every JVM must give the same results. */
-@Tag("platform")
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
@@ -24,6 +23,7 @@ class MessageTraceHashSimulation {
 
     @Test
     @Tag("long")
+    @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
         assertEquals("7628ea3516e62bb4", hashOf(6, 36));
     }

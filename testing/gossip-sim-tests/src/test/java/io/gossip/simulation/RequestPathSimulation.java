@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs default limits over the paths on which congestion control could do worse than a fixed rate. Requests have a timeout of 5 s. */
 @Tag("long")
 class RequestPathSimulation {
+    private static final long[] SEEDS = Seeds.range(1, Seeds.usualOrFull(1, 5));
+
     private static final StoreKey<Long> MARK = StoreKey.int64("mark");
 
     private static LinkModel oneWay(final int millis) {
@@ -71,7 +73,7 @@ class RequestPathSimulation {
     })
     void shouldAnswerHalfOfTheDefaultRate(final String path, final int latency, final double loss, final int longest) {
         final LinkModel link = (path.equals("jitter") ? LinkModel.wan() : oneWay(latency)).withLoss(loss);
-        for (final long seed : Seeds.range(1, 5)) {
+        for (final long seed : SEEDS) {
             for (int length = 1_000; length <= longest; length *= 4) {
                 final VirtualCluster cluster = start(path.equals("cut") ? 5 : 3, seed, link);
                 final RequestLoad load =
@@ -105,7 +107,7 @@ class RequestPathSimulation {
     })
     void shouldAnswerAllRequestsOfAnOverload(final ArgumentsAccessor row) {
         final int servers = row.getInteger(1);
-        for (final long seed : Seeds.range(1, 5)) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = start(Math.max(3, servers + 1), seed, oneWay(row.getInteger(2)));
             cluster.bandwidth("n0", Bandwidth.ofKilobits(row.getInteger(3)));
             final RequestLoad load = new RequestLoad(cluster);
@@ -121,7 +123,7 @@ class RequestPathSimulation {
 
     @Test
     void shouldAnswerTwentyPeersWhenTheirUplinkIsTwoThirdsFull() {
-        for (final long seed : Seeds.range(1, 5)) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = start(21, seed, LinkModel.lan());
             cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000));
             final RequestLoad load = new RequestLoad(cluster);
@@ -157,7 +159,7 @@ class RequestPathSimulation {
     @ParameterizedTest(name = "{0} ms away")
     @ValueSource(ints = {1, 35})
     void shouldAnswerInTimeWhenAThirdOfThePacketsAreLost(final int latency) {
-        for (final long seed : Seeds.range(1, 5)) {
+        for (final long seed : SEEDS) {
             final VirtualCluster cluster = start(5, seed, oneWay(latency));
             final RequestLoad load = new RequestLoad(cluster).serve("n1", 100, 30);
             cluster.link(oneWay(latency).withLoss(0.3));

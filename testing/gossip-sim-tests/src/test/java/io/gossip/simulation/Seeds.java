@@ -21,14 +21,15 @@ public final class Seeds {
         return LongStream.range(from, from + Integer.getInteger("seeds", count)).toArray();
     }
 
-    /** @return one, where all would take several seconds; with {@code -Dlong} this many */
+    /** @return one, where all would take several seconds; with {@code -Dfull} this many */
     public static long[] dear(final int count) {
         return dear(1, count);
     }
 
-    /** Returns the first count of seeds in the default build, and the second with {@code -Dlong}. */
-    public static long[] dear(final int defaultCount, final int longCount) {
-        return few(isLong() ? longCount : defaultCount);
+    /** Returns the first count of seeds in the default build, the second with {@code -Dfull}, and a quarter of that with {@code -Dlong} alone. */
+    public static long[] dear(final int defaultCount, final int fullCount) {
+        final int quarter = Math.max(defaultCount, (fullCount + 3) / 4);
+        return few(isLong() ? usualOrFull(quarter, fullCount) : defaultCount);
     }
 
     /** Returns the second number with {@code -Dfull}, and otherwise the first. */

@@ -45,7 +45,7 @@ class SlowMinoritySimulation {
     private record Result(long ageMs, int answers, int locks, long unheldMs, int moves, int leaders, int downs) {}
 
     static long[] seeds() {
-        return Seeds.few(3);
+        return Seeds.dear(3);
     }
 
     @ParameterizedTest

@@ -31,7 +31,7 @@ class SwarmSimulation {
     private static final KnownFailures OF_36_MEMBERS = KnownFailures.none();
 
     static LongStream seeds() {
-        return Seeds.withListed(Seeds.dear(Seeds.usualOrFull(5, 20)), OF_DRAWN_SIZE);
+        return Seeds.withListed(Seeds.dear(20), OF_DRAWN_SIZE);
     }
 
     static LongStream seedsOf28Members() {

@@ -7,14 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * One seed, one run: on every JVM. The pinned hash holds on all of them or on none; it changes whenever behaviour in
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
-@Tag("platform")
 class TraceHashSimulation {
     private static final String PINNED = "91bea0b54dfa9b2c";
 

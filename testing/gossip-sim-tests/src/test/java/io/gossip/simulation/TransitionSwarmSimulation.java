@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class TransitionSwarmSimulation {
     static LongStream seeds() {
-        return LongStream.of(Seeds.dear(4, Seeds.usualOrFull(15, 60)));
+        return LongStream.of(Seeds.dear(4, 60));
     }
 
     @ParameterizedTest

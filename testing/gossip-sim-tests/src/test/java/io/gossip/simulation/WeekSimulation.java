@@ -19,14 +19,14 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A week with the default retention, in which a pod is replaced every 20 minutes, by a leave and a crash in turn. No pod lives for an
- * hour. One further node runs throughout, and so accumulates whatever does not expire.
+ * hour. One further node runs throughout, and so accumulates whatever does not expire. Without {@code -Dfull}, it ends after four days.
  */
 @Tag("long")
 class WeekSimulation {
     private static final StoreKey<byte[]> STATE = StoreKey.bytes("state");
     private static final int REPLACEMENTS_PER_DAY = 72;
 
-    /** Allows for pooled objects. One object that leaks with each crash would add 180. */
+    /** Allows for pooled objects. One object that leaks with each crash would add 36 a day. */
     private static final int SPARE_OBJECTS = 20;
 
     private final VirtualCluster cluster = VirtualCluster.builder()
@@ -46,7 +46,7 @@ class WeekSimulation {
         runDay();
         final Day second = runDay();
         Day last = second;
-        for (int day = 3; day <= 7; day++) {
+        for (int day = 3; day <= Seeds.usualOrFull(4, 7); day++) {
             last = runDay();
         }
 
