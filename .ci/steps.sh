@@ -16,7 +16,8 @@ step() {
     local title="$1 (JDK $(feature_of "$JAVA_HOME"))" status=0
     local TIMEFORMAT="%0R %0U %0S $title"
     section "$title: ${*:2}"
-    { time "${@:2}" < /dev/null 2>&1 || status=$?; } 2>> "$work/steps"
+    # Without the subshell, the CPU time would include that of a background job that ends meanwhile.
+    (time "${@:2}" < /dev/null 2>&1) 2>> "$work/steps" || status=$?
     ((status == 0)) || echo "FAILED: $title" >> "$work/failures"
     return $status
 }
