@@ -13,6 +13,8 @@ import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.testkit.transport.TransportPeer;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -28,11 +30,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The TCP side of the transport. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Isolated("binds ports again, and a process that another test starts holds all sockets of this JVM for a moment")
 class ExitDetectionTest {
     private static final NodeAddress ANY = new NodeAddress("127.0.0.1", 0);
 
@@ -75,6 +79,17 @@ class ExitDetectionTest {
         return opened.get(opened.size() - 1);
     }
 
+    /** The port is free for UDP too. It lies below the ephemeral range, from which the sockets of other tests get theirs. */
+    private static ServerSocket listenOnUnusedPort() throws IOException {
+        for (int port = 23_000; ; port++) {
+            try (DatagramSocket udp = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
+                return new ServerSocket(udp.getLocalPort(), 1, InetAddress.getLoopbackAddress());
+            } catch (final BindException e) {
+                // Another program has this port.
+            }
+        }
+    }
+
     private void awaitEvent(final String event, final TransportPeer... peers) {
         TransportPeer.until(
                 () -> {
@@ -100,7 +115,7 @@ class ExitDetectionTest {
     @Test
     void shouldWorkWhenItsTcpPortIsTaken() throws IOException {
         final TransportPeer a = open(ANY);
-        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket other = listenOnUnusedPort()) {
             final TransportPeer b = open(new NodeAddress(ANY.host(), other.getLocalPort()));
             assertEquals(1, ((AeronTransport) b.transport()).counters().value(AeronCounter.TCP_ERRORS));
             assertTrue(b.transport().currentProblems().get(0).remedy().contains("tcpPort"));
@@ -137,7 +152,7 @@ class ExitDetectionTest {
     @Test
     void shouldLeaveItsPortNumberToTheApplicationsTcpServer() throws IOException {
         final NodeAddress address;
-        try (ServerSocket before = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+        try (ServerSocket before = listenOnUnusedPort()) {
             address = new NodeAddress(ANY.host(), before.getLocalPort());
             try (TransportPeer node = open(address, Map.of())) {
                 assertEquals(0, ((AeronTransport) node.transport()).counters().value(AeronCounter.TCP_ERRORS));
