@@ -1,5 +1,6 @@
 package io.gossip.it;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 
 import io.gossip.Gossiper;
@@ -10,6 +11,7 @@ import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** A node without seeds or an address, which is given its peer only through {@code updateCluster}. */
 public final class DeclaredPeersProcess {
@@ -30,8 +32,20 @@ public final class DeclaredPeersProcess {
             }
             node.start();
             node.updateCluster(members);
-            System.out.println("result: up=" + node.awaitStatus(NodeStatus.UP, ofMinutes(1)) + " " + node.address());
+            // A node that its peer contacts first is UP before its own periodic check has found the route.
+            final long deadlineNs = System.nanoTime() + ofMinutes(1).toNanos();
+            boolean haveMet = false;
+            while (!haveMet && System.nanoTime() - deadlineNs < 0) {
+                // No event reports a change of the node's own address.
+                haveMet = node.await(store -> hasMet(node, members), ofMillis(100));
+            }
+            System.out.println("result: up=" + haveMet + " " + node.address());
             System.in.readAllBytes();
         }
+    }
+
+    private static boolean hasMet(final Gossiper node, final Map<NodeId, NodeUpdate> members) {
+        return node.selfStatus() == NodeStatus.UP
+                && members.get(node.nodeId()).address().equals(Optional.of(node.address()));
     }
 }
