@@ -19,6 +19,7 @@ import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
 import io.gossip.QuorumProviderType;
 import io.gossip.StoreKey;
+import io.gossip.jqwik.FreePorts;
 import io.gossip.spi.TransportException;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -64,12 +65,6 @@ class GossiperDomainsTest {
         return socket;
     }
 
-    private static int freePort() throws IOException {
-        try (DatagramSocket socket = occupy(0)) {
-            return socket.getLocalPort();
-        }
-    }
-
     /** In open membership undeclared nodes are in the domain without a name. */
     private static void activate(final Gossiper gossiper) {
         assertTrue(gossiper.updateClusterDomainsActiveMap(Map.of("a", ACTIVE)));
@@ -79,7 +74,7 @@ class GossiperDomainsTest {
     @ParameterizedTest
     @EnumSource
     void shouldHaveASocketOnlyWhileItsDomainIsActive(final AgentMode mode) throws Exception {
-        final int port = freePort();
+        final int port = FreePorts.next();
         try (Gossiper gossiper = gossiper("n", port, mode)) {
             gossiper.start(BY_DOMAINS);
             occupy(port).close();
@@ -115,7 +110,7 @@ class GossiperDomainsTest {
 
     @Test
     void shouldKeepTryingToOpenWhenItsPortIsInUse() throws Exception {
-        final int port = freePort();
+        final int port = FreePorts.next();
         try (Gossiper gossiper = gossiper("n", port, AgentMode.OWN_THREAD)) {
             gossiper.start(BY_DOMAINS);
             try (DatagramSocket other = occupy(port)) {
@@ -131,7 +126,7 @@ class GossiperDomainsTest {
     /** In an active domain a start that cannot bind fails, and nothing was declared. */
     @Test
     void shouldFailToStartWhenItsDomainIsActiveAndItsPortInUse() throws Exception {
-        final int port = freePort();
+        final int port = FreePorts.next();
         try (Gossiper gossiper = gossiper("n", port, AgentMode.OWN_THREAD);
                 DatagramSocket other = occupy(port)) {
             final GossipStartConfiguration active = BY_DOMAINS.withActiveMap(Map.of("a", ACTIVE));
@@ -143,7 +138,7 @@ class GossiperDomainsTest {
 
     @Test
     void shouldAnswerEveryCallWhileItTakesNoPart() throws Exception {
-        final NodeAddress seed = new NodeAddress("127.0.0.1", freePort());
+        final NodeAddress seed = new NodeAddress("127.0.0.1", FreePorts.next());
         try (Gossiper gossiper = gossiper("n", 0, AgentMode.OWN_THREAD)) {
             final JoinResult started = gossiper.start(new GossipStartConfiguration(Map.of(), List.of(seed))
                     .withQuorumProviderType(QuorumProviderType.FAILURE_DOMAINS));

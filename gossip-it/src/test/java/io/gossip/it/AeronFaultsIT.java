@@ -9,6 +9,7 @@ import io.gossip.it.node.RemoteCluster;
 import io.gossip.it.node.RemoteNode;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
+import io.gossip.jqwik.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -83,7 +84,7 @@ class AeronFaultsIT extends AeronScenario {
 
     @Test
     void shouldDetectADeadNodeWhoseTcpPortBelongsToAnotherProgram() throws IOException {
-        try (ServerSocket other = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
+        try (ServerSocket other = new ServerSocket(FreePorts.next(), 100, InetAddress.getLoopbackAddress());
                 RemoteCluster cluster = new RemoteCluster(TransportUnderTest.AERON)) {
             final RemoteNode a = launch(cluster, "a");
             final RemoteNode b = launch(cluster, "b");

@@ -1,7 +1,6 @@
 package io.gossip.it;
 
 import io.gossip.ClusterView;
-import io.gossip.GossipException;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
@@ -9,9 +8,7 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
-import io.gossip.spi.Transport;
-import io.gossip.spi.TransportConfiguration;
-import io.gossip.transport.udp.UdpTransportProvider;
+import io.gossip.jqwik.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,16 +16,13 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /** Nodes of one process on the loopback interface, with the defaults of the builder and nothing tuned. */
 public final class LoopbackCluster implements AutoCloseable {
     static final String CLUSTER = "loopback";
     private static final StoreKey<String> KEY = StoreKey.utf8("value");
     private static final int SEEDS = 3;
-    private static final int FIRST_PORT = 12_000;
-    private static final int PORTS_EACH = 100;
-    private static final int PROCESSES = 150;
-    private static final int END_OF_PORTS = 32_000;
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final List<Gossiper> nodes = new ArrayList<>();
@@ -39,7 +33,9 @@ public final class LoopbackCluster implements AutoCloseable {
      * @param size nodes, none of them started; each holds a value of its own
      */
     public LoopbackCluster(final String transport, final int size) {
-        addresses = freeAddresses(size);
+        addresses = Stream.generate(() -> new NodeAddress("127.0.0.1", FreePorts.next()))
+                .limit(size)
+                .toList();
         for (int i = 0; i < size; i++) {
             final Gossiper node = Gossiper.builder()
                     .nodeId("node-" + i)
@@ -51,30 +47,6 @@ public final class LoopbackCluster implements AutoCloseable {
             node.updateSelf(KEY, "value of node-" + i);
             nodes.add(node);
         }
-    }
-
-    /**
-     * Known before anybody is started, so that all can be started at once; free for UDP, whatever is built on it, and TCP. Below
-     * the ports that systems give to connections, or else one of a node that is up already might take that of one that is not.
-     */
-    private static List<NodeAddress> freeAddresses(final int count) {
-        final List<Transport> open = new ArrayList<>();
-        // Each process looks elsewhere: several may do so at the same moment.
-        int port = FIRST_PORT + (int) (ProcessHandle.current().pid() % PROCESSES) * PORTS_EACH;
-        while (open.size() < count) {
-            try {
-                open.add(new UdpTransportProvider()
-                        .open(TransportConfiguration.of(new NodeAddress("127.0.0.1", port++))));
-            } catch (final GossipException e) {
-                if (port >= END_OF_PORTS) {
-                    throw e;
-                }
-            }
-        }
-        final List<NodeAddress> addresses =
-                open.stream().map(Transport::localAddress).toList();
-        open.forEach(Transport::close);
-        return addresses;
     }
 
     public List<Gossiper> nodes() {

@@ -2,15 +2,13 @@ package io.gossip.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import io.gossip.Gossiper;
 import io.gossip.it.process.DebianProgram;
 import io.gossip.it.process.PrintingProcess;
+import io.gossip.jqwik.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -41,7 +39,7 @@ class PrometheusIT {
     private static final String LABELS = "\n        labels: {cluster: eu, node: worker-1}\n";
 
     private final HttpClient http = HttpClient.newHttpClient();
-    private final int port = freePort();
+    private final int port = FreePorts.next();
 
     @TempDir
     private Path folder;
@@ -91,14 +89,6 @@ class PrometheusIT {
                 () -> {});
         process.begin();
         return process;
-    }
-
-    private static int freePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (final IOException e) {
-            return fail(e);
-        }
     }
 
     /** Asks again and again until an answer has all these texts. */

@@ -11,14 +11,13 @@ import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.StoreKey;
 import io.gossip.jqwik.DriverFolder;
+import io.gossip.jqwik.FreePorts;
 import io.gossip.spi.Lane;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportException;
 import io.gossip.spi.TransportProvider;
 import io.gossip.testkit.transport.TransportPeer;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -186,10 +185,7 @@ class BorrowedClientTest {
 
     @Test
     void shouldShareAPortToWhichTheApplicationHasSubscribed() throws IOException {
-        final NodeAddress address;
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            address = new NodeAddress(ANY.host(), free.getLocalPort());
-        }
+        final NodeAddress address = new NodeAddress(ANY.host(), FreePorts.next());
         application.client().addSubscription("aeron:udp?endpoint=" + address, 10);
 
         opened.add(new TransportPeer(

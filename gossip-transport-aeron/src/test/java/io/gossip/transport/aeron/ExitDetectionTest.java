@@ -7,14 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.InvalidValueException;
 import io.gossip.NodeAddress;
 import io.gossip.jqwik.DriverFolder;
+import io.gossip.jqwik.FreePorts;
 import io.gossip.spi.Lane;
 import io.gossip.spi.SignHandler;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.testkit.transport.TransportPeer;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -79,17 +78,6 @@ class ExitDetectionTest {
         return opened.get(opened.size() - 1);
     }
 
-    /** The port is free for UDP too. It lies below the ephemeral range, from which the sockets of other tests get theirs. */
-    private static ServerSocket listenOnUnusedPort() throws IOException {
-        for (int port = 23_000; ; port++) {
-            try (DatagramSocket udp = new DatagramSocket(port, InetAddress.getLoopbackAddress())) {
-                return new ServerSocket(udp.getLocalPort(), 1, InetAddress.getLoopbackAddress());
-            } catch (final BindException e) {
-                // Another program has this port.
-            }
-        }
-    }
-
     private void awaitEvent(final String event, final TransportPeer... peers) {
         TransportPeer.until(
                 () -> {
@@ -115,7 +103,7 @@ class ExitDetectionTest {
     @Test
     void shouldWorkWhenItsTcpPortIsTaken() throws IOException {
         final TransportPeer a = open(ANY);
-        try (ServerSocket other = listenOnUnusedPort()) {
+        try (ServerSocket other = new ServerSocket(FreePorts.next(), 1, InetAddress.getLoopbackAddress())) {
             final TransportPeer b = open(new NodeAddress(ANY.host(), other.getLocalPort()));
             assertEquals(1, ((AeronTransport) b.transport()).counters().value(AeronCounter.TCP_ERRORS));
             assertTrue(b.transport().currentProblems().get(0).remedy().contains("tcpPort"));
@@ -152,7 +140,7 @@ class ExitDetectionTest {
     @Test
     void shouldLeaveItsPortNumberToTheApplicationsTcpServer() throws IOException {
         final NodeAddress address;
-        try (ServerSocket before = listenOnUnusedPort()) {
+        try (ServerSocket before = new ServerSocket(FreePorts.next(), 1, InetAddress.getLoopbackAddress())) {
             address = new NodeAddress(ANY.host(), before.getLocalPort());
             try (TransportPeer node = open(address, Map.of())) {
                 assertEquals(0, ((AeronTransport) node.transport()).counters().value(AeronCounter.TCP_ERRORS));

@@ -6,10 +6,9 @@ import io.gossip.GossipKeys;
 import io.gossip.Gossiper;
 import io.gossip.NodeAddress;
 import io.gossip.StoreKey;
+import io.gossip.jqwik.FreePorts;
 import io.gossip.testkit.transport.TransportPeer;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -48,10 +47,7 @@ final class RemoteNodesMain {
     private static Gossiper start(
             final String id, final DelayingRelay relay, final List<NodeAddress> seeds, final String folder)
             throws IOException {
-        final int port;
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        final int port = FreePorts.next();
         relay.leadTo(port);
         final Gossiper node = Gossiper.node(id)
                 .transport("aeron")

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
+import io.gossip.jqwik.FreePorts;
 import io.gossip.spi.Lane;
 import io.gossip.spi.TransportException;
 import io.gossip.testkit.transport.TransportPeer;
@@ -68,7 +69,7 @@ class BindTest {
             assertTrue(message.startsWith("address in use"), message);
             assertTrue(message.contains("lane=BEST_EFFORT"), message);
         }
-        try (ServerSocket tcp = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket tcp = new ServerSocket(FreePorts.next(), 1, InetAddress.getByName("127.0.0.1"))) {
             final NodeAddress bind = new NodeAddress("127.0.0.1", tcp.getLocalPort());
             final String message = refusal(bind);
             assertTrue(message.startsWith("address in use"), message);
