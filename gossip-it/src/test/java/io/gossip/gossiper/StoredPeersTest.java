@@ -11,6 +11,7 @@ import io.gossip.GossiperConfiguration;
 import io.gossip.NodeAddress;
 import io.gossip.core.shell.NodeGossiper;
 import io.gossip.core.shell.system.Surroundings;
+import io.gossip.jqwik.FreePorts;
 import io.gossip.spi.GossiperResources;
 import io.gossip.spi.NodeOperations;
 import java.io.IOException;
@@ -59,7 +60,7 @@ class StoredPeersTest {
         final GossiperConfiguration configuration;
         try (Gossiper model = Gossiper.node(id)
                 .clusterId("shop")
-                .bind(addresses.getOrDefault(id, "127.0.0.1:0"))
+                .bind(addresses.computeIfAbsent(id, any -> "127.0.0.1:" + FreePorts.next()))
                 .agentMode(AgentMode.INVOKER)
                 .joinTime(Duration.ZERO)
                 .durableDirectory(root.resolve(id))
@@ -75,7 +76,6 @@ class StoredPeersTest {
         node.start(GossipStartConfiguration.seeds(Stream.of(seeds)
                 .map(seed -> NodeAddress.parse(addresses.get(seed)))
                 .toArray(NodeAddress[]::new)));
-        addresses.put(id, node.address().toString());
         return node;
     }
 

@@ -10,6 +10,7 @@ import io.gossip.NodeStatus;
 import io.gossip.it.node.NodeState;
 import io.gossip.it.node.RemoteCluster;
 import io.gossip.it.node.RemoteNode;
+import io.gossip.jqwik.FreePorts;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.SocketException;
@@ -35,7 +36,8 @@ class ThreeProcessesIT {
         try (RemoteCluster cluster = RemoteCluster.toleratingPauses(transport)) {
             final RemoteNode a = cluster.launch("a");
             final RemoteNode b = cluster.launch("b");
-            final RemoteNode first = cluster.launch("c");
+            final RemoteNode first =
+                    cluster.launch(cluster.settings("c").withBind(new NodeAddress("127.0.0.1", FreePorts.next())));
             final RemoteNode third = cluster.launch("c");
             a.start();
             b.start(a.address());

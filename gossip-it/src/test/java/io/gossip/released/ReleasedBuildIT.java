@@ -21,6 +21,7 @@ import io.gossip.it.node.NodeState;
 import io.gossip.it.node.RemoteCluster;
 import io.gossip.it.node.RemoteNode;
 import io.gossip.it.process.UserClassPath;
+import io.gossip.jqwik.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +172,8 @@ class ReleasedBuildIT {
             final List<String> steps = new ArrayList<>();
             for (int i = 0; i < nodes.length; i++) {
                 final String build = released.get(i % released.size());
-                nodes[i] = cluster.launch(settings(cluster, folder, "n" + i, ANY_PORT), build);
+                nodes[i] = cluster.launch(
+                        settings(cluster, folder, "n" + i, new NodeAddress("127.0.0.1", FreePorts.next())), build);
                 steps.add(UserClassPath.udp());
             }
             steps.addAll(released);

@@ -7,6 +7,7 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.cli.control.ControlException;
 import io.gossip.cli.query.AgentProxy;
+import io.gossip.jqwik.FreePorts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ class AgentIT {
     }
 
     private List<Cli.Running> startThree(final Cli cli) throws IOException {
-        final Cli.Running a = start(cli, "a", "127.0.0.1:0", "");
+        final Cli.Running a = start(cli, "a", "127.0.0.1:" + FreePorts.next(), "");
         Cli.await(() -> isListening(cli, "a"));
         final String seed = seed(cli);
         final Path file = Files.writeString(Files.createTempFile(folder, "seeds", ""), seed);
@@ -125,7 +126,7 @@ class AgentIT {
                 "file:" + file,
                 "--keys",
                 keys().toString());
-        return List.of(a, start(cli, "b", "127.0.0.1:0", seed), c);
+        return List.of(a, start(cli, "b", "127.0.0.1:" + FreePorts.next(), seed), c);
     }
 
     private Cli.Running start(final Cli cli, final String id, final String bind, final String seed) throws IOException {
