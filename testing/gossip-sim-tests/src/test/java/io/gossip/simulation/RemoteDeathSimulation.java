@@ -1,0 +1,59 @@
+package io.gossip.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.StoreKey;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.LinkModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The suspicion of a distant member can end before this node's own check of it does. */
+class RemoteDeathSimulation {
+    private static VirtualCluster start(final long seed) {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().nodes(6).seed(seed).start();
+        cluster.link("n5", LinkModel.lan().withLatency(ofMillis(40), ofMillis(44)));
+        cluster.run(ofSeconds(15));
+        return cluster;
+    }
+
+    /** Returns the result on each node, in the order of their ids. */
+    private static List<Boolean> spreadFromAll(final VirtualCluster cluster) {
+        final List<CompletableFuture<Boolean>> results = new ArrayList<>();
+        for (final VirtualNode node : cluster.nodes()) {
+            node.store().updateSelf(StoreKey.int64("key"), 1L);
+            results.add(node.messenger().spread(ofMinutes(1)).reached(1));
+        }
+        cluster.await("all calls end", () -> results.stream().allMatch(CompletableFuture::isDone), ofSeconds(61));
+        return results.stream().map(CompletableFuture::join).toList();
+    }
+
+    @Test
+    @Tag("long")
+    void shouldSpreadOnAllMembersExceptTheOneThatIsCutOff() {
+        for (final long seed : Seeds.few(30)) {
+            final VirtualCluster cluster = start(seed);
+            cluster.partition("n5");
+
+            assertEquals(List.of(true, true, true, true, true, false), spreadFromAll(cluster), "seed=" + seed);
+        }
+    }
+
+    @Test
+    void shouldNotSpreadInAMinorityWhoseMembersAnswerEachOther() {
+        for (final long seed : Seeds.dear(2, 40)) {
+            final VirtualCluster cluster = start(seed);
+            cluster.partition("n4", "n5");
+
+            assertEquals(List.of(true, true, true, true, false, false), spreadFromAll(cluster), "seed=" + seed);
+        }
+    }
+}
