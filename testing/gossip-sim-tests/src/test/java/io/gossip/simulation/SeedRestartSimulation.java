@@ -1,5 +1,6 @@
 package io.gossip.simulation;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,9 +11,13 @@ import io.gossip.core.seal.SealKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The first node has no seeds, so after a restart it depends on the nodes whose seed it is. */
 class SeedRestartSimulation {
@@ -55,5 +60,25 @@ class SeedRestartSimulation {
 
     private static long joinsOf(final VirtualNode node) {
         return node.node().counters().value(NodeCounter.JOINS_SENT);
+    }
+
+    /** The member table exceeds a packet, and the two restart before the others have declared them DOWN. */
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldRejoinAfterACrashBehindABlackHole(final boolean reportsConnections) {
+        for (final long seed : Seeds.few(2)) {
+            final VirtualCluster cluster =
+                    start(VirtualCluster.builder().nodes(24).givesSigns(reportsConnections), seed);
+            final List<String> restarted = List.of("n0", "n1");
+            for (final String id : restarted) {
+                IntStream.range(2, 24).forEach(i -> cluster.narrow("n" + i, id, 1_327));
+                cluster.crash(id);
+            }
+            cluster.run(ofMillis(500));
+            restarted.forEach(cluster::restart);
+
+            cluster.await("all meet, seed=" + seed, cluster.views()::allSeeTheLive, ofMinutes(1));
+        }
     }
 }
