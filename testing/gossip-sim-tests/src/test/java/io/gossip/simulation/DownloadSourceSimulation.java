@@ -1,0 +1,55 @@
+package io.gossip.simulation;
+
+import static java.time.Duration.ofSeconds;
+
+import io.gossip.NodeId;
+import io.gossip.StoreKey;
+import io.gossip.StoreLimits;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.Bandwidth;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A joiner loads 3 MB from their owner, while another member has only the first values. */
+@Tag("long")
+class DownloadSourceSimulation {
+    private static final int VALUES = 20;
+
+    /** The transfer takes 2.4 s on the joiner's link. A source that has nothing more would stall it for a further 5 s. */
+    @ParameterizedTest
+    @ValueSource(ints = {4, 6, 8, 10, 12, 14})
+    void shouldKeepTheSourceThatHasMore(final int valuesInOlderCopy) {
+        for (final long seed : Seeds.few(3)) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(2)
+                    .seedNodes(1)
+                    .seed(seed)
+                    .storeLimits(StoreLimits.defaults().withMaxValueLength(200_000))
+                    .start();
+            write(cluster, 0, valuesInOlderCopy);
+            cluster.run(ofSeconds(3));
+            cluster.share(Set.of("n0"), Set.of("n1")).bandwidth(Bandwidth.ofKilobits(500));
+            write(cluster, valuesInOlderCopy, VALUES);
+
+            final VirtualNode joiner = cluster.add("n2");
+            cluster.bandwidth("n2", Bandwidth.ofKilobits(10_000));
+
+            cluster.await(
+                    "the record arrives, seed=" + seed,
+                    () -> joiner.store().value(NodeId.of("n0"), key(VALUES - 1)).isPresent(),
+                    ofSeconds(5));
+        }
+    }
+
+    private static void write(final VirtualCluster cluster, final int from, final int toExclusive) {
+        IntStream.range(from, toExclusive).forEach(i -> cluster.write("n0", key(i), new byte[150_000]));
+    }
+
+    private static StoreKey<byte[]> key(final int number) {
+        return StoreKey.bytes("k" + number);
+    }
+}
