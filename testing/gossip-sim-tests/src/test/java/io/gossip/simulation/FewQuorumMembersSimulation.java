@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.ClusterDomainState;
 import io.gossip.GossipEvent;
+import io.gossip.GossipIntervals;
 import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
@@ -15,6 +16,7 @@ import io.gossip.NodeUpdate;
 import io.gossip.QuorumProvider;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -190,5 +192,30 @@ class FewQuorumMembersSimulation {
         final long before = cluster.traffic(id(receiver), Lane.BEST_EFFORT).packetsReceived();
         cluster.run(ofSeconds(5));
         return (cluster.traffic(id(receiver), Lane.BEST_EFFORT).packetsReceived() - before) / 5.0;
+    }
+
+    /** The round trip is 400 ms, and the quorum is lost after 1.5 s without an answer. */
+    @Test
+    void shouldStayUpWhenTheProbeTimeoutIsAsLongAsTheInterval() {
+        final Duration interval = GossipIntervals.lan().probeInterval();
+        cluster = VirtualCluster.builder()
+                .nodes(IntStream.range(0, 8)
+                        .mapToObj(FewQuorumMembersSimulation::id)
+                        .toArray(String[]::new))
+                .seedNodes(2)
+                .link(LinkModel.fixed(ofMillis(200)))
+                .intervals(GossipIntervals.lan()
+                        .withProbeTimeout(interval)
+                        .withProbeTimeoutFloor(interval)
+                        .withSuspicionAlpha(1))
+                .membershipMode(MembershipMode.MANAGED)
+                .beforeStart((all, node) -> node.updateCluster(declaration(all, 2)))
+                .start();
+        cluster.run(ofSeconds(10));
+        watchFrom(0);
+
+        cluster.run(ofSeconds(30));
+
+        assertEquals(List.of(), statusChanges);
     }
 }
