@@ -133,22 +133,28 @@ final class GridOptions {
     @Option(names = "--aged", description = "Give the swarm test's clusters a past of rollouts, kills and outages.")
     private boolean isAged;
 
+    @Option(
+            names = "--deployed",
+            description = "Let the swarm test draw any timers, few quorum members and several sites.")
+    private boolean isDeployed;
+
     /** Returns whether the swarm test is selected, which cannot be combined with other scenarios. */
     boolean isSwarm() {
         if (scenarios.size() > 1 && scenarios.contains(SwarmRunner.SCENARIO)) {
             throw new InvalidValueException(
                     "the swarm test runs alone, scenario=" + String.join(",", scenarios) + "; use a separate command");
         }
-        if (isAged && !scenarios.contains(SwarmRunner.SCENARIO)) {
-            throw new InvalidValueException(
-                    "--aged requires --scenario swarm, scenario=" + String.join(",", scenarios));
+        if ((isAged || isDeployed) && !scenarios.contains(SwarmRunner.SCENARIO)) {
+            throw new InvalidValueException((isAged ? "--aged" : "--deployed") + " requires --scenario swarm, scenario="
+                    + String.join(",", scenarios));
         }
         return scenarios.contains(SwarmRunner.SCENARIO);
     }
 
     /** Returns the swarm test, with the size that {@code --nodes} gives or else the one that each seed draws. */
     Swarm swarm() {
-        final Swarm swarm = isAged ? Swarm.standard().aged() : Swarm.standard();
+        final Swarm basis = isAged ? Swarm.standard().aged() : Swarm.standard();
+        final Swarm swarm = isDeployed ? basis.deployed() : basis;
         if (!command.commandLine().getParseResult().hasMatchedOption("--nodes")) {
             return swarm;
         }

@@ -35,7 +35,7 @@ import picocli.CommandLine.ParameterException;
         })
 final class SimCommand implements Callable<Integer> {
     private static final List<String> SWARM_OPTIONS =
-            List.of("--scenario", "--nodes", "--seed", "--seeds", "--jobs", "--json", "--aged");
+            List.of("--scenario", "--nodes", "--seed", "--seeds", "--jobs", "--json", "--aged", "--deployed");
 
     @CommandLine.Spec
     private CommandLine.Model.CommandSpec spec;

@@ -123,6 +123,8 @@ class UsageTest {
         sim --scenario swarm --nodes 5,7      | nodes=5,7
         sim --scenario swarm --nodes 1        | nodes=1
         sim --scenario crash --aged           | --aged requires --scenario swarm
+        sim --scenario crash --deployed       | --deployed requires --scenario swarm
+        sim --scenario swarm --aged --deployed | cannot be both aged and deployed
         sim --scenario swarm --seeds 0        | seeds=0
         sim --nodes 1                         | nodes=1
         sim --nodes 100,many                  | 'many'

@@ -2,6 +2,7 @@ package io.gossip.simulation;
 
 import io.gossip.sim.swarm.KnownFailures;
 import io.gossip.sim.swarm.Swarm;
+import io.gossip.sim.swarm.SwarmKind;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,12 +32,6 @@ class AgedSwarmSimulation {
     @ParameterizedTest
     @MethodSource("seedsWithLocks")
     void shouldGrantLocksLikeANewCluster(final long seed) {
-        final Swarm swarm = Swarm.withoutWrites()
-                .aged()
-                .with(LeaseWorkload::new)
-                .withPacketBound()
-                .replayedBy("AgedSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=");
-
-        WITH_LOCKS.check(seed, swarm::run);
+        WITH_LOCKS.check(seed, SwarmKind.AGEDLOCKS::run);
     }
 }

@@ -1,7 +1,6 @@
 package io.gossip.simulation;
 
-import io.gossip.sim.swarm.BlackHoleWorkload;
-import io.gossip.sim.swarm.Swarm;
+import io.gossip.sim.swarm.SwarmKind;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,10 +16,6 @@ class BlackHoleSwarmSimulation {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldMakeProgressWhenLongPacketsAreDropped(final long seed) {
-        Swarm.withoutWrites()
-                .withNodes(3)
-                .with(BlackHoleWorkload::new)
-                .replayedBy("BlackHoleSwarmSimulation with -Dseeds=1 -Dseeds.first=")
-                .run(seed);
+        SwarmKind.HOLE.run(seed);
     }
 }

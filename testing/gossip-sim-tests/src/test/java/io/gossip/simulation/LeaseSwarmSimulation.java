@@ -1,6 +1,6 @@
 package io.gossip.simulation;
 
-import io.gossip.sim.swarm.Swarm;
+import io.gossip.sim.swarm.SwarmKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -15,11 +15,6 @@ class LeaseSwarmSimulation {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldGrantFreeLocksAndNeverHaveTwoHolders(final long seed) {
-        Swarm.withoutWrites()
-                .with(LeaseWorkload::new)
-                .withPacketBound()
-                .replayedBy("./mvnw -pl testing/gossip-sim-tests -am test -Dsurefire.failIfNoSpecifiedTests=false"
-                        + " -Dtest=LeaseSwarmSimulation -Dlong -Dseeds=1 -Dseeds.first=")
-                .run(seed);
+        SwarmKind.LOCKS.run(seed);
     }
 }

@@ -1,10 +1,7 @@
 package io.gossip.simulation;
 
-import io.gossip.sim.swarm.FaultyPathWorkload;
-import io.gossip.sim.swarm.LeavingServerWorkload;
 import io.gossip.sim.swarm.MessageWorkload;
-import io.gossip.sim.swarm.RateWarningWorkload;
-import io.gossip.sim.swarm.Swarm;
+import io.gossip.sim.swarm.SwarmKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,10 +16,7 @@ class MessageSwarmSimulation {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldDeliverAtMostOnceAndLoseNothingAfterTheFaults(final long seed) {
-        Swarm.withoutWrites()
-                .with(MessageWorkload::new)
-                .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
-                .run(seed);
+        SwarmKind.MESSAGES.run(seed);
     }
 
     static long[] pathSeeds() {
@@ -32,11 +26,7 @@ class MessageSwarmSimulation {
     @ParameterizedTest
     @MethodSource("pathSeeds")
     void shouldAnswerAllRequestsBehindALastingFault(final long seed) {
-        Swarm.withoutWrites()
-                .with(FaultyPathWorkload::new)
-                .with(LeavingServerWorkload::new)
-                .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
-                .run(seed);
+        SwarmKind.PATHS.run(seed);
     }
 
     static long[] rateSeeds() {
@@ -46,9 +36,6 @@ class MessageSwarmSimulation {
     @ParameterizedTest
     @MethodSource("rateSeeds")
     void shouldNotOverrunWhatTheDefaultRateProtects(final long seed) {
-        Swarm.withoutWrites()
-                .with(RateWarningWorkload::new)
-                .replayedBy("MessageSwarmSimulation with -Dlong -Dseeds=1 -Dseeds.first=")
-                .run(seed);
+        SwarmKind.RATES.run(seed);
     }
 }

@@ -1,7 +1,6 @@
 package io.gossip.simulation;
 
-import io.gossip.sim.swarm.Swarm;
-import io.gossip.sim.swarm.TransitionWorkload;
+import io.gossip.sim.swarm.SwarmKind;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,9 +16,6 @@ class TransitionSwarmSimulation {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldReportOnlyWhatIsTrueWhenFaultsAreRandom(final long seed) {
-        Swarm.withoutWrites()
-                .with(TransitionWorkload::withLeaves)
-                .replayedBy("TransitionSwarmSimulation with -Dseeds=1 -Dseeds.first=")
-                .run(seed);
+        SwarmKind.LEAVES.run(seed);
     }
 }

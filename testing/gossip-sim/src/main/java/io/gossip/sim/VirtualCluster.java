@@ -236,6 +236,16 @@ public final class VirtualCluster {
         node(id).startAt(address);
     }
 
+    /**
+     * Gives a running node another address, as a new DHCP lease does. The old address becomes unreachable, and its links and faults do not
+     * apply to the new one.
+     *
+     * @param noticedAfter the time until the node advertises the new address, which is up to 3 s on a real machine
+     */
+    public void move(final String id, final NodeAddress address, final Duration noticedAfter) {
+        node(id).moveTo(address, noticedAfter);
+    }
+
     /** Makes a node say good-bye; it goes on until it has, then it is down. */
     public void leave(final String id) {
         node(id).leave();

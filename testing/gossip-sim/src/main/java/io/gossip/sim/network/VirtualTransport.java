@@ -8,6 +8,7 @@ import io.gossip.spi.Lane;
 import io.gossip.spi.PacketHandler;
 import io.gossip.spi.SignHandler;
 import io.gossip.spi.Transport;
+import io.gossip.spi.annotation.Internal;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -25,7 +26,8 @@ public final class VirtualTransport implements Transport {
 
     private final VirtualNetwork network;
     private final VirtualTime time;
-    private final Host host;
+    private Host host;
+    private NodeAddress advertised;
     private final ArrayDeque<Flight> inbox = new ArrayDeque<>();
     private final ArrayDeque<Sign> signs = new ArrayDeque<>();
     private Map<NodeAddress, Kernels.Watch> watches = new LinkedHashMap<>();
@@ -52,6 +54,7 @@ public final class VirtualTransport implements Transport {
         this.network = network;
         this.time = time;
         this.host = host;
+        this.advertised = host.address;
     }
 
     /**
@@ -103,9 +106,25 @@ public final class VirtualTransport implements Transport {
         return isClosed;
     }
 
+    /**
+     * Gives the machine another address. The old one becomes unreachable, and no peer sees a connection close. The transport advertises the old
+     * address until {@link #moveTo}.
+     *
+     * @hidden
+     */
+    @Internal
+    public void renumber(final NodeAddress address) {
+        host = network.move(this, address);
+    }
+
+    @Override
+    public void moveTo(final NodeAddress address) {
+        advertised = Arguments.notNull(address, "address");
+    }
+
     @Override
     public NodeAddress localAddress() {
-        return host.address;
+        return advertised;
     }
 
     @Override

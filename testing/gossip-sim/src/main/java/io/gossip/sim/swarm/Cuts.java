@@ -52,9 +52,10 @@ final class Cuts {
             return;
         }
         if (kind == Kind.FAILOVER) {
-            final String domain = run.quorum.domainOf(Draw.oneOf(random, others).id());
+            final String domain =
+                    run.deployment.domainOf(Draw.oneOf(random, others).id());
             others.stream()
-                    .filter(node -> run.quorum.domainOf(node.id()).equals(domain))
+                    .filter(node -> run.deployment.domainOf(node.id()).equals(domain))
                     .forEach(group::add);
             others.removeAll(group);
             deactivate(domain);

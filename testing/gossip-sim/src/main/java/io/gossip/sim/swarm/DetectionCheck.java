@@ -52,11 +52,12 @@ final class DetectionCheck implements Workload {
 
     private void freezeUntilDown(final VirtualNode frozen, final Consumer<Duration> advance) {
         run.note("pause " + frozen.id() + " until it is DOWN");
+        run.untouched.remove(frozen.id());
         run.cluster().pause(frozen.id().value());
         final List<Integer> processes = processes(frozen);
         Duration waited = Duration.ZERO;
         do {
-            if (waited.compareTo(TIMEOUT) >= 0) {
+            if (waited.compareTo(run.timing.ofSuspicions(TIMEOUT)) >= 0) {
                 run.fail(frozen.id() + " is still UP for " + unaware(frozen) + " after a pause of " + waited.toMillis()
                         + " ms");
             }

@@ -1,9 +1,10 @@
 package io.gossip.sim.swarm;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Draws one of several values with equal probability. */
+/** Draws random values from lists and ranges. */
 final class Draw {
     private Draw() {}
 
@@ -13,5 +14,15 @@ final class Draw {
 
     static <T> T oneOf(final RandomGenerator random, final List<T> values) {
         return values.get(random.nextInt(values.size()));
+    }
+
+    /** Draws from a closed range, with equal probability for each order of magnitude. Each end is drawn once in ten times. */
+    static long between(final RandomGenerator random, final long min, final long max) {
+        final double exponent = Math.min(1, Math.max(0, 1.25 * random.nextDouble() - 0.125));
+        return Math.round(min * StrictMath.pow((double) max / min, exponent));
+    }
+
+    static Duration millis(final RandomGenerator random, final long min, final long max) {
+        return Duration.ofMillis(between(random, min, max));
     }
 }

@@ -20,7 +20,7 @@ record DuplicateProcess(GossipNode node) implements VirtualProcess {
         final GossipNode node = GossipNode.create(
                 original.node().config(), clock.time(), transport, new SeededRandom(clock.time()), clock, event -> {});
         final ProcessRunner runner = new ProcessRunner(cluster.network(), transport, clock, new DuplicateProcess(node));
-        run.quorum.declare(cluster, node);
+        run.deployment.declare(cluster, node);
         node.start(clock.monotonicNs(), List.of(cluster.node("n0").address()));
         runner.runNow();
         return runner;

@@ -54,7 +54,9 @@ final class EventWorkload implements Workload {
     @Override
     public void onStep() {
         violations.forEach(run::fail);
-        if (run.phase().isActive() && run.isUsable(publisher) && random.nextInt(STEPS_PER_BURST) == 0) {
+        if (run.phase().isActive()
+                && run.isUsable(publisher)
+                && random.nextInt(STEPS_PER_BURST * run.timing.slowdown()) == 0) {
             publishBurst();
         }
     }
@@ -69,7 +71,8 @@ final class EventWorkload implements Workload {
             }
         } catch (final BackPressureException e) {
             if (run.phase() == Phase.PROGRESS
-                    && run.cluster().elapsed().minus(acceptedAt).compareTo(MAX_BACK_PRESSURE) > 0) {
+                    && run.cluster().elapsed().minus(acceptedAt).compareTo(run.timing.ofRounds(MAX_BACK_PRESSURE))
+                            > 0) {
                 run.fail("events have been refused since " + acceptedAt.toMillis() + " ms: " + e.getMessage());
             }
         }

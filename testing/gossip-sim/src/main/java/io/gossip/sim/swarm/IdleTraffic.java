@@ -22,7 +22,7 @@ final class IdleTraffic {
         final Duration cleanupTime = MessageLimits.defaults()
                 .keepEvents()
                 .plus(run.settings.retention().tombstoneGrace().multipliedBy(2));
-        final long[] windows = measureWindows(run.cluster(), cleanupTime);
+        final long[] windows = measureWindows(run, cleanupTime);
         if (median(windows) > IDLE_BYTES_PER_SECOND) {
             // Long paths and encryption raise the idle level, by indirect probes and by new sessions.
             final double limit = IDLE_TOLERANCE * median(measureWindows(undisturbedCluster(run), Duration.ZERO));
@@ -34,10 +34,10 @@ final class IdleTraffic {
     }
 
     /** Returns a settled cluster with the same settings, members and links, which has had neither writes nor faults. */
-    private static VirtualCluster undisturbedCluster(final SwarmRun run) {
+    private static SwarmRun undisturbedCluster(final SwarmRun run) {
         final SwarmRun twin = run.startTwin();
-        twin.cluster().run(Duration.ofMinutes(1));
-        return twin.cluster();
+        twin.cluster().run(run.timing.ofRounds(Duration.ofMinutes(1)));
+        return twin;
     }
 
     /**
@@ -45,7 +45,9 @@ final class IdleTraffic {
      * must reach all members, and each owner makes them on its own schedule. A window with a write is therefore measured again, unless it
      * begins after the cleanup time.
      */
-    private static long[] measureWindows(final VirtualCluster measured, final Duration cleanupTime) {
+    private static long[] measureWindows(final SwarmRun run, final Duration cleanupTime) {
+        final VirtualCluster measured = run.cluster();
+        final Duration window = run.timing.ofRounds(IDLE_WINDOW);
         final Duration cleanupEnd = measured.elapsed().plus(cleanupTime);
         final long members =
                 measured.nodes().stream().filter(VirtualNode::isLive).count();
@@ -55,9 +57,9 @@ final class IdleTraffic {
             final boolean isCleaning = measured.elapsed().compareTo(cleanupEnd) < 0;
             final long writes = writes(measured);
             final long before = bytesSent(measured);
-            measured.run(IDLE_WINDOW);
+            measured.run(window);
             if (!isCleaning || writes(measured) == writes) {
-                windows[count++] = (bytesSent(measured) - before) / members / IDLE_WINDOW.toSeconds();
+                windows[count++] = (bytesSent(measured) - before) * 1_000 / members / window.toMillis();
             }
         }
         return windows;
@@ -71,11 +73,11 @@ final class IdleTraffic {
                 .sum();
     }
 
-    private static long median(final long[] windows) {
+    static long median(final long[] windows) {
         return Arrays.stream(windows).sorted().toArray()[(windows.length - 1) / 2];
     }
 
-    private static long bytesSent(final VirtualCluster measured) {
+    static long bytesSent(final VirtualCluster measured) {
         return measured.totalTraffic(Lane.BEST_EFFORT).bytesSent()
                 + measured.totalTraffic(Lane.RELIABLE).bytesSent();
     }

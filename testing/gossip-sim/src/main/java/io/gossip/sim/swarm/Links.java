@@ -26,6 +26,7 @@ final class Links {
     private final Map<NodeId, Link> healthy = new HashMap<>();
     private final Map<NodeId, Link> degraded = new HashMap<>();
     private RegionLayout regions = RegionLayout.SINGLE;
+    private int maxAccessMillis = Integer.MAX_VALUE;
     private LinkModel base = LinkModel.lan();
 
     Links(final VirtualCluster cluster, final Supplier<List<VirtualNode>> members, final RandomGenerator random) {
@@ -35,8 +36,20 @@ final class Links {
         this.areUnequal = random.nextInt(4) > 0;
     }
 
-    RegionLayout regions() {
-        return regions;
+    /** Returns the longest one-way latency that the timers allow. Jitter adds a tenth to it. */
+    static int maxLatencyMillis(final Timing timing) {
+        return timing.maxRoundTripMillis() * 10 / 22;
+    }
+
+    /** Puts the members on sites, and shortens their access links so that no round trip is too long for the timers. */
+    void place(final RegionLayout sites, final Timing timing) {
+        regions = sites;
+        maxAccessMillis = (maxLatencyMillis(timing) - sites.latencyMillis()) / 2;
+    }
+
+    /** Returns the one-way latency of a healthy path. */
+    int latencyMillis(final VirtualNode from, final VirtualNode to) {
+        return healthy(from).latencyMillis() + healthy(to).latencyMillis() + regions.latencyMillis(from, to);
     }
 
     /** Adds the latency between regions to the paths, from the next {@link #apply} on. */
@@ -56,7 +69,7 @@ final class Links {
                 node.id(),
                 id -> areUnequal
                         ? new Link(
-                                Draw.oneOf(random, 0, 0, 0, 3, 20, 40),
+                                Math.min(maxAccessMillis, Draw.oneOf(random, 0, 0, 0, 3, 20, 40)),
                                 Draw.oneOf(random, 10_000, 100_000, 1_000_000),
                                 0)
                         : LOCAL);

@@ -5,9 +5,9 @@ import io.gossip.GossipEvent;
 import io.gossip.NodeStatus;
 import io.gossip.sim.ObservedEvent;
 import io.gossip.sim.VirtualNode;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Checks that repaired members see each other as up, and that a generation that has left never returns. */
 record MembershipCheck(SwarmRun run) implements Workload {
@@ -44,16 +44,25 @@ record MembershipCheck(SwarmRun run) implements Workload {
     @Override
     public void onEnd() {
         for (final VirtualNode observer : run.cluster().nodes()) {
-            final Set<String> departed = new HashSet<>();
+            final Map<String, Long> departedNs = new HashMap<>();
             for (final ObservedEvent seen : observer.events()) {
                 final String subject = seen.life() + "/" + seen.event().node() + "/";
                 if (seen.event() instanceof GossipEvent.MemberLeft left) {
-                    departed.add(subject + left.incarnation().generation());
+                    departedNs.put(subject + left.incarnation().generation(), seen.elapsedNs());
                 } else if (seen.event() instanceof GossipEvent.MemberJoined joined
-                        && departed.contains(subject + joined.incarnation().generation())) {
+                        && isRemembered(
+                                departedNs.get(subject + joined.incarnation().generation()), seen)) {
                     run.fail("a generation that had left has returned on " + observer.id() + ": " + joined);
                 }
             }
         }
+    }
+
+    /** The retention of a deployed run can be shorter than the life of a delayed packet. */
+    private boolean isRemembered(final Long departedNsOrNull, final ObservedEvent seen) {
+        return departedNsOrNull != null
+                && (!run.variant.isDeployed()
+                        || seen.elapsedNs() - departedNsOrNull
+                                < run.settings.retention().forgetAfter().toNanos());
     }
 }

@@ -1,5 +1,6 @@
 package io.gossip.sim.swarm;
 
+import io.gossip.GossipEvent;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
@@ -7,6 +8,7 @@ import io.gossip.sim.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,12 +23,14 @@ import java.util.function.BiPredicate;
  * <p>A <em>group</em> is a set of running members that can all send to each other, directly or through other members. A node whose
  * group is no majority must not be UP after the documented time. A node with healthy paths to a majority must be UP. In OPEN membership the size of
  * the cluster is known only within bounds, so the first rule uses the lower bound and the second the upper one.
+ *
+ * <p>While faults last, the nodes that they have not touched must not declare each other DOWN. If they include a majority, they must stay UP.
  */
 final class QuorumCheck implements Workload {
-    /** The documented time after which a node that is alone in its group is not UP. */
-    static final Duration ALONE_TIMEOUT = Duration.ofSeconds(5);
-    /** The documented time after which a larger minority is not UP. */
-    static final Duration GROUP_TIMEOUT = Duration.ofSeconds(30);
+    /** The documented time after which a minority of several nodes is not UP. */
+    private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(30);
+    /** The size up to which that time is documented. A round of probes takes longer in a larger cluster. */
+    private static final int DOCUMENTED_SIZE = 36;
     /** Degraded links deliver a packet up to this much later. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
@@ -41,9 +45,33 @@ final class QuorumCheck implements Workload {
     private int knownMembers;
     private Duration nextCheck = Duration.ZERO;
     private int seenFaults;
+    private final List<String> violations = new ArrayList<>();
 
     QuorumCheck(final SwarmRun run) {
         this.run = run;
+        run.onEvent = this::onEvent;
+    }
+
+    /** Returns the time after which a minority of several nodes is not UP. */
+    Duration groupTimeout() {
+        final int size = Math.max(DOCUMENTED_SIZE, run.variant.isDeployed() ? run.settings.nodes() : 0);
+        return run.timing.ofSuspicions(GROUP_TIMEOUT.multipliedBy(size).dividedBy(DOCUMENTED_SIZE));
+    }
+
+    /** Events reveal even a loss of the quorum that ends between two steps. */
+    private void onEvent(final NodeId observer, final GossipEvent event) {
+        if (run.untouched.contains(observer)
+                && run.untouched.contains(event.node())
+                && (event instanceof GossipEvent.MemberFailed
+                        || (event instanceof GossipEvent.SelfStatusChanged && isMajorityUntouched()))) {
+            violations.add(observer + " has reported " + event + " at "
+                    + run.cluster().elapsed().toMillis() + " ms, although no fault has touched " + event.node());
+        }
+    }
+
+    /** Returns whether the members that no fault has touched include a majority. */
+    boolean isMajorityUntouched() {
+        return 2 * run.untouched.stream().filter(run.deployment::counts).count() > maxSize();
     }
 
     @Override
@@ -53,6 +81,7 @@ final class QuorumCheck implements Workload {
 
     @Override
     public void onStep() {
+        violations.forEach(run::fail);
         if (run.schedule.size() != seenFaults || run.cluster().elapsed().compareTo(nextCheck) >= 0) {
             seenFaults = run.schedule.size();
             nextCheck = run.cluster().elapsed().plus(INTERVAL);
@@ -65,7 +94,12 @@ final class QuorumCheck implements Workload {
 
     /** Notes that all repaired members have met, so that each counts them all even in OPEN membership. */
     void onAllMet() {
-        knownMembers = run.repaired().size();
+        // A side that has forgotten the other may be UP. The margin covers the checks at the end of a cut.
+        final Duration remembered = Collections.min(List.of(
+                run.settings.failureCountsFor(), run.settings.retention().forgetAfter()));
+        knownMembers = remembered.compareTo(groupTimeout().multipliedBy(2)) >= 0
+                ? run.repaired().size()
+                : 0;
     }
 
     /** Notes the one failure domain that is inactive from now on. */
@@ -79,7 +113,7 @@ final class QuorumCheck implements Workload {
         for (final VirtualNode node : run.repaired()) {
             if (isActive(node) && node.store().selfStatus() != NodeStatus.UP) {
                 final long reached = run.repaired().stream()
-                        .filter(peer -> isActive(peer) && (peer.equals(node) || areConnected(node, peer)))
+                        .filter(peer -> counts(peer) && (peer.equals(node) || areConnected(node, peer)))
                         .count();
                 if (2 * reached > maxSize()) {
                     return Optional.of(node.id() + " is not UP, although it has paths to a majority, " + reached
@@ -132,7 +166,7 @@ final class QuorumCheck implements Workload {
             final List<VirtualNode> next =
                     rest.stream().filter(to -> hasPath.test(from, to)).toList();
             reached.addAll(next);
-            rest.removeAll(next);
+            rest.removeAll(new HashSet<>(next));
         }
         return reached;
     }
@@ -146,8 +180,10 @@ final class QuorumCheck implements Workload {
         minorities.put(node.id(), minority);
         final Duration delay = run.phase() == Phase.HEALED ? Duration.ZERO : MAX_DELAY;
         final Duration lasted = now.minus(minority.since());
-        final boolean isOverdue = lasted.compareTo(GROUP_TIMEOUT.plus(delay)) > 0
-                || now.minus(minority.aloneSince()).compareTo(ALONE_TIMEOUT.plus(delay)) > 0;
+        final boolean isOverdue = lasted.compareTo(groupTimeout().plus(delay)) > 0
+                || now.minus(minority.aloneSince())
+                                .compareTo(run.timing.silence().multipliedBy(2).plus(delay))
+                        > 0;
         if (isOverdue && node.store().selfStatus() == NodeStatus.UP) {
             run.fail(node.id() + " is UP without a majority, in a group of " + countActive(group) + " of " + minSize()
                     + " for " + lasted.toMillis() + " ms; its quorum is " + explanation(node));
@@ -163,11 +199,15 @@ final class QuorumCheck implements Workload {
     }
 
     private boolean isActive(final VirtualNode node) {
-        return !run.quorum.domainOf(node.id()).equals(inactiveDomain);
+        return !run.deployment.domainOf(node.id()).equals(inactiveDomain);
+    }
+
+    private boolean counts(final VirtualNode node) {
+        return isActive(node) && run.deployment.counts(node.id());
     }
 
     private int countActive(final Collection<VirtualNode> nodes) {
-        return (int) nodes.stream().filter(this::isActive).count();
+        return (int) nodes.stream().filter(this::counts).count();
     }
 
     /** Returns the smallest size from which a node may compute its quorum. */
@@ -185,9 +225,11 @@ final class QuorumCheck implements Workload {
         if (run.settings.mode() == MembershipMode.OPEN) {
             return Math.max(run.quorum.expectedMembers(), all);
         }
-        return run.quorum.declaresIdsOnly()
-                ? all - (run.repaired().size() - countActive(run.repaired()))
-                : countActive(run.members());
+        return (int) run.members().stream()
+                .filter(node -> run.deployment.counts(node.id()))
+                .filter(node -> isActive(node)
+                        || (run.quorum.declaresIdsOnly() && !run.repaired().contains(node)))
+                .count();
     }
 
     private static String explanation(final VirtualNode node) {

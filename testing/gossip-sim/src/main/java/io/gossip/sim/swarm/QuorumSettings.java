@@ -2,13 +2,7 @@ package io.gossip.sim.swarm;
 
 import io.gossip.ClusterDomainState;
 import io.gossip.MembershipMode;
-import io.gossip.NodeId;
-import io.gossip.NodeUpdate;
-import io.gossip.core.node.GossipNode;
-import io.gossip.sim.VirtualCluster;
-import io.gossip.sim.VirtualNode;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -34,10 +28,6 @@ record QuorumSettings(int seedNodes, int expectedMembers, int domains, boolean d
                 declaresIdsOnly);
     }
 
-    String domainOf(final NodeId id) {
-        return domains == 0 ? "" : "zone-" + Integer.parseInt(id.value().substring(1)) % domains;
-    }
-
     /** Returns the map in which every domain but one is active. */
     Map<String, ClusterDomainState> activeMap(final String inactive) {
         final Map<String, ClusterDomainState> states = new TreeMap<>();
@@ -46,24 +36,5 @@ record QuorumSettings(int seedNodes, int expectedMembers, int domains, boolean d
         }
         states.put(inactive, ClusterDomainState.INACTIVE);
         return states;
-    }
-
-    /** Makes the declarations of a process that is about to start. */
-    void declare(final VirtualCluster cluster, final GossipNode node) {
-        if (node.config().membershipMode() == MembershipMode.MANAGED) {
-            final Map<NodeId, NodeUpdate> members = new TreeMap<>();
-            for (final VirtualNode member : cluster.nodes()) {
-                members.put(member.id(), new NodeUpdate(Optional.of(member.address()), true, domainOf(member.id())));
-            }
-            if (declaresIdsOnly) {
-                node.declarations().declareMembers(members.keySet());
-            } else if (domains > 0) {
-                node.updateCluster(members);
-            }
-        }
-        if (domains > 0) {
-            node.updateSelfClusterDomain(domainOf(node.config().nodeId()));
-            node.updateClusterDomainsActiveMap(activeMap(STANDBY));
-        }
     }
 }

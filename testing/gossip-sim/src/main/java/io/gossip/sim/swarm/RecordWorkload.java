@@ -57,7 +57,7 @@ final class RecordWorkload implements Workload {
                 }
             }
         }
-        if (steps % STEPS_PER_CONTENT_CHECK == 0) {
+        if (steps % (STEPS_PER_CONTENT_CHECK * run.timing.slowdown()) == 0) {
             Draw.oneOf(random, replicas).checkContent();
         }
         for (final RecordWriter writer : writers) {

@@ -28,7 +28,7 @@ final class RegionFaults implements Workload {
     RegionFaults(final SwarmRun run) {
         this.run = run;
         this.random = run.random("regions");
-        this.layout = RegionLayout.draw(random);
+        this.layout = run.variant.isDeployed() ? run.deployment.sites : RegionLayout.draw(random);
         if (layout.count() > 1) {
             run.note(layout.toString());
             run.links.regions(layout);

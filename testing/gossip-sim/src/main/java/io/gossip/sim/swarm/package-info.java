@@ -19,7 +19,8 @@
  * <ul>
  *   <li>Rejoin: the repaired members find each other.
  *   <li>Progress: no repaired member is DOWN, and each replica advances within 5 s plus three transfer times, and 5 s more if its
- *       source may have stalled. A node that stays behind reports it, once it has heard from the owner.
+ *       source may have stalled. A node that stays behind reports it, once it has heard from the owner. While the writes exceed a
+ *       link, it suffices that the node reports its lag and keeps receiving chunks.
  *   <li>Drain: the repaired members have all writes and events, and their listeners agree with their stores.
  *   <li>Healed: all replicas are equal, and traffic returns to idle. Idle traffic is the median of ten windows of 4 s. A window is measured
  *       again if an owner deletes its events or purges tombstones in it.
@@ -31,6 +32,11 @@
  * outages, scaling, {@code forget}, changed limits and a memory limit that only the live members fit, while its members write and
  * publish. Once that past has expired, it must match a new
  * cluster in its members, records, quorum, problems, memory and idle traffic, and in the time until a joiner is ready.
+ *
+ * <p>A {@linkplain io.gossip.sim.swarm.Swarm#deployed deployed} cluster draws its timers, limits, roles and sites, and the times above grow with
+ * its timers. It first has crashes, outages, restarts of its seed, changes of address and changes of its declaration, one at a time. The nodes
+ * that an incident does not touch must keep their quorum and answer each other. Afterwards, the traffic, the delay of writes and the
+ * problems must be about those of a cluster without faults.
  */
 @NullMarked
 package io.gossip.sim.swarm;

@@ -1,0 +1,67 @@
+package io.gossip.sim.swarm;
+
+import io.gossip.InvalidValueException;
+import io.gossip.simulation.LeaseWorkload;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** The swarm tests of this project. The build runs their first seeds, and {@link SwarmSearch} runs fresh ones. */
+public enum SwarmKind {
+    STANDARD,
+    AGED,
+    DEPLOYED,
+    LAYOUTS,
+    HOLE,
+    MESSAGES,
+    PATHS,
+    RATES,
+    LOCKS,
+    AGEDLOCKS,
+    LEAVES;
+
+    /** The final checks of idle traffic and cuts depend little on the workload, so a specialised swarm makes them for one seed in this many. */
+    private static final int SEEDS_PER_FINAL_CHECK = 4;
+
+    private Swarm swarm(final long seed) {
+        final Swarm basis = seed % SEEDS_PER_FINAL_CHECK == 0
+                ? Swarm.withoutWrites()
+                : Swarm.withoutWrites().withoutFinalChecks();
+        return switch (this) {
+            case STANDARD -> Swarm.standard();
+            case AGED -> Swarm.standard().aged();
+            case DEPLOYED -> Swarm.standard().deployed().withoutFinalChecks();
+            case LAYOUTS -> basis.deployed();
+            case HOLE -> basis.withNodes(3).with(BlackHoleWorkload::new);
+            case MESSAGES -> basis.with(MessageWorkload::new);
+            case PATHS -> basis.with(FaultyPathWorkload::new).with(LeavingServerWorkload::new);
+            case RATES -> basis.with(RateWarningWorkload::new);
+            case LOCKS -> basis.with(LeaseWorkload::new).withPacketBound();
+            case AGEDLOCKS -> basis.aged().with(LeaseWorkload::new).withPacketBound();
+            case LEAVES -> basis.with(TransitionWorkload::withLeaves);
+        };
+    }
+
+    /** Runs one seed, and throws an {@link AssertionError} if it fails. */
+    public void run(final long seed) {
+        swarm(seed).replayedBy(replayCommand()).run(seed);
+    }
+
+    /** Returns the command that runs the seed which is appended to it. */
+    String replayCommand() {
+        return "./mvnw -q -pl testing/gossip-sim-tests -am test-compile -Dswarm=" + this + ":";
+    }
+
+    static SwarmKind parse(final String name) {
+        return Stream.of(values())
+                .filter(kind -> kind.toString().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new InvalidValueException(
+                        "unknown kind of swarm, kind=" + name + "; use one of " + List.of(values())));
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
