@@ -5,6 +5,9 @@ import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gossip.GossipEvent;
+import io.gossip.NodeCounter;
+import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
@@ -54,6 +57,35 @@ class RemoteDeathSimulation {
             cluster.partition("n4", "n5");
 
             assertEquals(List.of(true, true, true, true, false, false), spreadFromAll(cluster), "seed=" + seed);
+        }
+    }
+
+    /** The node suspects only a few of its peers, and its link returns around the time at which it declares the first of them dead. */
+    @Test
+    @Tag("long")
+    void shouldConfirmNoFailureThatItsOwnOutageHasCaused() {
+        for (final long seed : Seeds.few(5)) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(30)
+                    .seed(seed)
+                    .link(LinkModel.fixed(ofMillis(4)))
+                    .start();
+            final VirtualNode node = cluster.node("n9");
+            cluster.run(ofSeconds(5));
+            final List<NodeId> confirmed = new ArrayList<>();
+            node.gossiper().subscribe(event -> {
+                if (event instanceof GossipEvent.MemberFailed && !node.isFailureUnconfirmed(event.node())) {
+                    confirmed.add(event.node());
+                }
+            });
+
+            cluster.interfaceDown("n9");
+            cluster.await(
+                    "a verdict", () -> node.node().counters().value(NodeCounter.MEMBERS_FAILED) > 0, ofMinutes(1));
+            cluster.interfaceUp("n9");
+            cluster.run(ofSeconds(5));
+
+            assertEquals(List.of(), confirmed, "seed=" + seed);
         }
     }
 }

@@ -96,7 +96,8 @@ public final class Swarm {
      * Returns this test with the settings and layouts of real deployments: any timers, long round trips, few quorum members, onlookers and
      * several sites. Each seed first plays single incidents, which must not disturb the other nodes and must leave no trace. The onlookers then
      * leave, and the workloads are created. They should use {@link SwarmRun#members}, and derive their timeouts from {@link
-     * SwarmRun#progressTimeout}. {@link #withoutWrites} without further workloads also draws low limits and up to 120 nodes.
+     * SwarmRun#progressTimeout}. {@link #withoutWrites} without further workloads also draws low limits and up to 120 nodes,
+     * and with more than 20 nodes it ends after the incidents.
      *
      * @throws io.gossip.InvalidValueException if this test is {@link #aged}
      */
