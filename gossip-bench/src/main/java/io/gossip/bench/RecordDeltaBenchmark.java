@@ -73,6 +73,10 @@ public class RecordDeltaBenchmark {
         @Param("1")
         public int entries;
 
+        /** How many of those entries have versions that the receiver knows, as when a broadcast repeats recent writes. */
+        @Param("0")
+        public int repeated;
+
         final PacketQueue packets = new PacketQueue(SENDER, DELTAS * PacketQueue.PACKET_LENGTH, DELTAS);
         PacketReader reader;
         long[] hashes;
@@ -88,9 +92,10 @@ public class RecordDeltaBenchmark {
         final void load(final IgnoringHandler handler) {
             final RecordShape shape = RecordShape.parse(record);
             keys = shape.keys();
-            if (writers < 1 || entries < 1 || entries > keys.size()) {
+            if (writers < 1 || repeated < 0 || entries <= repeated || entries > keys.size()) {
                 throw new IllegalArgumentException("there are no such deltas, writers=" + writers + " entries="
-                        + entries + "; use at least one writer, and 1 to " + keys.size() + " entries");
+                        + entries + " repeated=" + repeated + "; use at least one writer, and 1 to " + keys.size()
+                        + " entries, of which one is new");
             }
             entry = NioBuffer.allocate(Workload.KEY_LENGTH + writeLength);
             reader = new PacketReader(handler);
@@ -122,6 +127,7 @@ public class RecordDeltaBenchmark {
 
         /** Each entry takes its key from another part of the list, so that no key occurs twice. */
         private void writeDelta(final int owner, final ChunkSink sink) {
+            versions[owner] -= repeated;
             final long from = versions[owner];
             final int part = keys.size() / entries;
             sink.tryBegin(hashes[owner], Workload.LIFE.counter(), Workload.LIFE.nonce(), from, from + entries, 0, 0);

@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Writes small values of several types through a running {@link Gossiper} that replicates to a peer in the same process. The keys
- * are visited in a random order. The baseline stores a reference, and neither encodes nor copies.
+ * are visited in a random order. The baselines store a boxed number or a reference, and neither encode nor copy.
  */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -63,7 +63,8 @@ public class SmallWriteBenchmark {
 
     @TearDown(Level.Trial)
     public void tearDown() {
-        final boolean isWritten = version() > initialVersion || map.containsValue(array);
+        final boolean isWritten =
+                version() > initialVersion || map.values().stream().anyMatch(value -> !value.equals(text));
         BenchmarkChecks.equal(1, isWritten ? 1 : 0, "whether anything was written");
         pair.writeAndAwait(List.of(FIRST), -1);
         pair.close();
@@ -101,8 +102,14 @@ public class SmallWriteBenchmark {
     @Benchmark
     @Baseline(
             value = "ConcurrentHashMap",
-            of = {"int64", "bytes64", "text32", "batchOfTwo"})
+            of = {"bytes64", "text32", "batchOfTwo"})
     public Object map() {
         return map.put(longKeys.get(next()).name(), array);
+    }
+
+    @Benchmark
+    @Baseline(value = "ConcurrentHashMap", of = "int64")
+    public Object mapInt64() {
+        return map.put(longKeys.get(next()).name(), (long) index);
     }
 }

@@ -28,6 +28,23 @@ final class EditProperties {
                 .forEach(path -> paths.check(path).percentage(percent -> percent > 10)));
     }
 
+    /** More entries than keys repeat a key. */
+    @Property(tries = 200)
+    void shouldGiveTheVerdictOfTheLogWhenADeltaOverlapsTheRecord(@ForAll final Random random) {
+        final int keys = 1 + random.nextInt(6);
+        final Observer expected = new Observer(new EditedReplica(keys, Long.BYTES));
+        final Observer actual = new Observer(new EditedReplica(keys, Long.BYTES));
+        final ChunkBuffer delta = expected.replica.overlappingDelta(
+                random.nextInt(keys), 1 + random.nextInt(keys), random.nextInt(3), Long.BYTES);
+
+        final MergeOutcome verdict = expected.replica.store.replica().merge(delta);
+
+        assertEquals(verdict, actual.replica.store.replica().merge(delta.encode()));
+        assertEquals(expected.read(0), actual.read(0));
+        Statistics.collect(actual.replica.edits > 0);
+        Statistics.coverage(edited -> edited.check(true).count(count -> count > 0));
+    }
+
     private static final class Pair {
         private final Random random;
         private final Observer expected;
@@ -80,10 +97,10 @@ final class EditProperties {
                 owner.purgeFloor = version;
                 return owner.emptyDelta(1).purge(version + 1, version);
             }
-            return owner.delta(
-                    key,
-                    1 + random.nextInt(Math.min(4, owner.keys.size())),
-                    variesLengths ? random.nextInt(12) : Long.BYTES);
+            final int count = 1 + random.nextInt(Math.min(4, owner.keys.size()));
+            final int known = random.nextInt(
+                    1 + (int) Math.min(Math.min(4, owner.keys.size() - count), version - owner.purgeFloor));
+            return owner.overlappingDelta(key, known, count, variesLengths ? random.nextInt(12) : Long.BYTES);
         }
 
         private void interrupt() {

@@ -75,6 +75,15 @@ final class EditedReplica extends MergeRules implements ReplicaListener {
         return addValues(emptyDelta(count), firstKey, count, valueLength);
     }
 
+    /** Returns such a delta that begins with versions which the record has. Their entries must be ignored, whatever they say. */
+    ChunkBuffer overlappingDelta(final int firstKey, final int known, final int count, final int valueLength) {
+        final long to = record.version() + count;
+        final ChunkBuffer chunk =
+                ChunkBuffer.unlimited().begin(record.hash(), 1, 1, record.version() - known, to, purgeFloor, 0);
+        addValues(chunk, firstKey, known + count, valueLength).end(to);
+        return chunk;
+    }
+
     private ChunkBuffer addValues(final ChunkBuffer chunk, final int firstKey, final int count, final int valueLength) {
         for (int i = 0; i < count; i++) {
             final long version = chunk.fromVersionExclusive() + 1 + i;

@@ -62,6 +62,9 @@ public final class OwnerMaps extends IgnoringHandler {
         }
         chunk.rewind();
         while (chunk.next()) {
+            if (chunk.entryVersion() <= owner.version) {
+                continue;
+            }
             probe.length = chunk.keyLength();
             chunk.entryBuffer().getBytes(chunk.keyOffset(), probe.bytes, 0, probe.length);
             final Entry entry = new Entry(chunk.entryVersion(), new byte[chunk.valueLength()]);
