@@ -28,6 +28,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
@@ -97,14 +98,12 @@ public final class AgentAdapter implements RequestHandler {
 
     private void members(final FieldReader request, final Reply reply) throws IOException {
         request.end();
-        final Map<NodeId, NodeInfo> infos = gossiper.localState();
         for (final ClusterView.Member member : gossiper.view().members().values()) {
-            reply.row(row(member, infos.get(member.id()), gossiper.wireVersion(member.id()))
-                    .toFields());
+            reply.row(row(member, gossiper.wireVersion(member.id())).toFields());
         }
     }
 
-    private MemberRow row(final ClusterView.Member member, final NodeInfo info, final OptionalInt wireVersion) {
+    private MemberRow row(final ClusterView.Member member, final OptionalInt wireVersion) {
         return new MemberRow(
                 member.id(),
                 member.status(),
@@ -113,17 +112,11 @@ public final class AgentAdapter implements RequestHandler {
                 member.address(),
                 member.quorumMember() && !gossiper.moduleSupport().hasLeft(member.id()),
                 member.incarnation().toString(),
-                info == null ? 0 : liveKeys(info),
+                gossiper.moduleSupport().keysOf(member.id()).orElse(Set.of()).size(),
                 member.since().toEpochMilli(),
                 member.link().roundTrip().map(Duration::toNanos).orElse(MemberRow.UNKNOWN),
                 member.link().state().name(),
                 wireVersion.isPresent() ? wireVersion.getAsInt() : MemberRow.UNKNOWN);
-    }
-
-    private static long liveKeys(final NodeInfo info) {
-        return info.entries().values().stream()
-                .filter(entry -> !entry.isTombstone())
-                .count();
     }
 
     private void get(final FieldReader request, final Reply reply) throws IOException {

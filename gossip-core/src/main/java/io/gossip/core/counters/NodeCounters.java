@@ -1,8 +1,10 @@
 package io.gossip.core.counters;
 
 import io.gossip.NodeCounter;
+import io.gossip.NodeId;
 import io.gossip.spi.LabelledCounters;
 import io.gossip.spi.Lane;
+import io.gossip.spi.annotation.Internal;
 
 /**
  * The counts of one node over all its runs. Any thread reads. Methods named after an event are for the protocol thread, as are
@@ -15,6 +17,20 @@ public final class NodeCounters extends LabelledCounters<NodeCounter> {
             this, NodeCounter.SUSPICION_MEDIAN, NodeCounter.SUSPICION_P99, NodeCounter.SUSPICION_LONGEST);
     private final DurationGauges lags =
             new DurationGauges(this, NodeCounter.LAG_MEDIAN, NodeCounter.LAG_P99, NodeCounter.LAG_LONGEST);
+
+    private volatile UndecodedListener undecodedOrNull;
+
+    /**
+     * Learns of the values that are omitted because a codec has rejected them. It is called on any thread.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public interface UndecodedListener {
+        /** {@code kind} says what {@code name} is the name of: a key, a topic or a question. */
+        void onUndecoded(String kind, String name, NodeId from, Throwable cause);
+    }
 
     /** All are 0. */
     public NodeCounters() {
@@ -113,5 +129,30 @@ public final class NodeCounters extends LabelledCounters<NodeCounter> {
     /** {@return bytes of the packets sent} */
     public long bytesSent(final Lane lane) {
         return value(lane == Lane.BEST_EFFORT ? NodeCounter.PACKET_BYTES_SENT : NodeCounter.MESSAGE_BYTES_SENT);
+    }
+
+    /**
+     * Sets the listener for {@link #onUndecoded}.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public void reportUndecodedTo(final UndecodedListener listener) {
+        undecodedOrNull = listener;
+    }
+
+    /**
+     * Counts and reports a value that is omitted without an exception for the application. Thread-safe.
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag")
+    public void onUndecoded(final String kind, final String name, final NodeId from, final Throwable cause) {
+        increment(NodeCounter.VALUES_UNDECODED);
+        if (undecodedOrNull != null) {
+            undecodedOrNull.onUndecoded(kind, name, from, cause);
+        }
     }
 }
