@@ -283,7 +283,13 @@ public enum NodeCounter implements LabelledCounters.Labelled {
     /** The time since this node learned of the oldest write of a present member that it still lacks. It is 0 when all replicas are current. */
     LAG_CURRENT(141, "replica lag, ns", Kind.GAUGE),
     /** Pauses of this process during which a peer declared it DOWN. Shorten the pauses, or raise {@code toleratedPause} on all nodes. */
-    DOWN_DURING_PAUSE(150, "declared down during a pause");
+    DOWN_DURING_PAUSE(150, "declared down during a pause"),
+    /** Requests and answers that waited because their path was congested or silent. Send less, or give the path more bandwidth. */
+    WAITS_FOR_PATH(151, "messages that waited for the path"),
+    /** Requests and answers that waited because a member had many requests open or was behind. Speed up its handlers. */
+    WAITS_FOR_PEER(152, "messages that waited for the peer"),
+    /** Requests and answers that waited for {@code bytesPerSecond}. By default that happens while a load rises, or through a relay. */
+    WAITS_FOR_RATE(153, "messages that waited for the rate");
 
     private enum Kind {
         TOTAL,

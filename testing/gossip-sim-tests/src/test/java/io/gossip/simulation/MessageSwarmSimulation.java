@@ -38,4 +38,14 @@ class MessageSwarmSimulation {
     void shouldNotOverrunWhatTheDefaultRateProtects(final long seed) {
         SwarmKind.RATES.run(seed);
     }
+
+    static long[] recoverySeeds() {
+        return Seeds.dear(24);
+    }
+
+    @ParameterizedTest
+    @MethodSource("recoverySeeds")
+    void shouldRecoverFromOneDisturbanceOfASteadyLoad(final long seed) {
+        SwarmKind.RECOVERY.run(seed);
+    }
 }

@@ -16,6 +16,7 @@ public enum SwarmKind {
     MESSAGES,
     PATHS,
     RATES,
+    RECOVERY,
     LOCKS,
     AGEDLOCKS,
     LEAVES;
@@ -36,6 +37,7 @@ public enum SwarmKind {
             case MESSAGES -> basis.with(MessageWorkload::new);
             case PATHS -> basis.with(FaultyPathWorkload::new).with(LeavingServerWorkload::new);
             case RATES -> basis.with(RateWarningWorkload::new);
+            case RECOVERY -> basis.with(LoadRecoveryWorkload::new);
             case LOCKS -> basis.with(LeaseWorkload::new).withPacketBound();
             case AGEDLOCKS -> basis.aged().with(LeaseWorkload::new).withPacketBound();
             case LEAVES -> basis.with(TransitionWorkload::withLeaves);

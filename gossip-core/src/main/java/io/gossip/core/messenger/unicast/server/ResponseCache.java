@@ -1,0 +1,83 @@
+package io.gossip.core.messenger.unicast.server;
+
+import io.gossip.MessageLimits;
+import io.gossip.core.messenger.unicast.channel.TrafficClass;
+import io.gossip.core.wire.Letter;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Keeps responses until their requesters have them, and chooses the one to evict when the limits are exceeded. Protocol thread only. */
+final class ResponseCache {
+    /** The cache holds this multiple of {@code queueLength}. That of the application holds more if their memory fits {@code queueBytes}. */
+    private static final int RESPONSES_PER_SLOT = 4;
+
+    /** About the heap that a cached response takes besides its value. */
+    private static final int ENTRY_BYTES = 400;
+
+    private final MessageLimits limits;
+    private final TrafficClass traffic;
+    private final Set<InboundQuery> unsent = new LinkedHashSet<>();
+    private final Set<InboundQuery> sent = new LinkedHashSet<>();
+    private long bytes;
+
+    /** Whether the unsent responses alone have filled the cache, and are still the majority. */
+    private boolean isOverloaded;
+
+    ResponseCache(final MessageLimits limits, final TrafficClass traffic) {
+        this.limits = limits;
+        this.traffic = traffic;
+    }
+
+    /** Adds a response that has not been sent. The caller stores it in the query. */
+    void add(final InboundQuery query, final Letter reply) {
+        isOverloaded &= !unsent.isEmpty();
+        unsent.add(query);
+        bytes += reply.value().length;
+    }
+
+    void onSent(final InboundQuery query) {
+        sent.add(query);
+        unsent.remove(query);
+    }
+
+    /** If memory has run out, the query may be in both sets, or in one without its response. */
+    void remove(final InboundQuery query) {
+        final boolean wasSent = sent.remove(query);
+        if ((unsent.remove(query) || wasSent) && query.reply != null) {
+            bytes -= query.reply.value().length;
+        }
+    }
+
+    int unsentCount() {
+        return unsent.size();
+    }
+
+    /** Returns a new list of all queries, those with a sent response first. */
+    List<InboundQuery> toList() {
+        final List<InboundQuery> all = new ArrayList<>(sent);
+        all.addAll(unsent);
+        return all;
+    }
+
+    /**
+     * Returns the next query to remove, or null if the cache is within its limits. Sent responses go first, because most have arrived.
+     * During an overload they stay, because only their receipts earn the credit that can end it.
+     */
+    InboundQuery nextToEvictOrNull() {
+        if (!isFull()) {
+            return null;
+        }
+        isOverloaded = sent.isEmpty() || (isOverloaded && unsent.size() > sent.size());
+        return (isOverloaded ? unsent : sent).iterator().next();
+    }
+
+    private boolean isFull() {
+        final int count = sent.size() + unsent.size();
+        final boolean fitsMemory =
+                traffic == TrafficClass.APPLICATION && bytes + (long) count * ENTRY_BYTES <= limits.queueBytes();
+        return (count > RESPONSES_PER_SLOT * limits.queueLength() && !fitsMemory)
+                || (bytes > limits.queueBytes() && count > 1);
+    }
+}

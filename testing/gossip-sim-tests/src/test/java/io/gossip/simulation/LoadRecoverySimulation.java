@@ -1,0 +1,100 @@
+package io.gossip.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.NoAnswer;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LinkModel;
+import io.gossip.sim.swarm.SteadyLoad;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Loads of several megabytes a second, with default limits, are disturbed once. */
+@Tag("long")
+class LoadRecoverySimulation {
+    private VirtualCluster cluster;
+
+    private SteadyLoad start(final int servers, final LinkModel link, final SteadyLoad.Shape shape) {
+        cluster = RequestLoad.start(VirtualCluster.builder().nodes(6).link(link));
+        cluster.network().modelTcp();
+        return new SteadyLoad(
+                cluster,
+                List.of(cluster.node("n0")),
+                List.copyOf(cluster.nodes()).subList(1, 1 + servers),
+                shape);
+    }
+
+    private static void assertRecovers(final SteadyLoad load, final int rate) {
+        load.run(rate, ofSeconds(10));
+        final SteadyLoad.Outcome outcome = load.sample(rate);
+
+        assertEquals(Map.of(), outcome.failures);
+        assertTrue(outcome.longestMillis < 500, "longestMillis=" + outcome.longestMillis);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ALL, 20000, 100", "FIRST, 20000, 100", "FOR_EACH, 20000, 100", "FIRST, 100, 20000"})
+    void shouldLetARecipientCatchUpAfterItsPause(final SteadyLoad.Call call, final int length, final int answerLength) {
+        final SteadyLoad load = start(5, LinkModel.lan(), new SteadyLoad.Shape(call, length, answerLength, 20));
+        load.run(100, ofSeconds(3));
+
+        cluster.pause("n1");
+        load.run(100, ofMillis(300));
+        cluster.resume("n1");
+
+        assertRecovers(load, 100);
+    }
+
+    @Test
+    void shouldDeliverAnswersAgainWhenAStallHasOverflowedTheCache() {
+        final SteadyLoad load =
+                start(1, LinkModel.fixed(ofMillis(10)), new SteadyLoad.Shape(SteadyLoad.Call.ONE, 100, 20_000, 5));
+        load.run(300, ofSeconds(5));
+
+        load.stall(ofSeconds(1));
+        final SteadyLoad.Outcome stalled = load.run(300, ofSeconds(1));
+
+        assertRecovers(load, 300);
+        // The answers of the stall exceed queueBytes, which still bounds the memory.
+        assertEquals(Set.of(NoAnswer.ANSWER_LOST), stalled.failures.keySet());
+    }
+
+    /** The transfer to n2 takes so long that it earns no credit. The default rate suffices for that member, but not for all. */
+    @Test
+    void shouldRecoverBesideANarrowLinkWhenTheCallerWaitsForAll() {
+        final SteadyLoad load = start(5, LinkModel.lan(), new SteadyLoad.Shape(SteadyLoad.Call.ALL, 20_000, 100, 20));
+        cluster.bandwidth("n2", Bandwidth.ofKilobits(10_000));
+        load.run(15, ofSeconds(5));
+
+        cluster.pause("n0");
+        load.run(15, ofMillis(1_500));
+        cluster.resume("n0");
+
+        assertRecovers(load, 15);
+    }
+
+    /** Jitter causes needless copies, and the receipt of the original then arrives just after the copy has left. */
+    @Test
+    void shouldKeepItsCreditWhenAReceiptFollowsACopyClosely() {
+        final SteadyLoad load = start(
+                1,
+                LinkModel.lan().withLatency(ofMillis(60), ofMillis(67)),
+                new SteadyLoad.Shape(SteadyLoad.Call.ONE, 100, 1_000, 50));
+        load.run(1_000, ofSeconds(5));
+
+        cluster.pause("n1");
+        load.run(1_000, ofMillis(300));
+        cluster.resume("n1");
+
+        assertRecovers(load, 1_000);
+    }
+}
