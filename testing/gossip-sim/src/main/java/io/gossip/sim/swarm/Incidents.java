@@ -36,9 +36,6 @@ final class Incidents {
 
     private static final int COUNT = 4;
 
-    /** To keep its seed cheap, a larger cluster has fewer incidents and no {@link RecoveryCheck}. */
-    private static final int MAX_NODES_FOR_RECOVERY = 40;
-
     /** Covers the backoff of joins, and the damping of a member that has failed in every incident. */
     private static final Duration SETTLE_TIMEOUT = Duration.ofMinutes(1);
 
@@ -51,6 +48,7 @@ final class Incidents {
     private final RandomGenerator random;
     private final IncidentWorkload workload;
     private final boolean isManaged;
+    private final boolean isLarge;
     private int moves;
 
     Incidents(final SwarmRun run) {
@@ -59,19 +57,19 @@ final class Incidents {
         this.deployment = run.deployment;
         this.random = run.random("incidents");
         this.workload = new IncidentWorkload(run);
+        this.isLarge = run.settings.nodes() > SettingRanges.MAX_MEDIUM;
         this.isManaged = run.settings.mode() == MembershipMode.MANAGED;
     }
 
     void play() {
         workload.start();
         settle();
-        final boolean isLarge = run.settings.nodes() > MAX_NODES_FOR_RECOVERY;
         final Optional<RecoveryCheck> recovery =
                 isLarge ? Optional.empty() : Optional.of(new RecoveryCheck(run, workload));
         final List<Kind> kinds = Stream.of(Kind.values())
                 .filter(kind -> isManaged || kind.compareTo(Kind.CHANGE_OF_ROLE) < 0)
                 .toList();
-        for (int i = 0; i < (isLarge ? COUNT / 2 : COUNT); i++) {
+        for (int i = 0; i < COUNT; i++) {
             playIncident(Draw.oneOf(random, kinds));
             settle();
         }
@@ -143,7 +141,10 @@ final class Incidents {
     /** Lets a fault last for a time on either side of its detection. */
     private void hold() {
         final long silenceMillis = run.timing.silence().toMillis();
-        workload.pass(Draw.millis(random, silenceMillis / 4, 8 * silenceMillis));
+        workload.pass(
+                isLarge
+                        ? run.timing.silence().multipliedBy(2)
+                        : Draw.millis(random, silenceMillis / 4, 8 * silenceMillis));
         run.note("end of the incident");
     }
 
@@ -214,7 +215,7 @@ final class Incidents {
                 .toList();
         island.forEach(this::touch);
         cluster.partition(List.of(new TreeSet<>(island)));
-        if (random.nextInt(3) == 0) {
+        if (random.nextInt(3) == 0 && !isLarge) {
             workload.pass(workload.quorum.groupTimeout());
         }
         hold();

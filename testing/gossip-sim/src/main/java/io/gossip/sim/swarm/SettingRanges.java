@@ -1,5 +1,6 @@
 package io.gossip.sim.swarm;
 
+import io.gossip.GossipIntervals;
 import io.gossip.MembershipMode;
 import io.gossip.MessageLimits;
 import io.gossip.Retention;
@@ -15,6 +16,9 @@ import java.util.random.RandomGenerator;
 final class SettingRanges {
     /** The largest cluster that runs the standard workloads. */
     private static final int MAX_SMALL = 12;
+
+    /** To keep its seed cheap, a larger cluster has the default timers, only brief incidents and no {@link RecoveryCheck}. */
+    static final int MAX_MEDIUM = 40;
 
     /** The places in the member table for onlookers and joiners. */
     private static final int SPARE_OWNERS = 4;
@@ -33,7 +37,7 @@ final class SettingRanges {
             final boolean isLight) {
         final int large = (int) Draw.between(random, 16, 120);
         final int nodes = fixedNodes.orElse(random.nextInt(12) == 0 && isLight ? large : plain.nodes());
-        final Timing timing = Timing.draw(random);
+        final Timing timing = nodes > MAX_MEDIUM ? Timing.of(GossipIntervals.lan()) : Timing.draw(random);
         final boolean isEncrypted = random.nextInt(3) == 0;
         final Retention retention =
                 random.nextBoolean() ? Retention.defaults() : drawRetention(random, timing, isEncrypted);
