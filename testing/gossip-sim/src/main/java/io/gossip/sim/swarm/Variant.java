@@ -1,6 +1,6 @@
 package io.gossip.sim.swarm;
 
-/** What a seed draws and plays before the phases of a swarm run. */
+/** The kind of cluster that a seed prepares for the phases of a swarm run. */
 enum Variant {
     /** A new cluster with the timers of {@code lan()}. */
     PLAIN,
