@@ -19,7 +19,6 @@ enum PagePart {
     RETENTION,
     RHYTHM,
     SETTINGS,
-    SETTINGS_FROM_OUTSIDE,
     UDP_COUNTERS,
     UDP_OPTIONS;
 
@@ -45,7 +44,6 @@ enum PagePart {
                     case RETENTION -> SettingTables.retention();
                     case RHYTHM -> SettingTables.rhythm();
                     case SETTINGS -> SettingTables.settings();
-                    case SETTINGS_FROM_OUTSIDE -> SettingTables.fromOutside();
                     case UDP_COUNTERS -> CounterTable.make(UdpCounter.class, "transport ");
                     case UDP_OPTIONS -> OptionTable.udp();
                 };

@@ -1,5 +1,8 @@
 package io.gossip.docs;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.gossip.GossipIntervals;
 import io.gossip.GossiperBuilder;
 import io.gossip.NodeConfig;
@@ -9,8 +12,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What can be set of a node, with the defaults of a builder that was told no more than an id. */
@@ -40,13 +47,16 @@ final class SettingTables {
             Map.entry("voters", "leases.md"),
             Map.entry("zone", "operations.md#members-in-several-regions"));
 
+    private static final Pattern EXTERNAL = Pattern.compile("`(\\w+)`(?:.*The default is (.*?)\\.?$)?");
+
     private SettingTables() {}
 
     static Table settings() {
         final Javadoc builder = new Javadoc(GossiperBuilder.class.getName());
         final Javadoc node = new Javadoc(NodeConfig.class.getName());
         final SettingDefaults defaults = new SettingDefaults();
-        final Table table = new Table("setting", "default", "meaning");
+        final Map<String, String> variables = variables();
+        final Table table = new Table("setting", "default", "meaning", "variable");
         final List<String> order = new ArrayList<>(builder.names());
         Stream.of(GossiperBuilder.class.getMethods())
                 .filter(method -> method.getReturnType() == GossiperBuilder.class)
@@ -60,8 +70,10 @@ final class SettingTables {
                                     ? "[" + Table.code(name) + "](" + MORE.get(name) + ")"
                                     : Table.code(name),
                             defaults.text(name),
-                            text.startsWith("See ") ? node.component("NodeConfig", name) : text);
+                            text.startsWith("See ") ? node.component("NodeConfig", name) : text,
+                            Objects.toString(variables.remove(name), ""));
                 });
+        assertEquals(Map.of(), variables, "variables without a builder method");
         return table;
     }
 
@@ -98,13 +110,18 @@ final class SettingTables {
         return table;
     }
 
-    static Table fromOutside() {
+    /** Returns the environment variables by the builder method with which their Javadoc begins. */
+    private static Map<String, String> variables() {
         final String type = "io.gossip.ExternalSetting";
         final Javadoc javadoc = new Javadoc(type);
-        final Table table = new Table("variable", "builder method that it calls");
+        final Map<String, String> cells = new HashMap<>();
         for (final Enum<?> setting : Hidden.constants(type)) {
-            table.row(Table.code((String) Hidden.call(setting, "variable")), javadoc.text(setting.name()));
+            final Matcher text = EXTERNAL.matcher(javadoc.text(setting.name()));
+            assertTrue(text.lookingAt(), () -> "the Javadoc names no builder method, setting=" + setting);
+            final String variable = Table.code((String) Hidden.call(setting, "variable"));
+            final String cell = text.group(2) == null ? variable : variable + " (default: " + text.group(2) + ")";
+            cells.merge(text.group(1), cell, (first, next) -> first + ", " + next);
         }
-        return table;
+        return cells;
     }
 }

@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /** An application sets what any program is told from outside, and editors know all of it. */
 class PropertiesTest {
-    private static final Pattern ROW = Pattern.compile("^\\| `GOSSIP_([A-Z_]+)`", Pattern.MULTILINE);
+    /** Matches in the last column of a table. */
+    private static final Pattern VARIABLE = Pattern.compile("(?m)`GOSSIP_([A-Z_]+)`(?=[^|\\n]*\\|$)");
 
     private static Map<String, String> components() {
         final Map<String, String> types = new TreeMap<>();
@@ -46,7 +47,7 @@ class PropertiesTest {
         final Set<String> known = new TreeSet<>(components().keySet());
         assertTrue(known.removeAll(ofApplications()));
         assertEquals(
-                ROW.matcher(Files.readString(Path.of("../..", "docs", "settings.md")))
+                VARIABLE.matcher(Files.readString(Path.of("../..", "docs", "settings.md")))
                         .results()
                         .map(row -> "gossip."
                                 + row.group(1).toLowerCase(Locale.ROOT).replace('_', '-'))
