@@ -92,7 +92,7 @@ record Page(Path file) {
         for (final MatchResult link : EXAMPLE_LINK.matcher(text()).results().toList()) {
             if (ownClasses.stream()
                     .anyMatch(Pattern.compile("\\b" + link.group(2) + "\\b").asPredicate())) {
-                sources.add(Files.readString(file.resolveSibling(link.group(1))).replaceFirst("^package .*;\\s*", ""));
+                sources.add(LinkedExample.source(file, link.group(2)));
             }
         }
         return sources.stream().distinct().toList();

@@ -45,6 +45,8 @@ class SharedValuesIT {
         final Snippets classes = new Snippets(folder);
         final Page page = new Page(Sources.ROOT.resolve("docs/shared-values.md"));
         page.linkedClasses().forEach(classes::add);
+        classes.add(LinkedExample.source(page.file(), "SharedCounter"));
+        classes.add(LinkedExample.source(page.file(), "OrderService"));
         CLASS.matcher(page.text()).results().forEach(block -> classes.add(block.group(1)));
         classes.run();
     }

@@ -3,6 +3,7 @@ package io.gossip.it.consumer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.NodeId;
+import io.gossip.docs.LinkedExample;
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
 import io.gossip.it.process.UserClassPath;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Saves the first program of a page or section outside the checkout, and runs it as a user does. */
+/** Saves a program that a page prints or links outside the checkout, and runs it as a user does. */
 @Tag("long")
 @Tag("platform")
 class FirstProgramsIT {
@@ -29,7 +30,7 @@ class FirstProgramsIT {
     void shouldRunTheProgramOfTheReadme() throws IOException {
         assertPrints(
                 "a=primary",
-                page("README.md"),
+                firstProgram("README.md"),
                 ConsumerBuild.ROOT.resolve("gossip-cli/target/gossip.jar").toString());
     }
 
@@ -37,16 +38,15 @@ class FirstProgramsIT {
     void shouldReplicateAStoreWithoutTheCore() throws Exception {
         assertPrints(
                 "a is standby\na is primary",
-                page("docs/store-library.md"),
+                firstProgram("docs/store-library.md"),
                 classPathOf(OwnerStore.class, NodeId.class, DirectBuffer.class));
     }
 
     @Test
     void shouldReadThePercentilesOfACluster() throws Exception {
-        final String page = page("docs/store.md");
         assertPrints(
                 "5 200",
-                page.substring(page.indexOf("## Percentiles")),
+                linkedProgram("docs/store.md", "ClusterLatency"),
                 ConsumerBuild.ROOT.resolve("gossip-cli/target/gossip.jar")
                         + File.pathSeparator
                         + classPathOf(Histogram.class));
@@ -54,13 +54,12 @@ class FirstProgramsIT {
 
     @Test
     void shouldPublishABurstOfEvents() throws IOException {
-        final String page = page("docs/messages.md");
-        assertPrints("received all: true", page.substring(page.indexOf("## Publishing a burst")), UserClassPath.udp());
+        assertPrints("received all: true", linkedProgram("docs/messages.md", "Burst"), UserClassPath.udp());
     }
 
     @Test
     void shouldReactToALostQuorum() throws IOException {
-        assertPrints("working\npaused: SUSPECT_NOT_IN_QUORUM", page("docs/quorum.md"), UserClassPath.udp());
+        assertPrints("working\npaused: SUSPECT_NOT_IN_QUORUM", firstProgram("docs/quorum.md"), UserClassPath.udp());
     }
 
     private static String classPathOf(final Class<?>... types) throws Exception {
@@ -75,12 +74,16 @@ class FirstProgramsIT {
         return classPath.toString();
     }
 
-    private static String page(final String path) throws IOException {
-        return Files.readString(ConsumerBuild.ROOT.resolve(path));
+    private static String firstProgram(final String path) throws IOException {
+        return ConsumerBuild.firstJava(Files.readString(ConsumerBuild.ROOT.resolve(path)));
     }
 
-    private void assertPrints(final String expected, final String page, final String classPath) throws IOException {
-        Files.writeString(directory.resolve("Main.java"), ConsumerBuild.firstJava(page));
+    private static String linkedProgram(final String path, final String type) throws IOException {
+        return LinkedExample.source(ConsumerBuild.ROOT.resolve(path), type);
+    }
+
+    private void assertPrints(final String expected, final String source, final String classPath) throws IOException {
+        Files.writeString(directory.resolve("Main.java"), source);
         final FinishedProcess run = FinishedProcess.run(new ProcessBuilder(
                         JavaInstallation.current().launcher(),
                         JavaInstallation.errorsOnly(),

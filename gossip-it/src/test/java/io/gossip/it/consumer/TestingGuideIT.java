@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.docs.LinkedExample;
 import io.gossip.it.process.FinishedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("long")
 class TestingGuideIT {
+    private static final Path PAGE = ConsumerBuild.ROOT.resolve("docs/testing.md");
     private static final Pattern POM = Pattern.compile("(?s)```xml\n(<project.*?)```");
     private static final Pattern SOURCE_FILE = Pattern.compile("(?s)```java\n(import .*?)```");
     private static final Pattern TYPE_NAME = Pattern.compile("(?m)^(?:final )?(?:class|record) (\\w+)");
@@ -30,7 +33,7 @@ class TestingGuideIT {
 
     @Test
     void shouldPassAsShownAndFailWhenTheMergeIsBroken() throws IOException {
-        final String page = Files.readString(ConsumerBuild.ROOT.resolve("docs/testing.md"));
+        final String page = Files.readString(PAGE);
         createProject(page);
         final OutsideProject project = new OutsideProject(folder);
 
@@ -57,6 +60,9 @@ class TestingGuideIT {
         Files.writeString(folder.resolve("pom.xml"), find(POM, page));
         for (final Matcher file = SOURCE_FILE.matcher(page); file.find(); ) {
             Files.writeString(source(find(TYPE_NAME, file.group(1))), file.group(1));
+        }
+        for (final String type : List.of("StoreUpdateTest", "LeastLoaded")) {
+            Files.writeString(source(type), LinkedExample.source(PAGE, type));
         }
     }
 
