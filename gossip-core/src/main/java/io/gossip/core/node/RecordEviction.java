@@ -16,6 +16,11 @@ import java.util.function.Consumer;
  * Makes room for a refused record. Members that have left are removed first, unless the gain is negligible. Then, for a present member only,
  * the records of failed members that no longer count are released. Those members stay in the table, because they may only be cut off.
  * Protocol thread only.
+ *
+ * <p>In both groups, the earliest departure gives way first. Members that have left do so at {@code maxOwners}, {@code
+ * maxUndeclaredOwners}, {@code maxMemory} and any shortage of direct memory. They are not fetched again, but the peers
+ * keep their copies, so anti-entropy keeps comparing until {@code reapAfter}. Failed members give way at {@code
+ * maxMemory}, or after direct memory has been short for 30 s. The record of one that returns is fetched again.
  */
 final class RecordEviction {
     /** A gain of this many bytes is never negligible. */
