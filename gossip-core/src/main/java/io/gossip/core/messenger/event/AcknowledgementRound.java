@@ -9,14 +9,14 @@ import java.util.function.Consumer;
 
 /** Collects the members' acknowledgements of this node's events up to a number. Protocol thread only, except for {@link #awaited}. */
 public final class AcknowledgementRound {
-    /** Up to this number of peers, a publisher can afford to ask them more than a hundred times a second, and to serve each directly. */
-    public static final int MAX_URGENT_PEERS = 4;
+    /** About the time in which a write reaches all members. Unless a round is urgent, its queries wait that long. */
+    public static final long QUERY_DELAY_NS = 10_000_000;
 
     private static final int MAX_NAMES = 8;
 
     final long upToNumber;
     final long startNs;
-    private final boolean mayBeUrgent;
+    private final long maxUrgentPeers;
     private final Consumer<AcknowledgementRound> onEnd;
     private final Set<NodeId> awaited = new ConcurrentSkipListSet<>();
     private int memberCount;
@@ -28,11 +28,11 @@ public final class AcknowledgementRound {
     AcknowledgementRound(
             final long upToNumber,
             final long startNs,
-            final boolean mayBeUrgent,
+            final long maxUrgentPeers,
             final Consumer<AcknowledgementRound> onEnd) {
         this.upToNumber = upToNumber;
         this.startNs = startNs;
-        this.mayBeUrgent = mayBeUrgent;
+        this.maxUrgentPeers = maxUrgentPeers;
         this.onEnd = onEnd;
     }
 
@@ -48,7 +48,7 @@ public final class AcknowledgementRound {
 
     /** Returns whether the members are to be asked at once, because the slots are running out. Valid after {@link #begin}. */
     public boolean isUrgent() {
-        return mayBeUrgent && memberCount <= MAX_URGENT_PEERS;
+        return memberCount <= maxUrgentPeers;
     }
 
     /** Notes that a member has the events. */
