@@ -6,8 +6,8 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.sim.VirtualCluster;
-import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
+import java.time.Duration;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -24,25 +24,48 @@ class DownloadSourceSimulation {
     @ValueSource(ints = {4, 6, 8, 10, 12, 14})
     void shouldKeepTheSourceThatHasMore(final int valuesInOlderCopy) {
         for (final long seed : Seeds.few(3)) {
-            final VirtualCluster cluster = VirtualCluster.builder()
-                    .nodes(2)
-                    .seedNodes(1)
-                    .seed(seed)
-                    .storeLimits(StoreLimits.defaults().withMaxValueLength(200_000))
-                    .start();
-            write(cluster, 0, valuesInOlderCopy);
-            cluster.run(ofSeconds(3));
-            cluster.share(Set.of("n0"), Set.of("n1")).bandwidth(Bandwidth.ofKilobits(500));
-            write(cluster, valuesInOlderCopy, VALUES);
-
-            final VirtualNode joiner = cluster.add("n2");
+            final VirtualCluster cluster = startWithOlderCopy(valuesInOlderCopy, seed);
             cluster.bandwidth("n2", Bandwidth.ofKilobits(10_000));
 
-            cluster.await(
-                    "the record arrives, seed=" + seed,
-                    () -> joiner.store().value(NodeId.of("n0"), key(VALUES - 1)).isPresent(),
-                    ofSeconds(5));
+            awaitRecord(cluster, seed, ofSeconds(5));
         }
+    }
+
+    /** The owner's link alone would carry the record in 6 s. */
+    @ParameterizedTest
+    @ValueSource(ints = {6, 8, 10, 14, 18})
+    void shouldReturnToTheOwnerWhenAFasterSourceHasNothingMore(final int valuesInOlderCopy) {
+        for (final long seed : Seeds.few(5)) {
+            final VirtualCluster cluster = startWithOlderCopy(valuesInOlderCopy, seed);
+            cluster.share(Set.of("n0"), Set.of("n2")).bandwidth(Bandwidth.ofKilobits(4_000));
+
+            awaitRecord(cluster, seed, ofSeconds(7));
+        }
+    }
+
+    private static VirtualCluster startWithOlderCopy(final int values, final long seed) {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(2)
+                .seedNodes(1)
+                .seed(seed)
+                .storeLimits(StoreLimits.defaults().withMaxValueLength(200_000))
+                .start();
+        write(cluster, 0, values);
+        cluster.run(ofSeconds(3));
+        cluster.share(Set.of("n0"), Set.of("n1")).bandwidth(Bandwidth.ofKilobits(500));
+        write(cluster, values, VALUES);
+        cluster.add("n2");
+        return cluster;
+    }
+
+    private static void awaitRecord(final VirtualCluster cluster, final long seed, final Duration timeout) {
+        cluster.await(
+                "the record arrives, seed=" + seed,
+                () -> cluster.node("n2")
+                        .store()
+                        .value(NodeId.of("n0"), key(VALUES - 1))
+                        .isPresent(),
+                timeout);
     }
 
     private static void write(final VirtualCluster cluster, final int from, final int toExclusive) {
