@@ -1,8 +1,10 @@
 package io.gossip.simulation;
 
 import static io.gossip.simulation.Clusters.settled;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.GossipIntervals;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.core.finding.Finding;
@@ -11,6 +13,7 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
@@ -182,5 +185,19 @@ class PathSimulation {
                 assertTrue(allFindNothing(cluster), "seed " + seed + " second " + second);
             }
         }
+    }
+
+    @Test
+    void shouldFindNoFaultWhenAConnectionTakesSeconds() {
+        final VirtualCluster cluster = settled(VirtualCluster.builder()
+                .nodes(2)
+                .intervals(GossipIntervals.lan()
+                        .withProbeInterval(Duration.ofSeconds(10))
+                        .withProbeTimeout(Duration.ofSeconds(8)))
+                .link(LinkModel.fixed(Duration.ofMillis(3_200))));
+        cluster.run(Duration.ofMinutes(1));
+        cluster.write("n0", LONG, "x".repeat(5_000));
+
+        assertEquals(Optional.empty(), cluster.runUntil(() -> !allFindNothing(cluster), Duration.ofMinutes(3)));
     }
 }
