@@ -1,5 +1,6 @@
 package io.gossip.released;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.BackPressureException;
@@ -12,9 +13,12 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LinkModel;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member of release 8 cannot report a backlog, so the default rate must protect its handlers and listeners. */
 @Tag("long")
@@ -66,22 +70,47 @@ class ReleasedRateTest {
     void shouldKeepEventsWithinTheDefaultRate() throws IOException {
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
             join(released).subscribe(DONE, event -> received++);
-            final Duration end = cluster.elapsed().plusMillis(100);
-            while (cluster.elapsed().compareTo(end) < 0) {
-                try {
-                    sender.publish(DONE, "");
-                } catch (final BackPressureException e) {
-                    cluster.run(LATENCY);
-                }
-            }
+            publishFor(Duration.ofMillis(100));
 
             // The slots are free at first, and the default rate pays for a round of acknowledgements every 2 ms.
             assertReceivedMostOf((1 + 50L) * MessageLimits.defaults().eventSlots());
         }
     }
 
+    /** Before release 9, a member cannot report a backlog, and keeps a cluster of this size to a round in 10 ms. */
+    @ParameterizedTest
+    @CsvSource({"EIGHTH, 5800, 6500", "NINTH, 6400, 32000"})
+    void shouldDeliverAllEventsAmongNineMembers(final Release release, final int minRate, final int maxRate)
+            throws IOException {
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(release))) {
+            IntStream.range(1, 8).forEach(i -> cluster.add("n" + i));
+            join(released).subscribe(DONE, event -> received++);
+            final int published = publishFor(Duration.ofSeconds(1));
+            cluster.run(Duration.ofSeconds(1));
+
+            assertEquals(published, received);
+            assertTrue(published >= minRate && published <= maxRate, "published=" + published);
+        }
+    }
+
+    private int publishFor(final Duration time) {
+        int published = 0;
+        final Duration end = cluster.elapsed().plus(time);
+        while (cluster.elapsed().compareTo(end) < 0) {
+            try {
+                sender.publish(DONE, "");
+                published++;
+            } catch (final BackPressureException e) {
+                cluster.run(LATENCY);
+            }
+        }
+        return published;
+    }
+
     private Messenger join(final ReleasedCore released) {
         final VirtualMember member = released.newMember();
+        // This member has a fixed budget, which would limit the events that it forwards.
+        member.configure(config -> config.byteBudget(10_000_000));
         member.join(cluster, OLD.value(), "10.9.9.1:" + VirtualCluster.PORT);
         cluster.run(Duration.ofSeconds(12));
         return member.messenger();

@@ -3,9 +3,18 @@ package io.gossip.simulation;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
+import io.gossip.core.node.NodeMemory;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
+import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.SharedLink;
+import io.gossip.spi.name.ZoneRecord;
+import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
 
 /** What the simulations have in common: a settled cluster, and time in ticks of the LAN preset. */
 final class Clusters {
@@ -47,5 +56,24 @@ final class Clusters {
     static NodeStatus shown(final VirtualCluster cluster, final String observer, final String subject) {
         final var member = cluster.node(observer).store().view().members().get(NodeId.of(subject));
         return member == null ? NodeStatus.INVALID : member.status();
+    }
+
+    /** Puts every second node into another zone, and returns the link from the zone of n0 to that one. */
+    static SharedLink splitIntoZones(final VirtualCluster cluster) {
+        final List<Set<String>> zones = List.of(new TreeSet<>(), new TreeSet<>());
+        for (int i = 0; i < cluster.nodes().size(); i++) {
+            zones.get(i % 2).add("n" + i);
+            cluster.write("n" + i, ZoneRecord.KEY, "zone-" + i % 2);
+        }
+        final SharedLink link = cluster.share(zones.get(0), zones.get(1));
+        cluster.run(Duration.ofSeconds(5));
+        return link;
+    }
+
+    /** Hands the calls of a node's listeners to an executor. */
+    static void listenOn(final VirtualNode node, final Executor executor) throws ReflectiveOperationException {
+        final Field memory = VirtualNode.class.getDeclaredField("memory");
+        memory.setAccessible(true);
+        ((NodeMemory) memory.get(node)).listenOn(executor, Runnable::run, failure -> {});
     }
 }

@@ -14,12 +14,10 @@ import io.gossip.NodeUpdate;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.Topic;
-import io.gossip.core.node.NodeMemory;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
-import java.lang.reflect.Field;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,10 +87,8 @@ class EventVolumeSimulation {
     void shouldExceedTheDefaultRateOnlyWhileTheListenersKeepUp(final String subscriber) throws Exception {
         final VirtualCluster cluster = start(3, MembershipMode.OPEN);
         cluster.link(LinkModel.fixed(Duration.ofNanos(100_000)));
-        final Field memory = VirtualNode.class.getDeclaredField("memory");
-        memory.setAccessible(true);
         final Queue<Runnable> calls = new ArrayDeque<>();
-        ((NodeMemory) memory.get(cluster.node(subscriber))).listenOn(calls::add, Runnable::run, failure -> {});
+        Clusters.listenOn(cluster.node(subscriber), calls::add);
         listen(cluster.node(subscriber));
         publish(cluster.node("n0"), 1, 4_000);
 

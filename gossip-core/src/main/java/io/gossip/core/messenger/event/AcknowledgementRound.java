@@ -51,6 +51,11 @@ public final class AcknowledgementRound {
         return memberCount <= maxUrgentPeers;
     }
 
+    /** Returns whether even the members that have the events are asked, because their rate warnings decide if the next round is urgent. */
+    public boolean asksAll() {
+        return maxUrgentPeers > 0;
+    }
+
     /** Notes that a member has the events. */
     public void onAcknowledged(final NodeId member) {
         awaited.remove(member);
