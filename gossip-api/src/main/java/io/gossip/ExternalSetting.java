@@ -79,6 +79,8 @@ enum ExternalSetting {
     BYTE_BUDGET,
     /** {@code maxByteBudget}, as a size. */
     MAX_BYTE_BUDGET,
+    /** {@code writeLinger}. */
+    WRITE_LINGER,
     /** {@code messageLimits}: {@code eventSlots}. */
     EVENT_SLOTS,
     /** {@code messageLimits}: {@code eventBytes}, as a size. */
@@ -123,6 +125,7 @@ enum ExternalSetting {
             case AWAIT_RECORDS -> builder.awaitRecords(TimeText.parse(value));
             case LEAVE_TIMEOUT -> builder.leaveAtShutdown(TimeText.parse(value));
             case KEYS -> builder.keyFile(path(value));
+            case WRITE_LINGER -> builder.writeLinger(TimeText.parse(value));
             case TOLERATED_PAUSE -> builder.toleratedPause(TimeText.parse(value));
             case HTTP -> builder.http(value);
             case VOTERS -> builder.voters(MemberNames.split(value).toArray(new String[0]));

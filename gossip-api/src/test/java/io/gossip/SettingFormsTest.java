@@ -167,14 +167,21 @@ class SettingFormsTest {
     @Test
     void shouldReadEachDurationInTheLongerFormsWithoutAWarning() {
         final Map<String, String> environment = Map.of(
-                "GOSSIP_FORGET_FAILED_AFTER", "1m30s",
-                "GOSSIP_LEAVE_TIMEOUT", "0",
-                "GOSSIP_TOLERATED_PAUSE", "1.5s",
-                "GOSSIP_DUTY_TIME", "10 seconds");
+                "GOSSIP_FORGET_FAILED_AFTER",
+                "1m30s",
+                "GOSSIP_LEAVE_TIMEOUT",
+                "0",
+                "GOSSIP_TOLERATED_PAUSE",
+                "1.5s",
+                "GOSSIP_WRITE_LINGER",
+                "50",
+                "GOSSIP_DUTY_TIME",
+                "10 seconds");
         final GossiperBuilder builder = node();
         assertEquals(List.of(), warningsOf(() -> builder.configured(environment, Map.of())));
         assertEquals(Optional.of(Duration.ofSeconds(90)), builder.operations().forgetFailedAfter());
         assertEquals(Optional.of(Duration.ofMillis(1_500)), builder.operations().toleratedPause());
+        assertEquals(Duration.ofMillis(50), builder.operations().writeLinger());
         assertEquals(Optional.of(Duration.ofSeconds(10)), builder.operations().dutyTime());
     }
 

@@ -26,6 +26,7 @@ public final class NodeOperations {
     /** The maximum send rate in bytes a second if no byte budget is set. */
     public static final long DEFAULT_MAX_BYTE_BUDGET = 1_000_000;
 
+    private static final Duration MAX_WRITE_LINGER = Duration.ofSeconds(1);
     private static final NodeOperations NONE = new NodeOperations();
 
     private List<SeedSource> seedSources = List.of();
@@ -37,6 +38,7 @@ public final class NodeOperations {
     private Optional<NodeAccess> access = Optional.empty();
     private Optional<Duration> toleratedPause = Optional.empty();
     private Duration awaitRecords = Duration.ZERO;
+    private Duration writeLinger = Duration.ZERO;
     private MessageLimits messageLimits = MessageLimits.defaults();
     private Optional<NodeAddress> http = Optional.empty();
     private Set<NodeId> voters = Set.of();
@@ -63,6 +65,7 @@ public final class NodeOperations {
         copy.access = access;
         copy.toleratedPause = toleratedPause;
         copy.awaitRecords = awaitRecords;
+        copy.writeLinger = writeLinger;
         copy.messageLimits = messageLimits;
         copy.http = http;
         copy.voters = voters;
@@ -234,6 +237,32 @@ public final class NodeOperations {
     public NodeOperations withAwaitRecords(final Duration value) {
         final NodeOperations next = copy();
         next.awaitRecords = Arguments.notNull(value, "awaitRecords");
+        return next;
+    }
+
+    /**
+     * {@return how long a small write may wait to share packets with those of other members}
+     *
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    public Duration writeLinger() {
+        return writeLinger;
+    }
+
+    /**
+     * {@return a copy with this linger time}
+     *
+     * @throws InvalidValueException if it is not between zero and one second
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    public NodeOperations withWriteLinger(final Duration value) {
+        Arguments.inRange(value, Duration.ZERO, MAX_WRITE_LINGER, "writeLinger");
+        final NodeOperations next = copy();
+        next.writeLinger = value;
         return next;
     }
 
@@ -446,6 +475,7 @@ public final class NodeOperations {
                 access,
                 toleratedPause,
                 awaitRecords,
+                writeLinger,
                 messageLimits,
                 http,
                 voters,
@@ -479,6 +509,7 @@ public final class NodeOperations {
                 + messageLimits + " http=" + http + " voters=" + voters + " dutyTime=" + dutyTime
                 + " maxByteBudget=" + maxByteBudget + " zone=" + zone + " onlooker=" + isOnlooker + " idleStrategy="
                 + idleStrategy + " transportProvider=" + transportProvider + " memberDomains=" + memberDomains
-                + " formerClusterId=" + formerClusterId + " mayStartAlone=" + mayStartAlone;
+                + " formerClusterId=" + formerClusterId + " mayStartAlone=" + mayStartAlone + " writeLinger="
+                + writeLinger;
     }
 }

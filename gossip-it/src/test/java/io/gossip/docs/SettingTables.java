@@ -41,6 +41,7 @@ final class SettingTables {
             Map.entry("messageLimits", "messages.md#limits"),
             Map.entry("retention", "#retention"),
             Map.entry("seeds", "#seeds"),
+            Map.entry("writeLinger", "operations.md#sharing-packets-between-writers"),
             Map.entry("toleratedPause", "#tolerating-pauses"),
             Map.entry("transport", "transports.md"),
             Map.entry("transportProvider", "transport-aeron.md#your-own-aeron-client"),

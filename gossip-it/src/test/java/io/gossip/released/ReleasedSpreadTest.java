@@ -13,6 +13,7 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -85,5 +86,37 @@ class ReleasedSpreadTest {
         final double mixed = copies(ReleasedCore.of(ReleasedBuild.findOrSkip(release)));
         System.out.println(String.format(Locale.ROOT, "copies of a write: %.2f where half are of %s", mixed, release));
         assertTrue(mixed <= copiesAmong(release), "mixed=" + mixed + " alone=" + copiesAmong(release));
+    }
+
+    /** The collector is a member of the release in some of the layouts, and then forwards each write at once. */
+    @ParameterizedTest
+    @MethodSource(Release.SWEEP)
+    void shouldDeliverLingeringWritesInAMixedCluster(final Release release) throws IOException {
+        try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(release))) {
+            for (int layout = 0; layout < 4; layout++) {
+                final VirtualCluster cluster = VirtualCluster.builder()
+                        .nodes(6)
+                        .writeLinger(Duration.ofMillis(50))
+                        .start();
+                final List<GossipStore> stores = new ArrayList<>(
+                        cluster.nodes().stream().map(VirtualNode::store).toList());
+                for (int i = 0; i < 6; i++) {
+                    final VirtualMember member = released.newMember();
+                    member.join(cluster, "old" + layout + i, "10.9.9." + i + ":7946");
+                    stores.add(member.store());
+                }
+                for (final String value : List.of("first", "second", "third")) {
+                    cluster.run(Duration.ofSeconds(5));
+                    cluster.nodes().forEach(node -> node.store().updateSelf(KEY, value));
+                    cluster.await(
+                            value + " is everywhere",
+                            () -> stores.stream()
+                                    .allMatch(store -> Collections.frequency(
+                                                    store.values(KEY).values(), value)
+                                            == 6),
+                            Duration.ofMillis(60));
+                }
+            }
+        }
     }
 }

@@ -58,6 +58,7 @@ class PrecedenceTest {
             case "byte-budget", "max-byte-budget", "event-bytes", "queue-bytes", "bytes-per-second" ->
                 List.of("1MiB", "2MiB");
             case "event-slots", "queue-length" -> List.of("100", "200");
+            case "write-linger" -> List.of("5ms", "50ms");
             case "keep-events" -> List.of("1m", "2m");
             case "max-memory" -> List.of("1GiB", "2GiB");
             default -> setting.startsWith("max-") ? List.of("100", "200") : List.of("a", "b");

@@ -19,5 +19,10 @@ final class QueuedBroadcast {
     /** The length of a packet with this broadcast. Set when it is sent. */
     int length;
 
+    /** Whether the write has waited in this node's {@link WriteCollector}. */
+    boolean isCollected;
+    /** How long the recipient may hold the write as its collector, or 0. Set when it is sent. */
+    int lingerMillis;
+
     long sinceNs;
 }

@@ -15,11 +15,15 @@ final class RelayPolicy implements Predicate<Member> {
     /** The updates that declare members dead follow the suspicions for this long. */
     static final long LASTS_NS = 2_000_000_000L;
 
+    /** This many members share a collector at most. If each writes once a second, they fill a packet in about 50 ms. */
+    static final int MAX_GROUP_SIZE = 256;
+
     private static final int REMOTE = 1;
     private static final int SLOW = 2;
 
     private final MemberTable table;
     private final PeerFlows flows;
+    private final Predicate<Member> canCollect = this::canCollect;
     private long untilNs = Long.MIN_VALUE;
     private long choiceNs;
     private int drawnCost;
@@ -35,6 +39,19 @@ final class RelayPolicy implements Predicate<Member> {
         choiceNs = nowNs;
         drawnCost = cost(drawn);
         return drawnCost > 0 ? tree.next(subtree, drawn, this) : drawn;
+    }
+
+    /** Returns the member that collects this node's lingering writes, or null if this node does. */
+    Member collectorOrNull(final BroadcastTree tree, final long nowNs) {
+        choiceNs = nowNs;
+        return tree.firstOfGroup(MAX_GROUP_SIZE, canCollect);
+    }
+
+    /** A few late acknowledgements do not count, because the owners would then disagree on their collector. */
+    private boolean canCollect(final Member member) {
+        return member.knowsSchema(SendLimits.ADAPTIVE_SCHEMA_VERSION)
+                && !member.link().isFar()
+                && !flows.isThrottled(member.link(), choiceNs);
     }
 
     /** Returns whether the member is known to be a better relay than the one that was drawn. */

@@ -18,6 +18,7 @@ import io.gossip.spi.Lane;
 import io.gossip.spi.PacketHandler;
 import io.gossip.spi.Transport;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -40,27 +41,32 @@ class BroadcastAllocationTest {
             () -> false,
             tokens,
             parts.counters);
-    private final Broadcaster broadcaster = new Broadcaster(
-            parts.table,
-            parts.identity.hash(),
-            outbox,
-            parts.store.replica(),
-            new Rumors(
-                    Cluster.intervals(),
-                    true,
-                    new RumorQueue(parts.table::presentCount),
-                    parts.news,
-                    parts.sampler,
-                    outbox,
-                    parts.store.replica(),
-                    parts.identity.hash()),
-            parts.random,
-            250 * Cluster.MS);
+    private final Broadcaster broadcaster = newBroadcaster(Duration.ZERO);
     private final BroadcastReceiver sharedWrites =
             new BroadcastReceiver(broadcaster, parts.store.replica(), parts.table);
     private final Member sender = parts.member(1);
     private long nowNs;
     private int version;
+
+    private Broadcaster newBroadcaster(final Duration linger) {
+        return new Broadcaster(
+                parts.table,
+                parts.identity.hash(),
+                outbox,
+                parts.store.replica(),
+                new Rumors(
+                        Cluster.intervals(),
+                        true,
+                        new RumorQueue(parts.table::presentCount),
+                        parts.news,
+                        parts.sampler,
+                        outbox,
+                        parts.store.replica(),
+                        parts.identity.hash()),
+                parts.random,
+                250 * Cluster.MS,
+                linger);
+    }
 
     /** Keeps the numbers of the shares it is given, as long as there is room. */
     private static final class Tokens implements Transport {
@@ -147,7 +153,7 @@ class BroadcastAllocationTest {
         }
     }
 
-    private void assertNoGarbage(final Runnable writes) {
+    private void assertNoGarbage(final Broadcaster tested, final Runnable writes) {
         parts.store.self().put(StoreKey.utf8("k"), "v");
         long allocated = Long.MAX_VALUE;
         for (int round = 0; allocated != 0 && round < MAX_ROUNDS; round++) {
@@ -156,16 +162,32 @@ class BroadcastAllocationTest {
             allocated = threads.getCurrentThreadAllocatedBytes() - before;
         }
         assertEquals(0, allocated);
-        assertTrue(broadcaster.openCount() > 0);
+        assertTrue(tested.openCount() > 0);
     }
 
     @Test
     void shouldHandOnWithoutGarbage() {
-        assertNoGarbage(this::run);
+        assertNoGarbage(broadcaster, this::run);
     }
 
     @Test
     void shouldTakeWhatIsHandedOnWithoutGarbage() {
-        assertNoGarbage(this::take);
+        assertNoGarbage(broadcaster, this::take);
+    }
+
+    @Test
+    void shouldLingerAndCollectWithoutGarbage() {
+        final Broadcaster lingering = newBroadcaster(Duration.ofMillis(5));
+        final long own = parts.identity.hash();
+        assertNoGarbage(lingering, () -> {
+            for (int i = 0; i < WRITES; i++) {
+                nowNs += Cluster.MS;
+                outbox.at(nowNs);
+                lingering.onPublish(own, 0, false, nowNs);
+                lingering.spread(own, nowNs);
+                lingering.forward(own, 7, ++version, false, 0, -1, 5 << 4, nowNs);
+                lingering.run(nowNs);
+            }
+        });
     }
 }

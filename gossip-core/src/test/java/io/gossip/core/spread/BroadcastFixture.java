@@ -13,6 +13,7 @@ import io.gossip.core.flow.SendLimits;
 import io.gossip.core.membership.Member;
 import io.gossip.core.task.TimedTask;
 import io.gossip.spi.Lane;
+import java.time.Duration;
 import java.util.List;
 
 /** A node that writes, and its members. */
@@ -45,7 +46,8 @@ abstract class BroadcastFixture {
                 parts.store.replica(),
                 rumors,
                 parts.random,
-                CEILING_NS);
+                CEILING_NS,
+                Duration.ZERO);
     }
 
     List<Sent> write(final String value, final long nowNs) {

@@ -8,7 +8,6 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.sim.VirtualCluster;
-import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
 import io.gossip.store.DeltaExchange;
@@ -18,13 +17,13 @@ import io.gossip.store.OwnerStore;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 @Isolated("measures the memory of the JVM")
 class SizingSimulation {
-    private static final StoreKey<byte[]> KEY = StoreKey.bytes("load");
     private static final int VALUE_LENGTH = Integer.getInteger("sizing.valueLength", 8);
     private static final int OWNERS = Integer.getInteger("sizing.owners", 8);
     private static final int KEY_LENGTH = 10;
@@ -68,36 +66,44 @@ class SizingSimulation {
         }
     }
 
-    static Stream<Integer> sizes() {
+    static Stream<Arguments> sizes() {
         return Stream.of(System.getProperty("sizing.nodes", "100").split(",", -1))
-                .map(Integer::valueOf);
+                .map(Integer::valueOf)
+                .flatMap(nodes -> Stream.of(Arguments.of(nodes, 0), Arguments.of(nodes, 50)));
     }
 
     @ParameterizedTest
     @MethodSource("sizes")
-    void shouldSendEachWriteAboutOncePerNode(final int nodes) {
+    void shouldSendEachWriteAboutOncePerNode(final int nodes, final int lingerMillis) {
         final Memory before = Memory.used();
         final VirtualCluster cluster = VirtualCluster.builder()
                 .nodes(nodes)
+                .writeLinger(Duration.ofMillis(lingerMillis))
                 .keepsEvents(false)
                 .checkInterval(Duration.ofMillis(100))
                 .start();
         final Duration start = cluster.await("all are UP", cluster.views()::allSeeTheLive, Duration.ofMinutes(1));
-        System.out.println(nodes + " nodes: all are UP after " + start.toMillis() + " ms");
+        System.out.println(
+                nodes + " nodes, linger " + lingerMillis + " ms: all are UP after " + start.toMillis() + " ms");
         cluster.run(Duration.ofSeconds(30));
 
         final long idle =
                 bytesSentDuring(cluster, () -> cluster.run(Duration.ofSeconds(IDLE_SECONDS))) / nodes / IDLE_SECONDS;
         System.out.println("  each node, idle: " + idle + " B/s, " + before.growthPerNode(nodes));
 
-        writeOnceASecond(cluster); // lets the send rates adapt
-        final long busy = bytesSentDuring(cluster, () -> writeOnceASecond(cluster)) / nodes / WRITE_SECONDS;
-        System.out.println("  each node, all write once a second: " + busy + " B/s, " + before.growthPerNode(nodes));
+        final RefreshLoad load = new RefreshLoad(cluster, 1, VALUE_LENGTH);
+        load.run(Duration.ofSeconds(1), WRITE_SECONDS); // lets the send rates adapt
+        final RefreshLoad.Cost busy = load.run(Duration.ofSeconds(1), WRITE_SECONDS);
+        System.out.println("  each node, all write once a second: " + busy + ", " + before.growthPerNode(nodes));
 
         cluster.await("all writes have arrived", cluster.views()::allHoldTheSame, Duration.ofSeconds(5));
         assertTrue(idle <= MAX_IDLE_BYTES_PER_SECOND, () -> "idle=" + idle);
-        final long estimate = (long) nodes * (KEY.name().length() + VALUE_LENGTH + BYTES_PER_WRITE);
-        assertEquals(1, (double) busy / estimate, 0.25, "the traffic relative to the page's estimate");
+        final long estimate = (long) nodes * (RefreshLoad.KEY.name().length() + VALUE_LENGTH + BYTES_PER_WRITE);
+        if (lingerMillis == 0) {
+            assertEquals(1, (double) busy.bytes() / estimate, 0.25, "the traffic relative to the page's estimate");
+        } else {
+            assertTrue(busy.bytes() <= 1.25 * estimate && busy.maxMillis() <= lingerMillis + 10, busy::toString);
+        }
     }
 
     @ParameterizedTest
@@ -141,18 +147,6 @@ class SizingSimulation {
         return cluster.totalTraffic(Lane.BEST_EFFORT)
                 .plus(cluster.totalTraffic(Lane.RELIABLE))
                 .bytesSent();
-    }
-
-    private static void writeOnceASecond(final VirtualCluster cluster) {
-        final Duration spacing = Duration.ofSeconds(1).dividedBy(cluster.nodes().size());
-        final byte[] value = new byte[VALUE_LENGTH];
-        for (int second = 0; second < WRITE_SECONDS; second++) {
-            Arrays.fill(value, (byte) (cluster.elapsed().toMillis() / 100));
-            for (final VirtualNode node : cluster.nodes()) {
-                node.store().updateSelf(KEY, value);
-                cluster.run(spacing);
-            }
-        }
     }
 
     private static OwnerStore open(final NodeId id, final StoreLimits limits) {

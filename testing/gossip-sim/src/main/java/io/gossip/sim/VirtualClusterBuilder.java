@@ -314,6 +314,12 @@ public final class VirtualClusterBuilder {
         return this;
     }
 
+    /** Sets {@link io.gossip.GossiperBuilder#writeLinger} on all nodes. The default is zero. */
+    public VirtualClusterBuilder writeLinger(final Duration value) {
+        operations = operations.withWriteLinger(value);
+        return this;
+    }
+
     /**
      * Sets what is to be changed in the configuration of nodes.
      *

@@ -54,7 +54,8 @@ final class SettingRanges {
                 random.nextInt(3) > 0 ? 0 : (int) Draw.between(random, minBudget, 1 << 30),
                 plain.immediateSends(),
                 isEncrypted,
-                plain.reportsConnections());
+                plain.reportsConnections(),
+                random.nextBoolean() ? Duration.ZERO : Draw.millis(random, 1, 1_000));
     }
 
     private static Retention drawRetention(

@@ -1,0 +1,63 @@
+package io.gossip.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.SharedLink;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** With {@code writeLinger}, the periodic writes of many members share their packets. */
+@Tag("long")
+class LingerCostSimulation {
+    private static VirtualCluster start(final int nodes) {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(nodes)
+                .writeLinger(ofMillis(50))
+                .keepsEvents(false)
+                .checkInterval(ofMillis(10))
+                .start();
+        cluster.run(ofSeconds(6));
+        return cluster;
+    }
+
+    private static RefreshLoad.Cost measure(final VirtualCluster cluster, final int keys, final Duration period) {
+        final RefreshLoad load = new RefreshLoad(cluster, keys, Long.BYTES);
+        load.run(period, 2);
+        final RefreshLoad.Cost cost = load.run(period, 2);
+        assertTrue(cost.maxMillis() <= 60, cost::toString);
+        cluster.await("all writes arrive", cluster.views()::allHoldTheSame, ofMillis(60));
+        return cost;
+    }
+
+    @Test
+    void shouldSendAFractionOfAPacketForEachWrite() {
+        final VirtualCluster cluster = start(160);
+        for (final int keys : List.of(1, 3, 8)) {
+            final RefreshLoad.Cost cost = measure(cluster, keys, ofSeconds(1));
+            assertTrue(cost.packets() <= 0.4 * 160 * keys, cost::toString);
+        }
+    }
+
+    @Test
+    void shouldKeepUpWhenACollectorFillsBeforeTheLingerEnds() {
+        final RefreshLoad.Cost cost = measure(start(64), 1, ofMillis(40));
+
+        assertTrue(cost.packets() <= 0.4 * 64 * 25, cost::toString);
+    }
+
+    @Test
+    void shouldCrossToAnotherZoneOnce() {
+        final VirtualCluster cluster = start(24);
+        final SharedLink link = Clusters.splitIntoZones(cluster);
+        final long before = link.bytes();
+        measure(cluster, 1, ofMillis(100));
+
+        final long bytesPerWrite = (link.bytes() - before) / (4 * 12);
+        assertTrue(bytesPerWrite < 2 * 132, "a copy takes 132 bytes, bytesPerWrite=" + bytesPerWrite);
+    }
+}
