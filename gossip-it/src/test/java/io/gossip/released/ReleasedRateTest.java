@@ -37,7 +37,7 @@ class ReleasedRateTest {
     @Test
     void shouldKeepRequestsWithinTheDefaultRate() throws IOException {
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
-            join(released).answer(JOB, request -> {
+            join(released.newMember()).answer(JOB, request -> {
                 received += request.value().length();
                 request.answer("");
             });
@@ -54,7 +54,7 @@ class ReleasedRateTest {
     @Test
     void shouldKeepAnswersWithinTheDefaultRate() throws IOException {
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
-            final Messenger caller = join(released);
+            final Messenger caller = join(released.newMember());
             sender.answer(JOB, request -> request.answer("x".repeat(4_000)));
             for (int i = 0; i < 500; i++) {
                 final var unused = caller.ask(NodeId.of("n0"), JOB, "", Duration.ofSeconds(10))
@@ -69,7 +69,7 @@ class ReleasedRateTest {
     @Test
     void shouldKeepEventsWithinTheDefaultRate() throws IOException {
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(Release.EIGHTH))) {
-            join(released).subscribe(DONE, event -> received++);
+            join(released.newMember()).subscribe(DONE, event -> received++);
             publishFor(Duration.ofMillis(100));
 
             // The slots are free at first, and the default rate pays for a round of acknowledgements every 2 ms.
@@ -79,12 +79,14 @@ class ReleasedRateTest {
 
     /** Before release 9, a member cannot report a backlog, and keeps a cluster of this size to a round in 10 ms. */
     @ParameterizedTest
-    @CsvSource({"EIGHTH, 5800, 6500", "NINTH, 6400, 32000"})
-    void shouldDeliverAllEventsAmongNineMembers(final Release release, final int minRate, final int maxRate)
-            throws IOException {
+    @CsvSource({"EIGHTH, 10000000, 5800, 6500", "NINTH, 10000000, 6400, 32000", "NINTH, 64000, 1000, 32000"})
+    void shouldDeliverAllEventsAmongNineMembers(
+            final Release release, final int byteBudget, final int minRate, final int maxRate) throws IOException {
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(release))) {
             IntStream.range(1, 8).forEach(i -> cluster.add("n" + i));
-            join(released).subscribe(DONE, event -> received++);
+            final VirtualMember member = released.newMember();
+            member.configure(config -> config.byteBudget(byteBudget));
+            join(member).subscribe(DONE, event -> received++);
             final int published = publishFor(Duration.ofSeconds(1));
             cluster.run(Duration.ofSeconds(1));
 
@@ -107,10 +109,7 @@ class ReleasedRateTest {
         return published;
     }
 
-    private Messenger join(final ReleasedCore released) {
-        final VirtualMember member = released.newMember();
-        // This member has a fixed budget, which would limit the events that it forwards.
-        member.configure(config -> config.byteBudget(10_000_000));
+    private Messenger join(final VirtualMember member) {
         member.join(cluster, OLD.value(), "10.9.9.1:" + VirtualCluster.PORT);
         cluster.run(Duration.ofSeconds(12));
         return member.messenger();

@@ -3,6 +3,7 @@ package io.gossip.simulation;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
+import io.gossip.core.node.GossipNode;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
@@ -71,9 +72,17 @@ final class Clusters {
     }
 
     /** Hands the calls of a node's listeners to an executor. */
-    static void listenOn(final VirtualNode node, final Executor executor) throws ReflectiveOperationException {
-        final Field memory = VirtualNode.class.getDeclaredField("memory");
-        memory.setAccessible(true);
-        ((NodeMemory) memory.get(node)).listenOn(executor, Runnable::run, failure -> {});
+    static void listenOn(final VirtualNode node, final Executor executor) {
+        memoryOf(node.node()).listenOn(executor, Runnable::run, failure -> {});
+    }
+
+    static NodeMemory memoryOf(final GossipNode node) {
+        try {
+            final Field memory = GossipNode.class.getDeclaredField("memory");
+            memory.setAccessible(true);
+            return (NodeMemory) memory.get(node);
+        } catch (final ReflectiveOperationException e) {
+            throw new LinkageError(e.getMessage(), e);
+        }
     }
 }

@@ -1,7 +1,9 @@
 package io.gossip.simulation;
 
+import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,7 +69,7 @@ class EventRateSimulation {
                 .bytesSent();
     }
 
-    /** Prints the figures of docs/results.md. Each further hop of the tree adds about as much to a round as the first takes. */
+    /** Prints the figures of docs/results.md. Six members have the fewest deliveries, because their tree needs a second hop. */
     @Test
     void shouldKeepMostDeliveriesWithoutLoadingThePublisher() {
         final Rate five = measure(start(5));
@@ -81,7 +83,9 @@ class EventRateSimulation {
             cluster.run(ofSeconds(1));
 
             assertEquals(2 * EVENTS * nodes, received.get());
-            assertTrue(rate.events() > Math.max(UNHURRIED_RATE, five.events() / (nodes <= 7 ? 2 : 5)), rate::toString);
+            final double share = rate.events() * (nodes - 1.0) / (4 * five.events());
+            assertTrue(share >= (nodes == 6 ? 0.7 : 0.8), "share=" + share);
+            assertTrue(rate.events() > UNHURRIED_RATE, rate::toString);
             assertTrue(rate.bytes() <= five.bytes(), rate::toString);
         }
     }
@@ -89,7 +93,7 @@ class EventRateSimulation {
     @ParameterizedTest
     @CsvSource({"n0, 6, false", "n1, 6, false", "n1, 16, false", "n1, 6, true"})
     void shouldKeepToTheUnhurriedRateWhenAListenerIsBehind(
-            final String subscriber, final int nodes, final boolean hasHighRate) throws ReflectiveOperationException {
+            final String subscriber, final int nodes, final boolean hasHighRate) {
         final MessageLimits limits = MessageLimits.defaults();
         final VirtualCluster cluster = start(nodes, hasHighRate ? limits.withBytesPerSecond(100_000_000) : limits);
         Clusters.listenOn(cluster.node(subscriber), call -> {});
@@ -97,6 +101,18 @@ class EventRateSimulation {
 
         final Rate rate = measure(cluster);
         assertTrue(rate.events() <= UNHURRIED_RATE && rate.events() > 0.85 * UNHURRIED_RATE, rate::toString);
+    }
+
+    @Test
+    void shouldNotStallWhenTheFirstWarningArrives() {
+        final VirtualCluster cluster = start(16);
+        Clusters.listenOn(cluster.node("n1"), call -> {});
+        cluster.node("n1").messenger().subscribe(TOPIC, event -> {});
+
+        // The pause that was due, and then a round that waits before it asks.
+        for (int i = 0; i < EVENTS; i++) {
+            assertDoesNotThrow(() -> cluster.node("n0").gossiper().publishBlocking(TOPIC, new byte[100], ofMillis(20)));
+        }
     }
 
     /** A low {@code bytesPerSecond} allows no urgent round. */

@@ -84,7 +84,7 @@ class EventVolumeSimulation {
 
     @ParameterizedTest
     @ValueSource(strings = {"n0", "n1"})
-    void shouldExceedTheDefaultRateOnlyWhileTheListenersKeepUp(final String subscriber) throws Exception {
+    void shouldExceedTheDefaultRateOnlyWhileTheListenersKeepUp(final String subscriber) {
         final VirtualCluster cluster = start(3, MembershipMode.OPEN);
         cluster.link(LinkModel.fixed(Duration.ofNanos(100_000)));
         final Queue<Runnable> calls = new ArrayDeque<>();
