@@ -90,12 +90,15 @@ final class LingeringWrites {
         }
     }
 
-    /** Stops tracking the waiting writes, and returns the version before them, or the highest {@code long} if there are none. */
-    long clear() {
-        final long from = fromVersionExclusive;
+    /** Returns the version before the waiting writes, or the highest {@code long} if there are none. */
+    long fromVersionExclusive() {
+        return fromVersionExclusive;
+    }
+
+    /** Stops tracking the waiting writes. */
+    void clear() {
         fromVersionExclusive = NONE;
         deadlineNs = TimedTask.NEVER;
-        return from;
     }
 
     /** The first record of a generation is part of its join, and does not wait. */

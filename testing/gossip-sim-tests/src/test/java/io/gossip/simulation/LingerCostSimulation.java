@@ -2,14 +2,21 @@ package io.gossip.simulation;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NodeId;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.SharedLink;
+import io.gossip.spi.NodeOperations;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code writeLinger}, the periodic writes of many members share their packets. */
 @Tag("long")
@@ -59,5 +66,28 @@ class LingerCostSimulation {
 
         final long bytesPerWrite = (link.bytes() - before) / (4 * 12);
         assertTrue(bytesPerWrite < 2 * 132, "a copy takes 132 bytes, bytesPerWrite=" + bytesPerWrite);
+    }
+
+    /** The rotation gives the collector each of the values once. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void shouldKeepToTheOwnersLingerWhenMembersDiffer(final int rotation) {
+        final Function<NodeId, Duration> linger =
+                id -> ofMillis(List.of(0, 20, 150).get(Math.floorMod(id.value().hashCode() + rotation, 3)));
+        final VirtualCluster cluster =
+                Clusters.settled(VirtualCluster.builder().nodes(12).beforeStart((all, node) -> Clusters.memoryOf(node)
+                        .configure(NodeOperations.none()
+                                .withDefaultByteBudgets()
+                                .withWriteLinger(linger.apply(node.config().nodeId())))));
+        cluster.nodes().forEach(node -> node.store().updateSelf(Clusters.KEY, "first"));
+        cluster.run(ofSeconds(2));
+
+        for (final VirtualNode node : cluster.nodes()) {
+            node.store().updateSelf(Clusters.KEY, "second");
+            cluster.run(linger.apply(node.id()));
+            assertFalse(cluster.views().allHoldTheSame());
+            cluster.run(ofMillis(5));
+            assertTrue(cluster.views().allHoldTheSame());
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.gossip.simulation;
 
+import java.util.Set;
+import java.util.HashSet;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofNanos;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
@@ -88,17 +91,20 @@ class WriteLingerSimulation {
                 .sum();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void shouldBroadcastSeveralKeysOnceWhenTheFirstHasWaitedForTheLinger(final boolean isCollector) {
-        final String owner = isCollector ? collector : writer;
+    /** The owner is in turn the collector, a relay and a leaf. */
+    @Test
+    void shouldBroadcastSeveralKeysOnceWhenTheFirstHasWaitedForTheLinger() {
+        LongStream.rangeClosed(1, 18).forEach(value -> writeTwoKeys("n" + value % 6, value));
+    }
+
+    private void writeTwoKeys(final String owner, final long value) {
         final long pulls = sum(NodeCounter.PULLS);
         final long duplicates = sum(NodeCounter.CHUNKS_KNOWN);
-        cluster.write(owner, KEY, 1L);
+        cluster.write(owner, KEY, value);
         cluster.run(LINGER.minusMillis(50));
-        cluster.write(owner, OTHER, 1L);
+        cluster.write(owner, OTHER, value);
 
-        assertEquals(52, (double) awaitWrite(owner, OTHER, 1, LINGER), 2);
+        assertEquals(52, (double) awaitWrite(owner, OTHER, value, LINGER), 2);
         cluster.run(ofSeconds(1));
         assertEquals(pulls, sum(NodeCounter.PULLS));
         assertTrue(sum(NodeCounter.CHUNKS_KNOWN) - duplicates <= 1, "only the owner receives a known write");
@@ -164,11 +170,17 @@ class WriteLingerSimulation {
     }
 
     @Test
-    void shouldTurnToAnotherMemberWhenTheCollectorIsSilent() {
+    void shouldBroadcastByItselfWhenTheCollectorIsSilent() {
         cluster.pause(collector);
         cluster.write(writer, KEY, 1L);
 
-        awaitWrite(writer, KEY, 1, LINGER.plusMillis(50));
+        cluster.run(ofMillis(100));
+        assertEquals(
+                1,
+                others.stream()
+                        .filter(id -> cluster.node(id).store().values(KEY).containsValue(1L))
+                        .count());
+        awaitWrite(writer, KEY, 1, LINGER.plusMillis(20));
     }
 
     @Test
@@ -178,6 +190,40 @@ class WriteLingerSimulation {
         cluster.write(writer, KEY, 1L);
 
         awaitWrite(writer, KEY, 1, LINGER.plus(PROMPT));
+    }
+
+    @Test
+    void shouldNotLingerDuringASeries() {
+        for (long i = 0; i < 200; i++) {
+            final StoreKey<Long> key = StoreKey.int64("series-" + i);
+            cluster.write(writer, key, i);
+            cluster.run(ofMillis(1));
+            if (i > 100) {
+                awaitWrite(writer, key, i, PROMPT);
+            }
+        }
+    }
+
+    @Test
+    void shouldNotLingerInTheFirstRecordOfAGeneration() {
+        cluster.add("joiner");
+        cluster.run(ofSeconds(40));
+        cluster.write("joiner", KEY, 1L);
+
+        awaitWrite("joiner", KEY, 1, PROMPT);
+    }
+
+    /** The owner is always ahead of the version that returns to it. */
+    @Test
+    void shouldBroadcastAFrequentlyOverwrittenKeyOnceForEachLinger() {
+        final Set<Long> seen = new HashSet<>();
+        for (long i = 1; i <= 2_000; i++) {
+            cluster.write(writer, KEY, i);
+            cluster.run(ofNanos(300_000));
+            cluster.node(others.get(1)).store().value(NodeId.of(writer), KEY).ifPresent(seen::add);
+        }
+
+        assertEquals(3, seen.size());
     }
 
     @Test
