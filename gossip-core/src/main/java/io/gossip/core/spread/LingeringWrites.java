@@ -1,5 +1,6 @@
 package io.gossip.core.spread;
 
+import io.gossip.core.membership.Member;
 import io.gossip.core.send.Outbox;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.PacketEncoder;
@@ -8,30 +9,38 @@ import io.gossip.store.CutOutcome;
 import io.gossip.store.EntryKind;
 import io.gossip.store.ForwardingChunkSink;
 import io.gossip.store.Replica;
-import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 
 /**
- * Decides which local writes may wait at a {@link WriteCollector}, and tracks them until the collector's broadcast has come back to this
- * node. If that does not happen in time, this node broadcasts them itself. Protocol thread only; allocates nothing.
+ * Hands the local writes that may wait to a {@link WriteCollector}, and tracks them until its broadcast has come back to this node. After
+ * the linger, this node reminds the collector. If the writes still do not return, it broadcasts them itself. Protocol thread only;
+ * allocates nothing.
  */
 final class LingeringWrites {
-    /** The time beyond the linger in which a write must return. It allows for several hops on the local network, each with a loss. */
-    static final long GRACE_NS = 100_000_000;
+    /** The time after the reminder in which a write must return. It allows for several hops on the local network, each with a loss. */
+    private static final long GRACE_NS = 100_000_000;
 
     /** After a write has not returned, no write lingers for this long, which relieves an overloaded collector. */
-    static final long PAUSE_NS = 3_000_000_000L;
+    private static final long PAUSE_NS = 3_000_000_000L;
 
     /** The prefix of the library's own keys, which hold zones, leases and services. */
     private static final String LIBRARY_PREFIX = "gossip.";
 
     private static final long NONE = Long.MAX_VALUE;
 
-    final int lingerMillis;
+    private final long lingerNs;
     private final Outbox outbox;
     private final Replica replica;
     private final UrgencyFilter filter = new UrgencyFilter();
+    private final RelayPolicy relays;
+    private final RetransmitQueue retransmits;
+    private final WriteCollector localCollector;
+    private final QueuedBroadcast reminder = new QueuedBroadcast();
+
+    /** The member that got the latest write, or null if this node holds it. */
+    private Member collectorOrNull;
+
+    private boolean hasReminded;
 
     /** The version before the writes that have not returned, or {@link #NONE}. */
     private long fromVersionExclusive = NONE;
@@ -43,21 +52,30 @@ final class LingeringWrites {
     private long deadlineNs = TimedTask.NEVER;
     private long pausedUntilNs = Long.MIN_VALUE;
 
-    LingeringWrites(final Duration linger, final Outbox outbox, final Replica replica) {
-        this.lingerMillis = (int) linger.toMillis();
+    LingeringWrites(
+            final long lingerNs,
+            final Outbox outbox,
+            final Replica replica,
+            final RelayPolicy relays,
+            final RetransmitQueue retransmits,
+            final WriteCollector localCollector) {
+        this.lingerNs = lingerNs;
+        this.relays = relays;
+        this.retransmits = retransmits;
+        this.localCollector = localCollector;
         this.outbox = outbox;
         this.replica = replica;
     }
 
     boolean isEnabled() {
-        return lingerMillis > 0;
+        return lingerNs > 0;
     }
 
     boolean isEmpty() {
         return fromVersionExclusive == NONE;
     }
 
-    /** Adds the writes of a local broadcast if they may wait, and if all waiting writes together fill at most half of a packet. */
+    /** Hands a local broadcast to the collector if its writes may wait, and if all waiting writes together fill at most half of a packet. */
     boolean tryAdd(final QueuedBroadcast queued, final long nowNs) {
         final long from = Math.min(fromVersionExclusive, queued.fromVersionExclusive);
         // A series fills its own packets. A few writes in a row may look like one, but then the first is waiting
@@ -70,14 +88,26 @@ final class LingeringWrites {
                 || packet.position() > outbox.maxPacketLength() / 2) {
             return false;
         }
-        fromVersionExclusive = from;
+        if (isEmpty()) {
+            beginWait(from, nowNs);
+        }
         toVersion = filter.version;
-        deadlineNs = Math.min(deadlineNs, returnDeadlineNs(nowNs));
+        collectorOrNull = relays.collectorOrNull(queued.tree, nowNs);
+        if (collectorOrNull == null) {
+            localCollector.add(queued.owner, from, nowNs);
+        } else {
+            queued.length = outbox.maxPacketLength();
+            reminder.repeat(queued);
+            retransmits.send(queued, 0, -1, collectorOrNull, nowNs);
+        }
         return true;
     }
 
-    private long returnDeadlineNs(final long nowNs) {
-        return nowNs + TimeUnit.MILLISECONDS.toNanos(lingerMillis) + GRACE_NS;
+    /** The margin lets the broadcast of a collector with the same linger return without a reminder. */
+    private void beginWait(final long from, final long nowNs) {
+        fromVersionExclusive = from;
+        deadlineNs = nowNs + lingerNs + RetransmitQueue.MIN_TIMEOUT_NS;
+        hasReminded = false;
     }
 
     /** Notes that another member's broadcast has held the local writes up to a version. */
@@ -85,8 +115,7 @@ final class LingeringWrites {
         if (version >= toVersion) {
             clear();
         } else if (version > fromVersionExclusive) {
-            fromVersionExclusive = version;
-            deadlineNs = returnDeadlineNs(nowNs);
+            beginWait(version, nowNs);
         }
     }
 
@@ -113,15 +142,25 @@ final class LingeringWrites {
         return fromVersionExclusive < version;
     }
 
-    /** Returns when the waiting writes are overdue. */
+    /** Returns when {@link #tryRemind} is due. */
     long deadlineNs() {
         return deadlineNs;
     }
 
-    /** Notes that the writes are overdue. The caller must broadcast them. */
-    void onOverdue(final long nowNs) {
-        deadlineNs = TimedTask.NEVER;
-        pausedUntilNs = nowNs + PAUSE_NS;
+    /** Repeats the latest write to its collector. Returns false if that has been in vain, and the caller must broadcast the writes. */
+    boolean tryRemind(final long nowNs) {
+        if (hasReminded) {
+            deadlineNs = TimedTask.NEVER;
+            pausedUntilNs = nowNs + PAUSE_NS;
+            urgentVersion = Math.max(urgentVersion, toVersion);
+            return false;
+        }
+        hasReminded = true;
+        deadlineNs = nowNs + GRACE_NS;
+        if (collectorOrNull != null && collectorOrNull.isPresent()) {
+            retransmits.send(reminder, 0, -1, collectorOrNull, nowNs);
+        }
+        return true;
     }
 
     /** Refuses the entries that must not wait. */

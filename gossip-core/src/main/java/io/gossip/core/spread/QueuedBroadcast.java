@@ -21,8 +21,16 @@ final class QueuedBroadcast {
 
     /** Whether the write has waited in this node's {@link WriteCollector}. */
     boolean isCollected;
-    /** How long the recipient may hold the write as its collector, or 0. Set when it is sent. */
-    int lingerMillis;
 
     long sinceNs;
+
+    /** Makes this the second attempt of a broadcast that has been sent. */
+    void repeat(final QueuedBroadcast sent) {
+        owner = sent.owner;
+        tree = sent.tree;
+        fromVersionExclusive = sent.fromVersionExclusive;
+        isOfSeries = sent.isOfSeries;
+        length = sent.length;
+        tries = 1;
+    }
 }

@@ -1,16 +1,19 @@
 package io.gossip.core.spread;
 
 import io.gossip.core.task.TimedTask;
-import java.util.concurrent.TimeUnit;
 
 /**
- * Holds the {@linkplain LingeringWrites lingering writes} of several owners, so that they are broadcast in the same packets. Each owner
- * states how long its write may wait, so the collector's own setting does not matter. Protocol thread only; allocates nothing.
+ * Holds the {@linkplain LingeringWrites lingering writes} of several owners, so that they are broadcast in the same packets. An owner whose
+ * linger is shorter than the collector's ends the wait by repeating its write. Protocol thread only; allocates nothing.
  */
 final class WriteCollector {
     /** The writes of this many owners fill several packets, so a longer wait would only cause a larger burst. */
     static final int CAPACITY = 32;
 
+    /** The hold of a collector without a linger of its own, which the owners normally end sooner. */
+    private static final long MAX_HOLD_NS = 1_000_000_000;
+
+    private final long holdNs;
     private final long[] owners = new long[CAPACITY];
     private final long[] fromVersionsExclusive = new long[CAPACITY];
     private final Listener listener;
@@ -23,23 +26,31 @@ final class WriteCollector {
         void onReleased(long owner, long fromVersionExclusive, long nowNs);
     }
 
-    WriteCollector(final Listener listener) {
+    WriteCollector(final long lingerNs, final Listener listener) {
+        this.holdNs = lingerNs > 0 ? lingerNs : MAX_HOLD_NS;
         this.listener = listener;
     }
 
-    /** Holds an owner's writes after a version for at most the given time. */
-    void add(final long owner, final long fromVersionExclusive, final int lingerMillis, final long nowNs) {
-        deadlineNs = Math.min(deadlineNs, nowNs + TimeUnit.MILLISECONDS.toNanos(lingerMillis));
-        for (int i = 0; i < size; i++) {
-            if (owners[i] == owner) {
-                return;
-            }
+    /** Holds an owner's writes after a version. */
+    void add(final long owner, final long fromVersionExclusive, final long nowNs) {
+        if (contains(owner)) {
+            return;
         }
+        deadlineNs = Math.min(deadlineNs, nowNs + holdNs);
         owners[size] = owner;
         fromVersionsExclusive[size] = fromVersionExclusive;
         if (++size == CAPACITY) {
             release(nowNs);
         }
+    }
+
+    boolean contains(final long owner) {
+        for (int i = 0; i < size; i++) {
+            if (owners[i] == owner) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns when {@link #release} is due. */

@@ -185,7 +185,7 @@ class BroadcastAllocationTest {
                 outbox.at(nowNs);
                 lingering.onPublish(own, 0, false, nowNs);
                 lingering.spread(own, nowNs);
-                lingering.forward(own, 7, ++version, false, 0, -1, 5 << 4, nowNs);
+                lingering.forward(sender.hash(), 7, ++version, false, 0, -1, 0, nowNs);
                 lingering.run(nowNs);
             }
         });

@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A member collects the writes of others for as long as their owners allow, whatever its own setting is. */
+/** A member collects the writes of others even if it has no linger itself. */
 class WriteCollectorTest extends BroadcastFixture {
     private final List<String> released = new ArrayList<>();
     private final WriteCollector collector =
-            new WriteCollector((owner, from, nowNs) -> released.add(owner + ":" + from));
+            new WriteCollector(6 * Cluster.MS, (owner, from, nowNs) -> released.add(owner + ":" + from));
 
     @Test
     void shouldKeepTheEarliestDeadlineAndTheFirstVersionOfEachOwner() {
-        collector.add(1, 10, 1_000, 0);
-        collector.add(2, 20, 5, Cluster.MS);
-        collector.add(1, 11, 1_000, 2 * Cluster.MS);
+        collector.add(1, 10, 0);
+        collector.add(2, 20, Cluster.MS);
+        collector.add(1, 11, 2 * Cluster.MS);
         assertEquals(6 * Cluster.MS, collector.deadlineNs());
 
         collector.release(6 * Cluster.MS);
@@ -39,7 +39,7 @@ class WriteCollectorTest extends BroadcastFixture {
 
     @Test
     void shouldReleaseAllWhenItIsFull() {
-        LongStream.rangeClosed(0, WriteCollector.CAPACITY).forEach(owner -> collector.add(owner, 0, 50, 0));
+        LongStream.rangeClosed(0, WriteCollector.CAPACITY).forEach(owner -> collector.add(owner, 0, 0));
 
         assertEquals(WriteCollector.CAPACITY, released.size());
     }
@@ -53,9 +53,23 @@ class WriteCollectorTest extends BroadcastFixture {
             broadcaster.flush(NOW_NS);
         }
 
-        broadcaster.forward(Cluster.hash(1), 7, 1, false, 0, rangeTo, 1_000 << 4, NOW_NS);
+        broadcaster.forward(Cluster.hash(1), 7, 1, false, 0, rangeTo, 0, NOW_NS);
 
         assertEquals(NOW_NS + millis * Cluster.MS, broadcaster.deadlineNs());
+    }
+
+    @Test
+    void shouldIgnoreTheReminderOfAWriteThatHasBeenBroadcast() {
+        begin(MEMBERS, Parts.PLENTY);
+        final int secondAttempt = 2;
+        broadcaster.forward(Cluster.hash(1), 7, 1, false, 0, -1, secondAttempt, NOW_NS);
+        assertEquals(NOW_NS, broadcaster.deadlineNs());
+        broadcaster.run(NOW_NS);
+        broadcaster.forward(Cluster.hash(2), 7, 1, false, 0, -1, 0, NOW_NS);
+
+        broadcaster.forward(Cluster.hash(1), 7, 1, false, 0, -1, secondAttempt, NOW_NS);
+
+        assertEquals(NOW_NS + 1_000 * Cluster.MS, broadcaster.deadlineNs());
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.gossip.simulation;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
-import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeId;
@@ -84,9 +84,9 @@ class LingerCostSimulation {
 
         for (final VirtualNode node : cluster.nodes()) {
             node.store().updateSelf(Clusters.KEY, "second");
+            cluster.run(ofMillis(10));
+            assertEquals(linger.apply(node.id()).isZero(), cluster.views().allHoldTheSame());
             cluster.run(linger.apply(node.id()));
-            assertFalse(cluster.views().allHoldTheSame());
-            cluster.run(ofMillis(5));
             assertTrue(cluster.views().allHoldTheSame());
         }
     }

@@ -120,7 +120,7 @@ class SettingEndsSimulation {
                 of("longest probation", config -> config.probation(Duration.ofDays(365))),
                 of("lowest expectedMembers", config -> config.expectedMembers(0)),
                 named("highest maxByteBudget", builder -> builder.maxByteBudget(1 << 30)),
-                named("shortest writeLinger", builder -> builder.writeLinger(Duration.ofMillis(1))),
+                named("shortest writeLinger", builder -> builder.writeLinger(Duration.ofNanos(1))),
                 named("longest writeLinger", builder -> builder.writeLinger(Duration.ofSeconds(1))),
                 named("shortest toleratedPause", builder -> builder.toleratedPause(SHORTEST)),
                 named("longest toleratedPause", builder -> builder.toleratedPause(Duration.ofHours(1))),

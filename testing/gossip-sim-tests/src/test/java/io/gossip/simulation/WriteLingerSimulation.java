@@ -1,7 +1,5 @@
 package io.gossip.simulation;
 
-import java.util.Set;
-import java.util.HashSet;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofNanos;
@@ -24,9 +22,11 @@ import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.duty.DutyRecord;
 import io.gossip.spi.service.ServiceRecord;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
