@@ -16,6 +16,9 @@ public interface Messenger {
      * Publishes an event to all members, including this node. Listeners receive each publisher's events once and in order, and are told
      * how many they have missed. To write keys atomically with the event, use {@link Batch#publish}.
      *
+     * <p>If this node has already asked for acknowledgements, the message of a {@link BackPressureException} lists the members that have not
+     * answered as {@code waitingFor}.
+     *
      * @param topic the topic
      * @param value the payload
      * @param <T> the payload type
@@ -42,6 +45,15 @@ public interface Messenger {
      * Subscribes to the future events of a topic. The node need not be running, and the subscription survives a stop and start.
      * A node that joins receives the events from its join on, which include all that a member publishes after it has seen the node up.
      *
+     * <ul>
+     *   <li>In MANAGED membership, the events of a member are delivered once this node has declared it. The listener then receives those that
+     *       are still retained, and {@link MessageListener#onMissed} for the others.
+     *   <li>A joining node asks the publishers which of the retained events preceded its join. If it cannot do so within 15 gossip rounds, or
+     *       begins a new generation meanwhile, it skips them and calls {@code onMissed}.
+     *   <li>If this node first meets a member long after its own join, for example when a partition heals, it receives all events that this
+     *       member retains.
+     * </ul>
+     *
      * @param topic the topic
      * @param listener called until the subscription or the node is closed
      * @param <T> the payload type
@@ -56,6 +68,9 @@ public interface Messenger {
 
     /**
      * Sends a direct message to one member. Its {@link #subscribe subscribers} receive it at most once, unordered, with sequence number 0.
+     *
+     * <p>A node can lose the messages of its first round trip to each member after it has restarted with an explicit {@code generation}, or
+     * without a journal and with a clock that was set back.
      *
      * @param node the recipient
      * @param topic the topic
@@ -121,6 +136,10 @@ public interface Messenger {
 
     /**
      * Tracks which members have replicated everything that this node has written and published so far.
+     *
+     * <p>Only the members that are up at the call count. A member that leaves or fails no longer counts, even if it returns before the timeout.
+     * If this node loses contact with most of the cluster, the fault may be its own, so the members that seem to have failed count as not reached.
+     * If it may have been cut off before the call, also check {@link GossipStore#selfStatus}.
      *
      * @param limit the timeout, 1 ms to 1 hour
      * @return the progress, which is updated as members acknowledge

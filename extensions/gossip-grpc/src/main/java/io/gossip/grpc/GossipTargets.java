@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * instance starts, drains or fails. Also set {@code defaultLoadBalancingPolicy("round_robin")}, because gRPC calls only one instance by
  * default.
  *
- * <p>Requires grpc-java 1.63 or later.
+ * <p>Requires grpc-java 1.63 or later. Version 1.63 applies a default service config only after the first instance has been seen, so set
+ * {@code waitForReady} on the stub there.
  */
 public final class GossipTargets extends NameResolverProvider implements AutoCloseable {
     private static final String SCHEME = "gossip";
