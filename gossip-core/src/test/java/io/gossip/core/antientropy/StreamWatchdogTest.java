@@ -153,4 +153,14 @@ class StreamWatchdogTest {
         run(30, 0);
         assertEquals(1, parts.transport.reconnects().size());
     }
+
+    @Test
+    void shouldNotTakeItsOwnPauseForASlowStream() {
+        run(2, 100);
+        nowNs += 50_000 * Cluster.MS;
+        parts.outbox.flow().onResumed(nowNs);
+        watchdog.onAck(peer.hash(), PingKind.TRANSFER.number(StreamWatchdog.FIRST_SEQUENCE), nowNs);
+
+        assertEquals(11, secondsUntilReplacement());
+    }
 }
