@@ -36,7 +36,8 @@ for i in 1 2 3 4; do
     start "$i" --join "$seed" --set role="$([[ $i -lt 3 ]] && echo orders || echo billing)" --set version="1.$((i % 2 + 7))"
 done
 page=$(page_of 0)
-sleep 2
+# The first round trips include class loading, and take a while to leave the averages.
+sleep 90
 kill -9 "${started[3]}"
 sleep 2
 

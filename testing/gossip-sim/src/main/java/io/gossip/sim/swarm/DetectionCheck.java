@@ -1,5 +1,6 @@
 package io.gossip.sim.swarm;
 
+import io.gossip.GossipEvent;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.sim.VirtualNode;
@@ -14,6 +15,9 @@ final class DetectionCheck implements Workload {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     /** Twice the documented time on a local network, because paths may be long and a small cluster lacks confirmations. */
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
+
+    /** The check of a remote member doubles at most this often, and one doubling is forgiven each minute. */
+    private static final int MAX_DOUBLINGS = 3;
 
     private final SwarmRun run;
 
@@ -50,14 +54,35 @@ final class DetectionCheck implements Workload {
         run.isMeasuringDetection = false;
     }
 
+    /** Returns how much longer the check of a remote member takes because of the suspicions that it has refuted in the incidents. */
+    private Duration backoff(final VirtualNode frozen) {
+        if (!run.variant.isDeployed()) {
+            return Duration.ZERO;
+        }
+        final long sinceNs = run.cluster().elapsed().minusMinutes(MAX_DOUBLINGS).toNanos();
+        final long refutations = run.members().stream()
+                .mapToLong(node -> run.cluster().events(node.id().value()).stream()
+                        .filter(seen -> seen.elapsedNs() > sinceNs
+                                && seen.event() instanceof GossipEvent.MemberRefuted refuted
+                                && refuted.node().equals(frozen.id())
+                                && refuted.incarnation().refutation() > 0)
+                        .count())
+                .max()
+                .orElseThrow();
+        final Duration check =
+                run.timing.intervals().probeInterval().plusSeconds(1).plusMillis(run.timing.maxRoundTripMillis());
+        return check.multipliedBy((1L << Math.min(MAX_DOUBLINGS, refutations)) - 1);
+    }
+
     private void freezeUntilDown(final VirtualNode frozen, final Consumer<Duration> advance) {
         run.note("pause " + frozen.id() + " until it is DOWN");
         run.untouched.remove(frozen.id());
         run.cluster().pause(frozen.id().value());
         final List<Integer> processes = processes(frozen);
+        final Duration timeout = run.timing.ofSuspicions(TIMEOUT).plus(backoff(frozen));
         Duration waited = Duration.ZERO;
         do {
-            if (waited.compareTo(run.timing.ofSuspicions(TIMEOUT)) >= 0) {
+            if (waited.compareTo(timeout) >= 0) {
                 run.fail(frozen.id() + " is still UP for " + unaware(frozen) + " after a pause of " + waited.toMillis()
                         + " ms");
             }
