@@ -60,7 +60,21 @@ class OverloadEndSimulation {
 
     @Test
     void shouldTestThePathToAPromptPeerWhileAnotherIsSlow() {
-        final VirtualCluster cluster = start(true);
+        assertLongRequestPassesBlackHole(start(true));
+    }
+
+    @Test
+    void shouldTestThePathToAPromptPeerWhileAnotherRegionIsCongested() {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().link(LinkModel.fixed(ofMillis(10))).start();
+        cluster.run(ofSeconds(10));
+        cluster.link("n1", "n0", LinkModel.fixed(ofMillis(700)));
+        cluster.run(ofSeconds(30));
+
+        assertLongRequestPassesBlackHole(cluster);
+    }
+
+    private static void assertLongRequestPassesBlackHole(final VirtualCluster cluster) {
         cluster.narrow("n0", "n2", 1_232);
         cluster.narrow("n1", "n2", 1_232);
         cluster.node("n2").messenger().answer(ECHO, asked -> asked.answer("done"));
