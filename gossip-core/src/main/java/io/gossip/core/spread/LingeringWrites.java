@@ -110,7 +110,7 @@ final class LingeringWrites {
         hasReminded = false;
     }
 
-    /** Notes that another member's broadcast has held the local writes up to a version. */
+    /** Notes that another member's broadcast has carried the local writes up to a version. */
     void onReturned(final long version, final long nowNs) {
         if (version >= toVersion) {
             clear();
@@ -147,7 +147,7 @@ final class LingeringWrites {
         return deadlineNs;
     }
 
-    /** Repeats the latest write to its collector. Returns false if that has been in vain, and the caller must broadcast the writes. */
+    /** Repeats the latest write to its collector. Returns false if it was repeated already, in which case the caller must broadcast the writes. */
     boolean tryRemind(final long nowNs) {
         if (hasReminded) {
             deadlineNs = TimedTask.NEVER;
