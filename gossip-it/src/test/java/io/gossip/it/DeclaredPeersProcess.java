@@ -12,16 +12,19 @@ import io.gossip.NodeUpdate;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
-/** A node without seeds or an address, which is given its peer only through {@code updateCluster}. */
+/** A node without seeds or an address, which is given its peers only through {@code updateCluster}. */
 public final class DeclaredPeersProcess {
     private DeclaredPeersProcess() {}
 
-    /** The arguments are the node's id, {@code a} or {@code b}, and whether it declares the members before its start. */
+    /** The arguments are the node's id, whether it declares the members before its start, and the members as {@code ID=HOST}. */
     public static void main(final String... arguments) throws IOException {
-        final Map<NodeId, NodeUpdate> members = Map.of(
-                NodeId.of("a"), NodeUpdate.member(NodeAddress.parse("10.77.0.1:7946")),
-                NodeId.of("b"), NodeUpdate.member(NodeAddress.parse("10.77.0.2:7946")));
+        final Map<NodeId, NodeUpdate> members = new TreeMap<>();
+        for (int i = 2; i < arguments.length; i++) {
+            final String[] parts = arguments[i].split("=", -1);
+            members.put(NodeId.of(parts[0]), NodeUpdate.member(new NodeAddress(parts[1], 7946)));
+        }
         try (Gossiper node = Gossiper.builder()
                 .configured()
                 .nodeId(arguments[0])
@@ -31,6 +34,7 @@ public final class DeclaredPeersProcess {
                 node.updateCluster(members);
             }
             node.start();
+            System.out.println("started");
             node.updateCluster(members);
             // A node that its peer contacts first is UP before its own periodic check has found the route.
             final long deadlineNs = System.nanoTime() + ofMinutes(1).toNanos();

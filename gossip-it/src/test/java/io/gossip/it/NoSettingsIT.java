@@ -12,11 +12,13 @@ import io.gossip.it.process.PrintingProcess;
 import io.gossip.it.process.UserClassPath;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -119,7 +121,7 @@ class NoSettingsIT {
                 List.of("eth0", "docker0", "container0").forEach(link -> hosts.ip(host, "link set " + link + " up"));
             }
             for (final String id : ids) {
-                nodes.add(launchDeclared(hosts, id, declaresFirst));
+                nodes.add(launchDeclared(hosts, id, declaresFirst, List.of("a=10.77.0.1", "b=10.77.0.2")));
             }
             for (int i = 0; i < nodes.size(); i++) {
                 final PrintingProcess node = nodes.get(i);
@@ -137,13 +139,44 @@ class NoSettingsIT {
         }
     }
 
-    private static PrintingProcess launchDeclared(final Namespaces hosts, final String id, final boolean declaresFirst)
+    /** The member a never starts, and only b has a route to its network. */
+    @Test
+    void shouldPreferTheRouteToAMemberOverThatToADeclaredPeerThatIsDown() throws IOException {
+        final List<String> members = List.of("a=10.76.0.1", "b=10.77.0.2", "c=10.77.0.3");
+        final List<PrintingProcess> nodes = new ArrayList<>();
+        try (Namespaces hosts = new Namespaces()) {
+            List.of("b", "c").forEach(hosts::add);
+            hosts.join("b", "eth0", "c", "eth0");
+            hosts.join("b", "eth1", "b", "switch");
+            hosts.ip("b", "addr add 10.76.0.2/24 dev eth1");
+            hosts.ip("b", "addr add 10.77.0.2/24 dev eth0");
+            hosts.ip("c", "addr add 10.77.0.3/24 dev eth0");
+            List.of("eth0", "eth1", "switch").forEach(link -> hosts.ip("b", "link set " + link + " up"));
+            hosts.ip("c", "link set eth0 up");
+
+            final PrintingProcess b = launchDeclared(hosts, "b", true, members);
+            nodes.add(b);
+            // This outlasts the first check of its routes.
+            b.awaitNone("result:", b.await("started"), Duration.ofSeconds(4));
+            nodes.add(launchDeclared(hosts, "c", true, members));
+            for (final PrintingProcess node : nodes) {
+                node.await("result:");
+                assertEquals(List.of(), node.printed("up=false"), node::toString);
+            }
+        } finally {
+            nodes.forEach(PrintingProcess::kill);
+        }
+    }
+
+    private static PrintingProcess launchDeclared(
+            final Namespaces hosts, final String id, final boolean declaresFirst, final List<String> members)
             throws IOException {
         final List<String> command = new ArrayList<>(hosts.commandPrefix(id));
         command.add(JavaInstallation.current().launcher());
         command.addAll(JavaInstallation.SHORT_LIVED);
         command.addAll(List.of(
                 "-cp", UserClassPath.udp(), DeclaredPeersProcess.class.getName(), id, Boolean.toString(declaresFirst)));
+        command.addAll(members);
         final PrintingProcess node = new PrintingProcess(
                 id, new ProcessBuilder(command).redirectErrorStream(true).start(), line -> {}, () -> {});
         node.begin();
