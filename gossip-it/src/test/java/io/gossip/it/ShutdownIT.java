@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A process gets SIGTERM while its application ends its nodes in all ways. Each node has a peer of its own in this JVM. */
@@ -61,18 +62,38 @@ class ShutdownIT {
         run(Load.NOTHING, List.of(new ShutdownCase(call, Caller.BEFORE_SIGNAL, Leave.BOTH)));
     }
 
-    private void run(final Load load, final List<ShutdownCase> rows) throws IOException {
+    @ParameterizedTest
+    @CsvSource({"stop, closed drained=false", "close, closed drained=true"})
+    void shouldCloseTheNodeWhenAnEarlierLeaveOutlastsTheHook(final String call, final String outcome)
+            throws IOException {
+        final PrintingProcess process = launch(ExitDuringLeaveProcess.class, List.of(call));
+        try {
+            process.await("outcome: ");
+            assertEquals(List.of("outcome: " + outcome), process.printed("outcome: "));
+        } finally {
+            process.kill();
+        }
+    }
+
+    private static PrintingProcess launch(final Class<?> main, final List<String> arguments) throws IOException {
         final List<String> command =
                 new ArrayList<>(List.of(JavaInstallation.current().launcher()));
         command.addAll(JavaInstallation.SHORT_LIVED);
-        command.addAll(List.of("-cp", UserClassPath.image(), ShutdownProcess.class.getName(), load.name()));
-        rows.forEach(row -> command.add(row.id() + "@" + startPeer(row, load)));
+        command.addAll(List.of("-cp", UserClassPath.image(), main.getName()));
+        command.addAll(arguments);
         final PrintingProcess process = new PrintingProcess(
                 "application",
                 new ProcessBuilder(command).redirectErrorStream(true).start(),
                 line -> {},
                 () -> {});
         process.begin();
+        return process;
+    }
+
+    private void run(final Load load, final List<ShutdownCase> rows) throws IOException {
+        final List<String> arguments = new ArrayList<>(List.of(load.name()));
+        rows.forEach(row -> arguments.add(row.id() + "@" + startPeer(row, load)));
+        final PrintingProcess process = launch(ShutdownProcess.class, arguments);
         try {
             process.await(ShutdownProcess.READY);
             process.terminate();
