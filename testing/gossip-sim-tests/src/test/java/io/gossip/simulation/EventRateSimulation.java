@@ -8,9 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.MessageLimits;
+import io.gossip.NodeId;
 import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.network.SharedLink;
 import io.gossip.spi.Lane;
 import java.time.Duration;
@@ -141,5 +144,35 @@ class EventRateSimulation {
         final long bytesPerEvent = (link.bytes() - before) / (2 * EVENTS);
         assertTrue(bytesPerEvent < 1.25 * 150, "a copy takes 150 bytes, bytesPerEvent=" + bytesPerEvent);
         assertTrue(rate.events() > UNHURRIED_RATE, rate::toString);
+    }
+
+    /** The acknowledgements of n1 count against its rate. */
+    @Test
+    void shouldLoseNoMessageOfAMemberThatAloneHasALowRate() {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(6)
+                .link(LinkModel.fixed(ofNanos(100_000)))
+                .keepsEvents(false)
+                .checkInterval(ofNanos(250_000))
+                .beforeStart((unused, node) -> {
+                    if (node.config().nodeId().value().equals("n1")) {
+                        Clusters.memoryOf(node)
+                                .messageLimits(MessageLimits.defaults().withBytesPerSecond(32_000));
+                    }
+                })
+                .start();
+        cluster.run(ofSeconds(10));
+        final Topic<byte[]> status = Topic.bytes("status");
+        final AtomicInteger received = new AtomicInteger();
+        cluster.node("n2").messenger().subscribe(status, message -> received.incrementAndGet());
+        final VirtualNode limited = cluster.node("n1");
+        for (int i = 0; i < 150; i++) {
+            limited.runAfter(ofMillis(20L * i), () -> limited.messenger().tell(NodeId.of("n2"), status, new byte[200]));
+        }
+        final Duration end = cluster.elapsed().plusSeconds(3);
+        while (cluster.elapsed().compareTo(end) < 0) {
+            publish(cluster);
+        }
+        assertEquals(150, received.get());
     }
 }

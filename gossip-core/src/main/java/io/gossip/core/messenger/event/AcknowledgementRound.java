@@ -12,6 +12,9 @@ public final class AcknowledgementRound {
     /** About the time in which a write reaches all members. Unless a round is urgent, its queries wait that long. */
     public static final long QUERY_DELAY_NS = 10_000_000;
 
+    /** Up to this number of peers, the default rate pays for urgent rounds, so they continue even after a rate warning. */
+    public static final int FEW_PEERS = 4;
+
     private static final int MAX_NAMES = 8;
 
     final long upToNumber;
