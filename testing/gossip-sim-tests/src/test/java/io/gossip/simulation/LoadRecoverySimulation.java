@@ -97,4 +97,15 @@ class LoadRecoverySimulation {
 
         assertRecovers(load, 1_000);
     }
+
+    /** The backlog of the pause briefly puts dozens of requests into the handlers, which are not slow for that. */
+    @Test
+    void shouldRecoverWhenHandlersWorkOnManyRequestsInParallel() {
+        final SteadyLoad load = start(5, LinkModel.lan(), new SteadyLoad.Shape(SteadyLoad.Call.ALL, 1_000, 100, 40));
+        load.run(600, ofSeconds(3));
+        cluster.pause("n1");
+        load.run(600, ofMillis(600));
+        cluster.resume("n1");
+        assertRecovers(load, 600);
+    }
 }
