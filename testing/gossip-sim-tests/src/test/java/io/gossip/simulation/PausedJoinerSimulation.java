@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A joiner is paused after the seed has admitted it, but before it has the seed's record. */
+/** A joiner is paused or cut off before it has a publisher's record. */
 class PausedJoinerSimulation {
     private static final Topic<String> TOPIC = Topic.utf8("topic");
 
@@ -78,6 +78,26 @@ class PausedJoinerSimulation {
         cluster.node("n0").messenger().publish(TOPIC, "later");
         cluster.run(ofSeconds(1));
 
+        assertEquals(List.of("later"), calls);
+    }
+
+    @Test
+    void shouldNotReportEventsThatWereClearedBeforeALateJoin() {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().nodes(3).seedNodes(1).start();
+        cluster.node("n2").messenger().publish(TOPIC, "earlier");
+        cluster.run(ofSeconds(90));
+        addJoiner(cluster);
+        cluster.partition("joiner");
+        cluster.run(ofSeconds(3));
+        cluster.heal();
+        cluster.pause("n2");
+        cluster.run(ofSeconds(6));
+        cluster.resume("n2");
+        cluster.run(ofSeconds(10));
+
+        cluster.node("n2").messenger().publish(TOPIC, "later");
+        cluster.run(ofSeconds(1));
         assertEquals(List.of("later"), calls);
     }
 }
