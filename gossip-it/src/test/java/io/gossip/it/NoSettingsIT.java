@@ -168,6 +168,24 @@ class NoSettingsIT {
         }
     }
 
+    @Test
+    void shouldKeepItsAddressWhenOnlyADeclaredPeerIsOnAnotherNetwork() throws IOException {
+        try (Namespaces hosts = new Namespaces()) {
+            hosts.add("b");
+            hosts.join("b", "eth0", "b", "eth1");
+            hosts.ip("b", "addr add 10.77.0.2/24 dev eth0");
+            List.of("eth0", "eth1").forEach(link -> hosts.ip("b", "link set " + link + " up"));
+            final PrintingProcess node = launchDeclared(hosts, "b", true, List.of("a=10.76.0.1", "b=10.77.0.2"));
+            try {
+                final long loggedNs = node.await("address=10.77.0.2");
+                hosts.ip("b", "addr add 10.76.0.2/24 dev eth1");
+                node.awaitNone("address=10.76.0.2", loggedNs, Duration.ofSeconds(5));
+            } finally {
+                node.kill();
+            }
+        }
+    }
+
     private static PrintingProcess launchDeclared(
             final Namespaces hosts, final String id, final boolean declaresFirst, final List<String> members)
             throws IOException {
