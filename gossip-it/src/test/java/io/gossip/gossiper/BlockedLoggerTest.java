@@ -11,6 +11,8 @@ import io.gossip.ValueCodec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -72,6 +74,16 @@ class BlockedLoggerTest {
     @Test
     void shouldNotBlockTheReaderOfAStoreWithoutThreads() {
         assertReadReturns(GossipStore.builder().nodeId("a").build());
+    }
+
+    @Test
+    void shouldLeaveTheFirstThreadOfAFactoryToTheProtocol() {
+        final AtomicInteger threads = new AtomicInteger();
+        final ThreadFactory single = task -> threads.getAndIncrement() == 0 ? new Thread(task) : null;
+        try (Gossiper node = Gossiper.node("a").threadFactory(single).build()) {
+            assertReadReturns(node);
+            assertEquals(0, threads.get());
+        }
     }
 
     private static void assertReadReturns(final GossipStore store) {

@@ -24,8 +24,6 @@ public final class StandaloneStore extends DirectStore {
     private StandaloneStore(final NodeMemory memory) {
         super(memory.store());
         this.updates = memory.updates();
-        // A read must not block, and this store has no thread that could call the logger instead.
-        memory.counters().reportUndecodedTo((kind, name, from, cause) -> {});
     }
 
     /**
