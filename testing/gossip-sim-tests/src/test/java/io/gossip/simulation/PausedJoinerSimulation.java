@@ -16,6 +16,8 @@ import io.gossip.sim.network.LinkModel;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A joiner is paused or cut off before it has a publisher's record. */
 class PausedJoinerSimulation {
@@ -81,15 +83,20 @@ class PausedJoinerSimulation {
         assertEquals(List.of("later"), calls);
     }
 
-    @Test
-    void shouldNotReportEventsThatWereClearedBeforeALateJoin() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1_000})
+    void shouldNotReportEventsThatWereClearedBeforeALateJoin(final int earlyPauseMillis) {
         final VirtualCluster cluster =
                 VirtualCluster.builder().nodes(3).seedNodes(1).start();
         cluster.node("n2").messenger().publish(TOPIC, "earlier");
         cluster.run(ofSeconds(90));
         addJoiner(cluster);
         cluster.partition("joiner");
-        cluster.run(ofSeconds(3));
+        cluster.run(ofMillis(100));
+        cluster.pause("joiner");
+        cluster.run(ofMillis(earlyPauseMillis));
+        cluster.resume("joiner");
+        cluster.run(ofMillis(2_900 - earlyPauseMillis));
         cluster.heal();
         cluster.pause("n2");
         cluster.run(ofSeconds(6));
