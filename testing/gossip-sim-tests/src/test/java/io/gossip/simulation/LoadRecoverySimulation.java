@@ -98,6 +98,17 @@ class LoadRecoverySimulation {
         assertRecovers(load, 1_000);
     }
 
+    @Test
+    void shouldRecoverLongAnswersOnALongPathWhenTheCallerWaitsForAll() {
+        final SteadyLoad load =
+                start(5, LinkModel.fixed(ofMillis(30)), new SteadyLoad.Shape(SteadyLoad.Call.ALL, 100, 5_000, 20));
+        load.run(400, ofSeconds(8));
+        cluster.pause("n1");
+        load.run(400, ofMillis(600));
+        cluster.resume("n1");
+        assertRecovers(load, 400);
+    }
+
     /** The backlog of the pause briefly puts dozens of requests into the handlers, which are not slow for that. */
     @Test
     void shouldRecoverWhenHandlersWorkOnManyRequestsInParallel() {
