@@ -77,9 +77,9 @@ class ReleasedRateTest {
         }
     }
 
-    /** Before release 9, a member cannot report a backlog, and keeps a cluster of this size to a round in 10 ms. */
+    /** A cluster of this size has at most one round of acknowledgements in 10 ms. */
     @ParameterizedTest
-    @CsvSource({"EIGHTH, 10000000, 5800, 6500", "NINTH, 10000000, 6400, 32000", "NINTH, 64000, 1000, 32000"})
+    @CsvSource({"EIGHTH, 10000000, 5800, 6500", "NINTH, 10000000, 5800, 6500", "NINTH, 64000, 1000, 6500"})
     void shouldDeliverAllEventsAmongNineMembers(
             final Release release, final int byteBudget, final int minRate, final int maxRate) throws IOException {
         try (ReleasedCore released = ReleasedCore.of(ReleasedBuild.findOrSkip(release))) {

@@ -3,33 +3,37 @@ package io.gossip.simulation;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofNanos;
 import static java.time.Duration.ofSeconds;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.MessageLimits;
+import io.gossip.Messenger;
 import io.gossip.NodeId;
+import io.gossip.Question;
 import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
-import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.network.SharedLink;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** One member publishes as fast as its slots allow. The rate falls gradually with the number of members. */
+/** One member publishes as fast as its slots allow. Among more than five members, applications rely on the documented limit of that rate. */
 @Tag("long")
 class EventRateSimulation {
     private static final Topic<byte[]> TOPIC = Topic.bytes("t");
     private static final int EVENTS = 4_096;
+    private static final int DEFAULT_SLOTS = MessageLimits.defaults().eventSlots();
     /** The default slots allow this rate if every round waits before it asks. */
     private static final int UNHURRIED_RATE = 6_400;
 
@@ -72,25 +76,68 @@ class EventRateSimulation {
                 .bytesSent();
     }
 
-    /** Prints the figures of docs/results.md. Six members have the fewest deliveries, because their tree needs a second hop. */
-    @Test
-    void shouldKeepMostDeliveriesWithoutLoadingThePublisher() {
-        final Rate five = measure(start(5));
-        System.out.println("5 members: " + five);
-        for (final int nodes : List.of(6, 7, 9, 16, 30)) {
-            final VirtualCluster cluster = start(nodes);
+    /** Prints the figures of docs/results.md. */
+    @ParameterizedTest
+    @ValueSource(ints = {5, 6, 9, 16, 30})
+    void shouldExceedTheUnhurriedRateOnlyAmongFewMembersOrWithMoreSlots(final int nodes) {
+        for (final int slots : List.of(DEFAULT_SLOTS, 512)) {
+            final VirtualCluster cluster = start(nodes, MessageLimits.defaults().withEventSlots(slots));
             final AtomicInteger received = new AtomicInteger();
             cluster.nodes().forEach(node -> node.messenger().subscribe(TOPIC, event -> received.incrementAndGet()));
             final Rate rate = measure(cluster);
-            System.out.println(nodes + " members: " + rate);
+            System.out.println(nodes + " members, " + slots + " slots: " + rate);
             cluster.run(ofSeconds(1));
 
             assertEquals(2 * EVENTS * nodes, received.get());
-            final double share = rate.events() * (nodes - 1.0) / (4 * five.events());
-            assertTrue(share >= (nodes == 6 ? 0.7 : 0.8), "share=" + share);
-            assertTrue(rate.events() > UNHURRIED_RATE, rate::toString);
-            assertTrue(rate.bytes() <= five.bytes(), rate::toString);
+            assertEquals(nodes <= 5 || slots > DEFAULT_SLOTS, rate.events() > UNHURRIED_RATE, rate::toString);
         }
+    }
+
+    /** The handler keeps up with the unhurried rate, but the publisher cannot see its backlog. */
+    @ParameterizedTest
+    @ValueSource(strings = {"n0", "n1"})
+    void shouldNotOverflowTheHandlerThatAListenerAsksForEachEvent(final String subscriber) {
+        final VirtualCluster cluster = start(6);
+        final Question<String, String> fetch = Question.utf8("fetch");
+        final VirtualNode server = cluster.node("n2");
+        final AtomicLong freeNs = new AtomicLong();
+        server.messenger().answer(fetch, asked -> {
+            final long nowNs = cluster.elapsed().toNanos();
+            freeNs.set(Math.max(freeNs.get(), nowNs) + 125_000);
+            server.runAfter(ofNanos(freeNs.get() - nowNs), () -> asked.answer(""));
+        });
+        final Messenger caller = cluster.node(subscriber).messenger();
+        final List<CompletableFuture<String>> answers = new ArrayList<>();
+        caller.subscribe(TOPIC, event -> answers.add(caller.ask(server.id(), fetch, "", ofSeconds(10))));
+        publish(cluster);
+        cluster.run(ofSeconds(11));
+
+        assertEquals(
+                EVENTS,
+                answers.stream()
+                        .filter(answer -> !answer.isCompletedExceptionally())
+                        .count());
+    }
+
+    @Test
+    void shouldLeaveSlotsToAListenerThatRepublishesSomeEvents() {
+        final VirtualCluster cluster = start(6);
+        final Topic<String> derived = Topic.utf8("derived");
+        final AtomicInteger seen = new AtomicInteger();
+        final AtomicInteger received = new AtomicInteger();
+        final Messenger relay = cluster.node("n1").messenger();
+        relay.subscribe(TOPIC, event -> {
+            if (seen.incrementAndGet() % 4 == 0) {
+                relay.publish(derived, "");
+            }
+        });
+        cluster.node("n2").messenger().subscribe(derived, event -> received.incrementAndGet());
+        for (int i = 0; i < 4; i++) {
+            publish(cluster);
+        }
+        cluster.run(ofSeconds(1));
+
+        assertEquals(EVENTS, received.get());
     }
 
     @ParameterizedTest
@@ -107,36 +154,8 @@ class EventRateSimulation {
     }
 
     @Test
-    void shouldNotStallWhenTheFirstWarningArrives() {
-        final VirtualCluster cluster = start(16);
-        Clusters.listenOn(cluster.node("n1"), call -> {});
-        cluster.node("n1").messenger().subscribe(TOPIC, event -> {});
-
-        // The pause that was due, and then a round that waits before it asks.
-        for (int i = 0; i < EVENTS; i++) {
-            assertDoesNotThrow(() -> cluster.node("n0").gossiper().publishBlocking(TOPIC, new byte[100], ofMillis(20)));
-        }
-    }
-
-    /** A low {@code bytesPerSecond} allows no urgent round. */
-    @Test
-    void shouldNotAskEarlyWhenTheLinksAreFull() {
-        final long[] bytesPerEvent = Stream.of(
-                        MessageLimits.defaults(), MessageLimits.defaults().withBytesPerSecond(500_000))
-                .mapToLong(limits -> {
-                    final VirtualCluster cluster = start(9, limits);
-                    cluster.nodes().forEach(node -> cluster.bandwidth(node.id().value(), Bandwidth.ofKilobits(20_000)));
-                    final Rate rate = measure(cluster);
-                    return rate.bytes() / rate.events();
-                })
-                .toArray();
-
-        assertEquals(1, (double) bytesPerEvent[0] / bytesPerEvent[1], 0.02);
-    }
-
-    @Test
     void shouldSendOneCopyToAnotherZone() {
-        final VirtualCluster cluster = start(12);
+        final VirtualCluster cluster = start(12, MessageLimits.defaults().withEventSlots(512));
         final SharedLink link = Clusters.splitIntoZones(cluster);
         final long before = link.bytes();
         final Rate rate = measure(cluster);

@@ -9,17 +9,14 @@ import java.util.function.Consumer;
 
 /** Collects the members' acknowledgements of this node's events up to a number. Protocol thread only, except for {@link #awaited}. */
 public final class AcknowledgementRound {
-    /** About the time in which a write reaches all members. Unless a round is urgent, its queries wait that long. */
-    public static final long QUERY_DELAY_NS = 10_000_000;
-
-    /** Up to this number of peers, the default rate pays for urgent rounds, so they continue even after a rate warning. */
-    public static final int FEW_PEERS = 4;
+    /** Up to this number of peers, a publisher can afford to ask them more than a hundred times a second, and to serve each directly. */
+    public static final int MAX_URGENT_PEERS = 4;
 
     private static final int MAX_NAMES = 8;
 
     final long upToNumber;
     final long startNs;
-    private final long maxUrgentPeers;
+    private final boolean mayBeUrgent;
     private final Consumer<AcknowledgementRound> onEnd;
     private final Set<NodeId> awaited = new ConcurrentSkipListSet<>();
     private int memberCount;
@@ -31,11 +28,11 @@ public final class AcknowledgementRound {
     AcknowledgementRound(
             final long upToNumber,
             final long startNs,
-            final long maxUrgentPeers,
+            final boolean mayBeUrgent,
             final Consumer<AcknowledgementRound> onEnd) {
         this.upToNumber = upToNumber;
         this.startNs = startNs;
-        this.maxUrgentPeers = maxUrgentPeers;
+        this.mayBeUrgent = mayBeUrgent;
         this.onEnd = onEnd;
     }
 
@@ -51,12 +48,7 @@ public final class AcknowledgementRound {
 
     /** Returns whether the members are to be asked at once, because the slots are running out. Valid after {@link #begin}. */
     public boolean isUrgent() {
-        return memberCount <= maxUrgentPeers;
-    }
-
-    /** Returns whether even the members that have the events are asked, because their rate warnings decide if the next round is urgent. */
-    public boolean asksAll() {
-        return maxUrgentPeers > 0;
+        return mayBeUrgent && memberCount <= MAX_URGENT_PEERS;
     }
 
     /** Notes that a member has the events. */

@@ -33,8 +33,7 @@ public final class RateWarningWorkload implements Workload {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int EVENT_LENGTH = 500;
 
-    // The event rates after a warning: the first is divided by the number of peers, and the second holds in larger
-    // clusters.
+    // The documented event rates: the first is divided by the number of peers, and the second holds in larger clusters.
     private static final int SHARED_EVENTS_PER_SECOND = 32_000;
     private static final int LARGE_CLUSTER_EVENTS_PER_SECOND = 6_400;
 
