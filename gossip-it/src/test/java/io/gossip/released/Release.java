@@ -23,7 +23,8 @@ enum Release {
     SIXTH("2004a7c2"),
     SEVENTH("250bc26f"),
     EIGHTH("ef6523a7"),
-    NINTH("aa93aad6");
+    NINTH("aa93aad6"),
+    TENTH("975f26d1");
 
     /** Names {@link #sweep} for {@code @MethodSource}. */
     static final String SWEEP = "io.gossip.released.Release#sweep";

@@ -114,6 +114,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 54_901)),
                         valuesOfEachType(),
                         Duration.ofNanos(315_359_990_727_689_591L));
+            case TENTH ->
+                new StoredData(
+                        "a",
+                        1_798_876_354_854L,
+                        List.of(new NodeAddress("127.0.0.1", 56_826)),
+                        valuesOfEachType(),
+                        Duration.ofNanos(315_359_987_669_630_119L));
         };
     }
 
