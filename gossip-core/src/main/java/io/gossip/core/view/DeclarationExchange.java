@@ -3,7 +3,6 @@ package io.gossip.core.view;
 import io.gossip.MembershipMode;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
-import io.gossip.NodeUpdate;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
@@ -14,7 +13,6 @@ import io.gossip.core.wire.DeclarationMessage;
 import io.gossip.core.wire.MemberSetSummary;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.store.KeyedHash;
-import java.util.Map;
 
 /**
  * Sends and answers Declaration messages, from which {@link DomainDiscovery} learns the failure domains of peers and {@link
@@ -28,6 +26,7 @@ public final class DeclarationExchange implements TimedTask {
     private final CheckPinger pinger;
     private final KeyedHash hash;
     private final boolean isManaged;
+    private final QuorumRule rule;
     private final DomainDiscovery domains;
     private final DeclarationComparison comparison;
     private Declaration declaration;
@@ -46,6 +45,7 @@ public final class DeclarationExchange implements TimedTask {
         this.pinger = pinger;
         this.hash = hash;
         this.isManaged = config.membershipMode() == MembershipMode.MANAGED;
+        this.rule = new QuorumRule(config);
         this.declaration = snapshots.declaration();
         this.members = summarize();
         this.domains = new DomainDiscovery(config, parts.table(), snapshots, this);
@@ -76,15 +76,9 @@ public final class DeclarationExchange implements TimedTask {
 
     private MemberSetSummary summarize() {
         MemberSetSummary summary = MemberSetSummary.EMPTY;
-        if (isManaged && declaration.needsMajority() && !parts.self().isOnlooker()) {
-            for (final Map.Entry<NodeId, NodeUpdate> node : declaration.nodes().entrySet()) {
-                final NodeId id = node.getKey();
-                final boolean isStandby = id.equals(parts.self().id())
-                        ? !declaration.isSelfActive()
-                        : declaration.isDomainDeclared(id) && declaration.isStandby(id);
-                if (node.getValue().quorumMember() && !isStandby) {
-                    summary = summary.with(hash.of(id));
-                }
+        if (!parts.self().isOnlooker()) {
+            for (final NodeId id : rule.comparedMembers(declaration)) {
+                summary = summary.with(hash.of(id));
             }
         }
         return summary;

@@ -68,7 +68,7 @@ final class DomainDiscovery implements TimedTask {
 
     private boolean isWanted(final Declaration declaration, final NodeId peer) {
         return declaration.quorumProvider().goesByDomains()
-                && !declaration.isDomainDeclared(peer)
+                && !QuorumRule.isDomainDeclared(declaration, peer)
                 && (isOpen || declaration.nodes().containsKey(peer));
     }
 

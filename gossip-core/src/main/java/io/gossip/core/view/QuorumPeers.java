@@ -9,7 +9,6 @@ import io.gossip.core.membership.MemberTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 
 /** The peers whose answers renew this node's quorum, according to the current declaration. Protocol thread only. */
@@ -58,12 +57,8 @@ final class QuorumPeers {
         final Declaration declaration = snapshots.declaration();
         if (declaration.number() != declarationNumber) {
             active.clear();
-            for (final Map.Entry<NodeId, NodeUpdate> node : declaration.nodes().entrySet()) {
-                final NodeId id = node.getKey();
-                if (node.getValue().quorumMember() && !id.equals(self) && !declaration.isStandby(id)) {
-                    active.add(id);
-                }
-            }
+            active.addAll(QuorumRule.countedMembers(declaration));
+            active.remove(self);
             // Members that fail together tend to have adjacent ids, and must not all be asked in a row.
             Collections.shuffle(active, new Random(self.value().hashCode()));
             declarationNumber = declaration.number();

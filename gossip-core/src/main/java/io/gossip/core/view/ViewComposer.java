@@ -9,13 +9,9 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
 import io.gossip.PeerLink;
-import io.gossip.QuorumMembership;
 import io.gossip.QuorumStatus;
 import io.gossip.core.membership.MemberSnapshot;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -30,13 +26,13 @@ final class ViewComposer {
     final NodeId self;
     private volatile NodeAddress selfAddress;
     private final MembershipMode mode;
-    private final int expectedMembers;
+    private final QuorumRule rule;
 
     ViewComposer(final NodeConfig config, final NodeAddress selfAddress) {
         this.self = config.nodeId();
         this.selfAddress = selfAddress;
         this.mode = config.membershipMode();
-        this.expectedMembers = config.expectedMembers();
+        this.rule = new QuorumRule(config);
     }
 
     void selfAddress(final NodeAddress next) {
@@ -90,7 +86,7 @@ final class ViewComposer {
                 members.put(member.id(), open(member, table, declaration));
             }
         }
-        final QuorumStatus quorum = declaration.quorum(membership(members.values(), table, declaration));
+        final QuorumStatus quorum = declaration.quorum(rule.membership(members.values(), table, declaration));
         // Each of the two only rises, so the sum rises with every change of either.
         final long changeNumber = table.changeNumber() + declaration.number();
         return new ClusterView(changeNumber, self, members.get(self).status(), members, quorum);
@@ -110,77 +106,9 @@ final class ViewComposer {
         }
         final int up = table.upCount() + (table.selfStatus().countsAsUp() ? 1 : 0);
         return declaration.isQuorumHeld(
-                openCount(table, 0), up, () -> membership(view.get().members().values(), table, declaration));
-    }
-
-    private QuorumMembership membership(
-            final Collection<ClusterView.Member> members, final TableSnapshot table, final Declaration declaration) {
-        final List<ClusterView.Member> voters = new ArrayList<>(members.size());
-        int omitted = 0;
-        for (final ClusterView.Member member : members) {
-            if (member.quorumMember() && isOmitted(member, table, declaration)) {
-                omitted++;
-            } else if (member.quorumMember()) {
-                voters.add(asVoter(member, table, declaration));
-            }
-        }
-        return new QuorumMembership(
-                self,
-                declaration.domains().own(),
-                mode == MembershipMode.MANAGED ? declaration.quorumMembers() : openCount(table, omitted),
-                voters,
-                declaration.domains().activeMap());
-    }
-
-    /** Returns how many nodes count in open membership, this one included. */
-    private int openCount(final TableSnapshot table, final int omitted) {
-        return Math.max(
-                expectedMembers,
-                table.members().voterCount()
-                        - omitted
-                        + 1
-                        + table.buriedFailures().size());
-    }
-
-    /**
-     * A joiner's domain can be unknown, as when a member table introduces it. While it is up, it either counts as up or does not count
-     * at all, so omitting it never gives a quorum that its domain would deny.
-     */
-    private boolean isOmitted(
-            final ClusterView.Member member, final TableSnapshot table, final Declaration declaration) {
-        return mode == MembershipMode.OPEN
-                && !member.id().equals(self)
-                && declaration.isDomainUnknown(member.id())
-                && member.status() == NodeStatus.UP
-                && table.lostSince(member.id()).isEmpty();
-    }
-
-    /**
-     * A provider of the user's, too, shall go by what this node sees, and not by what others say of themselves. When this node
-     * hears nobody, others are as good as down, and so is one that holds this node for DOWN. A member whose failure domain is unknown
-     * may be active, so it is presented as a member of this node's domain that is down: it counts for the size, but not as up.
-     */
-    private ClusterView.Member asVoter(
-            final ClusterView.Member member, final TableSnapshot table, final Declaration declaration) {
-        final boolean isDomainUnknown = !member.id().equals(self) && declaration.isDomainUnknown(member.id());
-        final Optional<Instant> lostSince =
-                isDomainUnknown ? Optional.of(member.since()) : table.lostSince(member.id());
-        final boolean isLost = lostSince.isPresent()
-                && member.status().countsAsUp()
-                && !member.id().equals(self);
-        return member.reportedStatus() == NodeStatus.INVALID && !isLost && !isDomainUnknown
-                ? member
-                : new ClusterView.Member(
-                        member.id(),
-                        isLost ? NodeStatus.DOWN : member.status(),
-                        member.incarnation(),
-                        member.address(),
-                        member.quorumMember(),
-                        isDomainUnknown ? declaration.domains().own() : member.clusterDomain(),
-                        member.suspected(),
-                        isLost ? lostSince.get() : member.since(),
-                        NodeStatus.INVALID,
-                        member.link());
+                rule.openCount(table, 0),
+                up,
+                () -> rule.membership(view.get().members().values(), table, declaration));
     }
 
     private ClusterView.Member self(final TableSnapshot table, final Declaration declaration) {
@@ -207,7 +135,7 @@ final class ViewComposer {
                 member == null ? Incarnation.NONE : member.incarnation(),
                 member == null ? update.address() : Optional.of(member.address()),
                 update.quorumMember(),
-                declaration.domainOf(id),
+                QuorumRule.domainOf(declaration, id),
                 member != null && member.isSuspected(),
                 member == null ? table.dates().missing(id, declaration.since().get(id)) : since(member),
                 member == null ? NodeStatus.INVALID : member.reportedStatus(),
@@ -223,7 +151,7 @@ final class ViewComposer {
                 member.incarnation(),
                 Optional.of(member.address()),
                 member.counts(),
-                declaration.domainOf(member.id()),
+                QuorumRule.domainOf(declaration, member.id()),
                 member.isSuspected(),
                 since(member),
                 member.reportedStatus(),
@@ -242,7 +170,7 @@ final class ViewComposer {
         // The protocol thread may not have seen yet that the domain is not active any more.
         final boolean isSuspected = table.suspected().contains(id)
                 && declaration.quorumProvider().goesByDomains()
-                && declaration.isActive(declaration.domainOf(id));
+                && declaration.isActive(QuorumRule.domainOf(declaration, id));
         return isSuspected ? NodeStatus.SUSPECT_DOWN : NodeStatus.DOWN;
     }
 

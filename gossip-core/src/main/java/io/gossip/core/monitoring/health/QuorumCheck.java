@@ -9,6 +9,7 @@ import io.gossip.core.finding.FindingCode;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.view.Declaration;
+import io.gossip.core.view.QuorumRule;
 import io.gossip.core.view.Snapshots;
 import java.util.concurrent.TimeUnit;
 
@@ -79,7 +80,8 @@ public final class QuorumCheck {
     /** A declaration has a purpose in OPEN membership if it gives the domains of members that {@code expectedMembers} covers. */
     private void checkIgnoredDeclaration(final Declaration declaration) {
         if (declaration.nodes().isEmpty()
-                || (declaration.quorumProvider().goesByDomains() && isCovered(declaration.countedMembers()))) {
+                || (declaration.quorumProvider().goesByDomains()
+                        && isCovered(QuorumRule.countedMembers(declaration).size()))) {
             findings.end(FindingCode.DECLARATION_IGNORED);
         } else {
             report(
@@ -103,10 +105,10 @@ public final class QuorumCheck {
             if (!member.quorumMember() || member.id().equals(view.self())) {
                 continue;
             }
-            if (declaration.isDomainUnknown(member.id())) {
+            if (QuorumRule.isDomainUnknown(declaration, member.id())) {
                 unknown.add(member.id().value(), member.id().value());
                 unknownUp += member.status().countsAsUp() ? 1 : 0;
-            } else if (declaration.isStandby(member.id())) {
+            } else if (QuorumRule.isStandby(declaration, member.id())) {
                 standby.add(member.id().value(), member.id() + " in '" + member.clusterDomain() + "'");
             } else {
                 active++;

@@ -7,6 +7,7 @@ import io.gossip.core.finding.Findings;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.view.Declaration;
+import io.gossip.core.view.QuorumRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -50,7 +51,8 @@ final class RegainedQuorumCheck {
 
     void update(final Declaration declaration, final long nowNs) {
         if (!formerPeers.isEmpty()) {
-            formerPeers.removeIf(peer -> hasLeftGracefully(table.find(peer)) || declaration.isStandby(peer));
+            formerPeers.removeIf(
+                    peer -> hasLeftGracefully(table.find(peer)) || QuorumRule.isStandby(declaration, peer));
         }
         if (!holds || formerPeers.isEmpty()) {
             findings.end(FindingCode.QUORUM_REGAINED);
