@@ -30,7 +30,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -104,7 +105,9 @@ public abstract class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Contacts all seeds in parallel, and waits up to 10 s for their responses. Host names are resolved on the calling thread.
+     * Contacts all seeds in parallel, and waits up to 10 s for their responses. Host names are resolved on the calling thread, and
+     * all their addresses are contacted. A name counts as one seed, and a successful join does not wait for its silent addresses to
+     * time out.
      *
      * @param seeds the addresses of any members
      * @return the number of seeds whose response shows no reason for a refusal. These reasons are logged: a different cluster or
@@ -113,32 +116,27 @@ public abstract class ClusterNode implements AutoCloseable {
      * @throws io.gossip.spi.TransportException if a host name cannot be resolved
      */
     public final int join(final Collection<NodeAddress> seeds) {
-        final List<SwimEndpoint> endpoints = Arguments.<NodeAddress>copyOf(seeds, "seeds").stream()
-                .map(seed -> Endpoints.of(Endpoints.resolve(seed), seed.port()))
-                .toList();
-        final AtomicInteger answered = new AtomicInteger();
-        final AtomicInteger left = new AtomicInteger(endpoints.size());
-        final CompletableFuture<Void> end = new CompletableFuture<>();
-        if (endpoints.isEmpty()) {
+        final JoinProgress progress = new JoinProgress(Arguments.<NodeAddress>copyOf(seeds, "seeds").stream()
+                .map(Endpoints::resolveAll)
+                .toList());
+        if (progress.addresses().isEmpty()) {
             return 0;
         }
         submit((swim, nowNs) -> {
-            for (final SwimEndpoint seed : endpoints) {
+            for (final SwimEndpoint seed : progress.addresses()) {
                 final Consumer<JoinAnswer> onEnd = answer -> {
-                    answered.addAndGet(answer.isAccepted() ? 1 : 0);
                     if (!answer.refusal().isEmpty()) {
                         logRefusal(seed, answer.refusal());
                     }
-                    if (left.decrementAndGet() == 0) {
-                        publishMembers();
-                        end.complete(null);
-                    }
+                    publishMembers();
+                    progress.onResult(seed, answer);
                 };
                 swim.join(seed, nowNs, onEnd, () -> logRefusal(seed, UNLISTED));
             }
         });
-        await(end);
-        return answered.get();
+        await(progress.sufficient());
+        await(progress.finished(), JoinProgress.GRACE.toNanos());
+        return progress.acceptedSeeds();
     }
 
     private void logRefusal(final SwimEndpoint seed, final String reason) {
@@ -157,12 +155,18 @@ public abstract class ClusterNode implements AutoCloseable {
     }
 
     private void await(final CompletableFuture<Void> end) {
+        await(end, Long.MAX_VALUE);
+    }
+
+    private void await(final CompletableFuture<Void> end, final long timeoutNs) {
         if (thread.isCurrent() && !end.isDone()) {
             throw new LifecycleException(
                     "a listener must not call a blocking method of its node, member='" + name + "'");
         }
         try {
-            end.get();
+            end.get(timeoutNs, TimeUnit.NANOSECONDS);
+        } catch (final TimeoutException e) {
+            // The caller continues with the results so far.
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new GossipException("interrupted, member='" + name + "'", e);

@@ -30,6 +30,11 @@ final class Intents {
         return true;
     }
 
+    /** Cancels a leave intent. Its time is kept, so that its duplicates stay without effect. */
+    void cancelLeave(final String node) {
+        byNode.computeIfPresent(node, (name, intent) -> new Intent(intent.time, false));
+    }
+
     boolean isLeaving(final String node) {
         final Intent intent = byNode.get(node);
         return intent != null && intent.leaving;

@@ -82,6 +82,16 @@ public final class SerfLayer implements Layer {
     }
 
     @Override
+    public boolean isRemoved(final SwimMember member) {
+        return member.status().isGone() && hasLeft(member);
+    }
+
+    @Override
+    public void onReturn(final SwimMember member) {
+        intents.cancelLeave(member.name());
+    }
+
+    @Override
     public void onJoin(final SwimMember member) {
         handler.onJoin(member);
     }
@@ -149,6 +159,11 @@ public final class SerfLayer implements Layer {
 
     private boolean onJoinIntent(final String member, final long time) {
         clock.witness(time);
+        // A state exchange also reports failed members as join intents, so only the member's return undoes a removal.
+        final SwimMember known = node.member(member);
+        if (known != null && isRemoved(known)) {
+            return false;
+        }
         return !member.equals(self()) && intents.add(member, time, false);
     }
 
@@ -255,7 +270,7 @@ public final class SerfLayer implements Layer {
     public Bytes localState(final boolean join) {
         final List<String> names = node.members().stream().map(SwimMember::name).toList();
         final List<String> left = node.members().stream()
-                .filter(member -> member.status().isGone() && hasLeft(member))
+                .filter(this::isRemoved)
                 .map(SwimMember::name)
                 .toList();
         final List<EventsAt> past = events.all().entrySet().stream()
@@ -263,6 +278,18 @@ public final class SerfLayer implements Layer {
                 .toList();
         return SerfCodec.encode(
                 new State(clock.time(), intents.times(names), left, eventClock.time(), past, queryClock.time()));
+    }
+
+    @Override
+    public void onFirstJoin(final PushPull exchanged) {
+        if (SerfCodec.decodeOrNull(exchanged.userState()) instanceof final State state) {
+            skipHistory(state);
+        }
+    }
+
+    private void skipHistory(final State state) {
+        events.ignoreBefore(state.eventTime());
+        queries.ignoreBefore(state.queryTime());
     }
 
     @Override
@@ -275,15 +302,15 @@ public final class SerfLayer implements Layer {
         eventClock.witness(state.eventTime() - 1);
         queryClock.witness(state.queryTime() - 1);
         if (!hasJoined) {
-            hasJoined = true;
-            events.ignoreBefore(state.eventTime());
-            queries.ignoreBefore(state.queryTime());
+            // The cluster may contact this member first. An exchange of the member with itself does not count.
+            hasJoined = node.members().size() > 1;
+            skipHistory(state);
             announceJoin();
         }
         final Set<String> left = new HashSet<>(state.left());
         for (final Map.Entry<String, Long> member : state.statusTimes().entrySet()) {
             if (left.contains(member.getKey())) {
-                onLeaveIntent(new LeaveIntent(member.getValue(), member.getKey(), false));
+                onListedAsLeft(member.getKey(), member.getValue());
             } else {
                 onJoinIntent(member.getKey(), member.getValue());
             }
@@ -291,5 +318,12 @@ public final class SerfLayer implements Layer {
         for (final EventsAt at : state.events()) {
             at.events().forEach(event -> onEvent(at.time(), event));
         }
+    }
+
+    /** While a member is still leaving, peers report the time of its leave as a join intent. The leave must win that tie. */
+    private void onListedAsLeft(final String name, final long time) {
+        final SwimMember member = node.member(name);
+        final boolean hasFailed = member != null && member.status().isGone() && !hasLeft(member);
+        onLeaveIntent(new LeaveIntent(hasFailed ? time + 1 : time, name, false));
     }
 }

@@ -23,6 +23,9 @@ public interface Layer {
         return null;
     }
 
+    /** Called before {@link #onJoin} if the member had failed or left. */
+    default void onReturn(final SwimMember member) {}
+
     /** Called when a member joins or returns. */
     default void onJoin(final SwimMember member) {}
 
@@ -32,6 +35,11 @@ public interface Layer {
     /** Called when a member fails or leaves, as its status shows. */
     default void onLeave(final SwimMember member) {}
 
+    /** Returns whether the member is gone and was removed on purpose. Its address may now belong to another cluster. */
+    default boolean isRemoved(final SwimMember member) {
+        return false;
+    }
+
     /** Called for a user message, which may be a duplicate. */
     default void onMessage(final Bytes body, final long nowNs) {}
 
@@ -39,6 +47,9 @@ public interface Layer {
     default Bytes localState(final boolean join) {
         return Bytes.EMPTY;
     }
+
+    /** Called before {@link #onRemoteState} with the state of each seed of the first join that reaches another member. */
+    default void onFirstJoin(final PushPull state) {}
 
     /** Called with a peer's state, after its members have been merged. */
     default void onRemoteState(final PushPull state) {}

@@ -32,6 +32,9 @@ final class StateExchange {
     private final Queue<JoinCheck> joinChecks = new ArrayDeque<>();
     private long nextNs;
 
+    /** Whether a seed other than this member has accepted a join. */
+    private boolean hasJoined;
+
     StateExchange(
             final SwimSettings settings,
             final SwimMemberTable table,
@@ -66,7 +69,7 @@ final class StateExchange {
         membership.forget(nowNs);
         final List<SwimMember> others =
                 new ArrayList<>(table.choose(1, member -> member.status() == MemberStatus.ALIVE));
-        others.addAll(table.choose(1, member -> member.status() == MemberStatus.DEAD));
+        others.addAll(table.choose(1, member -> member.status() == MemberStatus.DEAD && !layer.isRemoved(member)));
         for (final SwimMember other : others) {
             begin(other.endpoint(), false, nowNs, (answer, answeredNs) -> {});
         }
@@ -74,6 +77,7 @@ final class StateExchange {
 
     void join(final SwimEndpoint seed, final long nowNs, final Consumer<JoinAnswer> onEnd, final Runnable onUnlisted) {
         begin(seed, true, nowNs, (answer, answeredNs) -> {
+            hasJoined |= answer.isAccepted() && !answer.isFromSelf();
             if (answer.isAccepted()
                     && joinChecks.stream().noneMatch(check -> check.seed().equals(seed))) {
                 joinChecks.add(new JoinCheck(seed, answeredNs + JOIN_CHECK_DELAY_NS, false, onUnlisted));
@@ -115,15 +119,25 @@ final class StateExchange {
      */
     private void begin(
             final SwimEndpoint other, final boolean join, final long nowNs, final ObjLongConsumer<JoinAnswer> onEnd) {
+        final boolean isFirstJoin = join && !hasJoined;
         outbox.exchange(other, localState(join, nowNs), TIMEOUT_NS, (answer, answeredNs) -> {
             if (!(answer instanceof final PushPull state)) {
                 onEnd.accept(JoinAnswer.SILENCE, answeredNs);
                 return;
             }
-            final String otherCluster = merge(state, answeredNs);
+            final String otherCluster = merge(state, isFirstJoin, answeredNs);
             final String refusal = otherCluster == null ? nameTakenOrNull(state) : otherCluster;
-            onEnd.accept(refusal == null ? JoinAnswer.ACCEPTED : new JoinAnswer(false, refusal), answeredNs);
+            if (refusal == null) {
+                onEnd.accept(isSelf(other, state) ? JoinAnswer.SELF : JoinAnswer.ACCEPTED, answeredNs);
+            } else {
+                onEnd.accept(new JoinAnswer(false, false, refusal), answeredNs);
+            }
         });
+    }
+
+    /** The member list is checked too, because a seed can name this member by an address that it does not advertise. */
+    private boolean isSelf(final SwimEndpoint seed, final PushPull state) {
+        return seed.equals(table.self().endpoint()) || state.members().stream().allMatch(this::isLiveUnderOwnName);
     }
 
     /** Detects a name conflict from the seed's state. A seed responds before it merges, so it never reports the conflict itself. */
@@ -149,7 +163,7 @@ final class StateExchange {
     }
 
     /** Merges a peer's state and returns null, or returns the reason for rejecting all of it. */
-    String merge(final PushPull state, final long nowNs) {
+    String merge(final PushPull state, final boolean isFirstJoin, final long nowNs) {
         for (final SwimMemberState member : state.members()) {
             final String refusal = member.state() == SwimMemberState.ALIVE ? refusalOrNull(member) : null;
             if (refusal != null) {
@@ -159,6 +173,9 @@ final class StateExchange {
         }
         membership.merge(state.members(), nowNs);
         if (!state.userState().isEmpty()) {
+            if (isFirstJoin) {
+                layer.onFirstJoin(state);
+            }
             layer.onRemoteState(state);
         }
         return null;

@@ -91,6 +91,9 @@ final class SwimMembership {
         final SwimMember member = known == null ? table.add(alive.node()) : known;
         final boolean moved = known != null && !member.endpoint().equals(alive.endpoint());
         if (known == null || isAccepted(alive, member, moved, nowNs)) {
+            if (known != null && known.status().isGone()) {
+                layer.onReturn(member);
+            }
             take(member, alive, moved, nowNs);
         }
     }

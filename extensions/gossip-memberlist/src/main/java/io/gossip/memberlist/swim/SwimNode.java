@@ -218,7 +218,7 @@ public final class SwimNode {
         count(reception.verdict());
         if (reception.message() instanceof final PushPull state) {
             final byte[] answer = codecs.streams().encode(exchange.localState(state.join(), nowNs), false);
-            if (exchange.merge(state, nowNs) != null) {
+            if (exchange.merge(state, false, nowNs) != null) {
                 count(Verdict.OTHER_CLUSTER);
             }
             return answer;
@@ -257,7 +257,7 @@ public final class SwimNode {
         }
         if (nowNs >= nextGossipNs && !broadcasts.isEmpty()) {
             nextGossipNs = nowNs + settings.gossipIntervalNs();
-            table.choose(SwimSettings.FAN_OUT, member -> !member.isGoneForGood(nowNs))
+            table.choose(SwimSettings.FAN_OUT, member -> !member.isGoneForGood(nowNs) && !layer.isRemoved(member))
                     .forEach(outbox::send);
         }
         wakeNs = deadlineNs();

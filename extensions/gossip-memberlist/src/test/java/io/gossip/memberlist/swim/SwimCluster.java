@@ -60,12 +60,14 @@ public final class SwimCluster {
         }
 
         /** Joins and waits for the answer. */
-        public void join(final Node seed) {
-            swim.join(
-                    seed.endpoint,
-                    nowNs,
-                    answer -> events.add("joined " + answer.isAccepted() + answer.refusal()),
-                    () -> events.add("unlisted by " + seed.name));
+        public void join(final Node... seeds) {
+            for (final Node seed : seeds) {
+                swim.join(
+                        seed.endpoint,
+                        nowNs,
+                        answer -> events.add("joined " + answer.isAccepted() + answer.refusal()),
+                        () -> events.add("unlisted by " + seed.name));
+            }
             runFor(Duration.ofMillis(10));
         }
 
