@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -43,6 +44,7 @@ public class GossipAutoConfiguration {
             final GossipProperties properties,
             final BoundSettings found,
             final ObjectProvider<GossiperCustomizer> customizers,
+            final ConfigurableBeanFactory beans,
             final ConfigurableEnvironment environment) {
         for (final String warning : found.warnings()) {
             SettingLog.log(warning);
@@ -53,13 +55,13 @@ public class GossipAutoConfiguration {
         // GossipLifecycle leaves the cluster. A shutdown hook would do so while requests are still being served.
         fileLeaveTimeout = builder.leaveTimeout();
         builder.leaveAtShutdown(Duration.ZERO);
-        properties.applyTo(builder);
+        properties.applyTo(builder, beans.getTypeConverter());
         TransportOptionBinder.bind(environment).forEach(builder::transportOption);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         return builder.build();
     }
 
-    @Bean
+    @Bean(GossipLifecycle.BEAN_NAME)
     GossipLifecycle gossipLifecycle(
             final Map<String, Gossiper> nodes,
             final ApplicationEventPublisher events,

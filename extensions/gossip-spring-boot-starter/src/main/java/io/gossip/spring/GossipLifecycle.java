@@ -16,6 +16,8 @@ import org.springframework.context.SmartLifecycle;
  * their events as application events.
  */
 final class GossipLifecycle implements SmartLifecycle {
+    static final String BEAN_NAME = "gossipLifecycle";
+
     /** Web servers have a much higher phase, so they start later and stop earlier. */
     private static final int PHASE = 0;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.MapPropertySource;
@@ -139,6 +140,7 @@ class PrecedenceTest {
                                 new BoundSettings(environment),
                                 new StaticListableBeanFactory(Map.of("abort", abort))
                                         .getBeanProvider(GossiperCustomizer.class),
+                                new DefaultListableBeanFactory(),
                                 environment))
                 .getMessage();
         return builder + describe(configuration.gossipLifecycle(Map.of(), event -> {}, bound));
