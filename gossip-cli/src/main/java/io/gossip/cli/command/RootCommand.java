@@ -43,7 +43,8 @@ import picocli.CommandLine.TypeConversionException;
             StatCommand.class,
             SimCommand.class,
             MissingBenchCommand.class,
-            CompletionCommand.class
+            CompletionCommand.class,
+            HelpCommand.class
         },
         versionProvider = RootCommand.Version.class,
         footer = {"", "Exit codes: 0 success, 1 failure, 2 usage error."})
@@ -100,6 +101,7 @@ public final class RootCommand implements Runnable {
                 .registerConverter(ValueType.class, checked(ValueType::parse))
                 .registerConverter(Preset.class, RootCommand::preset)
                 .setExpandAtFiles(false)
+                .setExecutionStrategy(RootCommand::execute)
                 .setParameterExceptionHandler(RootCommand::onWrongUsage)
                 .setExecutionExceptionHandler(RootCommand::onFailure);
         command.getSubcommands()
@@ -159,6 +161,20 @@ public final class RootCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "a command is missing");
+    }
+
+    /** Fails a command whose output was lost. An agent's output is only a log, and a failure could make a supervisor restart it. */
+    private static int execute(final CommandLine.ParseResult parsed) {
+        final int exitCode = new CommandLine.RunLast().execute(parsed);
+        final CommandLine command = (parsed.hasSubcommand() ? parsed.subcommand() : parsed)
+                .commandSpec()
+                .commandLine();
+        final boolean isAgent = command.getCommand() instanceof AgentCommand && !command.isUsageHelpRequested();
+        if (exitCode == CommandLine.ExitCode.OK && !isAgent && StandardOutput.isLost()) {
+            printError(command, "cannot write to standard output: check that it is writable and its disk is not full");
+            return CommandLine.ExitCode.SOFTWARE;
+        }
+        return exitCode;
     }
 
     private static int onWrongUsage(final ParameterException e, final String[] arguments) {

@@ -41,7 +41,8 @@ class UsageTest {
             "stat",
             "sim",
             "bench",
-            "completion");
+            "completion",
+            "help");
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -58,6 +59,7 @@ class UsageTest {
         ""                                    | a command is missing
         nothing                               | nothing
         agnet --id a                          | no such command, command='agnet', did you mean agent?
+        help membres                          | no such command, command='membres', did you mean members?
         membres                               | did you mean members?
         List                                  | did you mean listen?
         version                               | did you mean --version?
@@ -163,6 +165,15 @@ class UsageTest {
         assertTrue(out.toString().contains("Example:\n  " + Examples.ALL.get(name)), out::toString);
         assertTrue(out.toString().startsWith("Usage: gossip " + name), out::toString);
         assertEquals("", err.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"help set, set --help", "help, --help"})
+    void shouldPrintTheSameHelpForTheCommandAsForTheOption(final String command, final String option) {
+        assertEquals(0, execute(command));
+        final String help = out.toString();
+        assertEquals(0, execute(option));
+        assertEquals(help + help, out.toString());
     }
 
     @Test

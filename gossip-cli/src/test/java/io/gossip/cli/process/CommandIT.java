@@ -270,4 +270,38 @@ class CommandIT {
                     cli.runApart("agent", "--id", "a", "--transport", "pigeon").exitCode());
         }
     }
+
+    /** Starts a shell script in which {@code "$@"} is the command. */
+    private static Cli.Running inShell(final Cli cli, final String script) throws IOException {
+        final String java =
+                Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        return cli.launch(
+                List.of("sh", "-c", script, "sh", java, "-XX:TieredStopAtLevel=1", "-jar", Cli.JAR.toString()));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldFailWhenTheOutputIsLost() throws IOException, InterruptedException {
+        try (Cli cli = new Cli(folder)) {
+            final Cli.Running agent = inShell(cli, "exec \"$@\" agent --id a --set k=v > /dev/full");
+            Cli.await(() -> cli.run("get", "k").exitCode() == 0);
+            for (final String command : List.of("keygen", "get", "watch k", "agent --help")) {
+                assertFails(
+                        inShell(cli, "exec \"$@\" " + command + " > /dev/full").result(),
+                        "cannot write to standard output");
+            }
+            assertEquals(0, cli.run("leave").exitCode());
+            assertEquals(0, agent.result().exitCode(), "a lost log does not fail an agent");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldSucceedWhenTheReaderHasClosedThePipe() throws IOException, InterruptedException {
+        try (Cli cli = new Cli(folder)) {
+            // The command starts only after "yes" has found the pipe closed.
+            final String script = "{ yes 2> /dev/null; \"$@\" keygen; echo $? >&2; } | true";
+            assertEquals("0\n", inShell(cli, script).result().err());
+        }
+    }
 }

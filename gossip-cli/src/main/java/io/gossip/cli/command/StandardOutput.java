@@ -1,0 +1,29 @@
+package io.gossip.cli.command;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+
+/** Detects failed writes to standard output, which {@link System#out} does not report by exceptions. */
+final class StandardOutput {
+    private StandardOutput() {}
+
+    /** Returns whether a write to a file or device has failed. A reader that closes its pipe has not lost any output. */
+    static boolean isLost() {
+        return System.out.checkError() && !mayBePipe();
+    }
+
+    /** Pipes and sockets cannot seek. On Windows, the result of trying it is undefined. */
+    private static boolean mayBePipe() {
+        try {
+            // The channel stays open, because closing it would close standard output.
+            final FileChannel output = new FileOutputStream(FileDescriptor.out).getChannel();
+            // In append mode, reading the position does not seek.
+            output.position(output.position());
+            return System.getProperty("os.name").startsWith("Windows");
+        } catch (final IOException e) {
+            return true;
+        }
+    }
+}
