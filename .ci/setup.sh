@@ -73,6 +73,15 @@ install_gnupg() {
     fi
 }
 
+# The full run tests the live page in Chromium. Its tests also download serf and Prometheus, which needs current package lists.
+prepare_full_run() {
+    if ((EUID == 0)) && command -v apt-get > /dev/null; then
+        section "updating the package lists, and installing Chromium if it is missing"
+        apt-get update
+        command -v chromium > /dev/null || DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends chromium
+    fi
+}
+
 default=$(default_home || true)
 feature=$(feature_of "${default:-none}" || echo 0)
 if ((feature < OLDEST)); then
@@ -97,3 +106,4 @@ done
 
 install_network_tools
 install_gnupg
+! $full || prepare_full_run
