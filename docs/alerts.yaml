@@ -3,7 +3,20 @@ groups:
   - name: gossip
     rules:
       - alert: GossipIslands
-        expr: max by (cluster) (gossip_members{state="up"}) != min by (cluster) (gossip_members{state="up"})
+        # Fires if a node sees fewer members than another, or if no node sees more than half of the nodes, as in groups of equal size.
+        # Nodes that are new, or have just seen a member join or leave, are ignored, because the counts differ during a rollout.
+        # Observers are nodes but not members. If they can be as many as the members that are up, exclude them
+        # in the second condition, as in gossip_quorum_held{node!~"gateway-.*"}.
+        expr: |
+          min by (cluster) (
+            gossip_members{state="up"} and gossip_members{state="up"} offset 1m
+            unless on (cluster, node) changes(gossip_changes_total{kind=~"joined|left"}[2m]) > 0
+          ) < max by (cluster) (gossip_members{state="up"})
+          or
+          count by (cluster) (
+            group by (cluster, node) (gossip_quorum_held == 1)
+            unless on (cluster, node) changes(gossip_changes_total{kind=~"joined|left"}[2m]) > 0
+          ) >= 2 * max by (cluster) (gossip_members{state="up"})
         for: 2m
         labels: {severity: warning}
         annotations:

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** A Prometheus set up as the manual says, whose targets have labels named as ours. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("long")
+@Tag("full")
 class PrometheusIT {
     private static final Path DOCS = Path.of("..", "docs").toAbsolutePath();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -124,7 +127,9 @@ class PrometheusIT {
                 for (final String expression : shown) {
                     await(
                             "query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8),
-                            expression.contains("by (kind)") ? "\"kind\":\"failed\"" : "\"node\":\"b\"");
+                            expression.contains("by (kind)")
+                                    ? new String[] {"\"kind\":\"failed\""}
+                                    : new String[] {"\"cluster\":\"shop\"", "\"node\":\"b\""});
                 }
                 await("alerts", "\"GossipNoQuorum\"", "b of shop has no quorum");
             } finally {

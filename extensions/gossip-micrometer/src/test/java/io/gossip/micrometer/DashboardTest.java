@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class DashboardTest {
     private static final Path DOCS = Path.of("../..", "docs");
     private static final Pattern SELECTOR = Pattern.compile("(gossip_[a-z_]+)(?:\\{([^}]*)})?");
-    private static final Pattern EXPRESSION = Pattern.compile("^ +expr: (.+)$", Pattern.MULTILINE);
+    private static final Pattern EXPRESSION = Pattern.compile("^( +)expr: (.+(?:\\R\\1 .+)*)", Pattern.MULTILINE);
 
     /** A label that must have one value; what the dashboard fills in itself is none. */
     private static final Pattern EXACT = Pattern.compile("[a-z]+=\"[^\"]+\"");
@@ -70,9 +70,9 @@ class DashboardTest {
         final List<String> expressions = EXPRESSION
                 .matcher(Files.readString(DOCS.resolve("alerts.yaml")))
                 .results()
-                .map(found -> found.group(1))
+                .map(found -> found.group(2))
                 .toList();
         assertEquals(5, expressions.size());
-        assertScraped(expressions, expressions.size() + 1);
+        assertScraped(expressions, 11);
     }
 }
