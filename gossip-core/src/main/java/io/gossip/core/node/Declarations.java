@@ -78,7 +78,7 @@ public final class Declarations {
                         self,
                         new NodeUpdate(Optional.empty(), true, last.domains().own()));
             }
-            return last.withNodes(nodes, peers, self, now());
+            return last.withNodes(nodes, nodes.keySet(), self, now());
         });
     }
 
@@ -238,7 +238,8 @@ public final class Declarations {
     private Declaration after(final GossipStartConfiguration start, final Declaration last, final NodeAddress own) {
         Declaration next = last;
         if (!start.nodes().isEmpty()) {
-            next = next.withNodes(declared(start, own, last.domains().own()), self, now());
+            final Set<NodeId> implied = start.nodes().containsKey(self) ? Set.of() : Set.of(self);
+            next = next.withNodes(declared(start, own, last.domains().own()), implied, self, now());
         }
         if (!start.activeMap().isEmpty()) {
             next = next.withDomains(new Declaration.Domains(next.domains().own(), start.activeMap()));

@@ -2,7 +2,6 @@ package io.gossip.core.view;
 
 import io.gossip.MembershipMode;
 import io.gossip.NodeConfig;
-import io.gossip.NodeId;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.membership.Member;
@@ -10,7 +9,6 @@ import io.gossip.core.probe.CheckPinger;
 import io.gossip.core.probe.ProbeParts;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.DeclarationMessage;
-import io.gossip.core.wire.MemberSetSummary;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.store.KeyedHash;
 
@@ -30,7 +28,7 @@ public final class DeclarationExchange implements TimedTask {
     private final DomainDiscovery domains;
     private final DeclarationComparison comparison;
     private Declaration declaration;
-    private MemberSetSummary members;
+    private ComparedMembers members;
     private boolean hasSent;
 
     /** Creates the exchange for one run of a node. */
@@ -45,7 +43,7 @@ public final class DeclarationExchange implements TimedTask {
         this.pinger = pinger;
         this.hash = hash;
         this.isManaged = config.membershipMode() == MembershipMode.MANAGED;
-        this.rule = new QuorumRule(config);
+        this.rule = snapshots.rule();
         this.declaration = snapshots.declaration();
         this.members = summarize();
         this.domains = new DomainDiscovery(config, parts.table(), snapshots, this);
@@ -65,27 +63,23 @@ public final class DeclarationExchange implements TimedTask {
         }
         if (next.nodes() != last.nodes()
                 || next.domains() != last.domains()
+                || next.peerDomains() != last.peerDomains()
                 || next.quorumProvider() != last.quorumProvider()) {
-            final MemberSetSummary before = members;
+            final ComparedMembers before = members;
             members = summarize();
-            if (members.size() != before.size() || members.sum() != before.sum()) {
+            if (!members.isEquivalentTo(before)) {
                 comparison.onOwnChange(nowNs);
             }
         }
     }
 
-    private MemberSetSummary summarize() {
-        MemberSetSummary summary = MemberSetSummary.EMPTY;
-        if (!parts.self().isOnlooker()) {
-            for (final NodeId id : rule.comparedMembers(declaration)) {
-                summary = summary.with(hash.of(id));
-            }
-        }
-        return summary;
+    private ComparedMembers summarize() {
+        return isManaged && declaration.needsMajority() && !parts.self().isOnlooker()
+                ? ComparedMembers.of(rule, declaration, hash)
+                : ComparedMembers.NONE;
     }
 
-    /** Returns the summary of the members of which this node needs a majority. It is empty if there is nothing to compare. */
-    MemberSetSummary members() {
+    ComparedMembers members() {
         return members;
     }
 
@@ -100,7 +94,7 @@ public final class DeclarationExchange implements TimedTask {
 
     /** Handles a member that is no longer in the table. */
     public void onRemoved(final Member member) {
-        domains.onRemoved(member.id());
+        domains.onRemoved(member.id(), parts.membership().gone());
     }
 
     /** Handles the message of a present member. */
@@ -141,7 +135,7 @@ public final class DeclarationExchange implements TimedTask {
     private void append(final PacketEncoder packet, final boolean requestsReply) {
         hasSent = true;
         packet.tryDeclaration(new DeclarationMessage(
-                requestsReply, parts.self().incarnation(), declaration.domains().own(), members));
+                requestsReply, parts.self().incarnation(), declaration.domains().own(), members.announced()));
     }
 
     @Override

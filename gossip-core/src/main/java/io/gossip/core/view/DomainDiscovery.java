@@ -4,12 +4,14 @@ import io.gossip.Incarnation;
 import io.gossip.MembershipMode;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
+import io.gossip.core.membership.Gone;
 import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.DeclarationMessage;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Asks each present member whose failure domain is not declared for its domain, once per incarnation. A request is repeated with
@@ -62,7 +64,7 @@ final class DomainDiscovery implements TimedTask {
         this.maxBackoffNs = MAX_BACKOFF_INTERVALS * config.intervals().probeIntervalNs();
         if (isOpen) {
             // The members of an earlier run may never be met again, and so never be removed.
-            snapshots.declare(last -> last.withPeerDomains(last.peerDomains().withoutLearned(peer -> true)));
+            snapshots.declare(last -> last.withPeerDomains(last.peerDomains().withNothingLearned()));
         }
     }
 
@@ -85,9 +87,14 @@ final class DomainDiscovery implements TimedTask {
                 : last);
     }
 
-    void onRemoved(final NodeId peer) {
+    /** Drops the domains of removed members, except for those that the quorum still needs. */
+    void onRemoved(final NodeId peer, final Gone gone) {
         if (requests.remove(peer) != null && isOpen) {
-            snapshots.declare(last -> last.withPeerDomains(last.peerDomains().withoutLearned(peer::equals)));
+            final Set<NodeId> needed = snapshots.rule().deductsAbsentStandby(snapshots.declaration())
+                    ? Set.copyOf(gone.countedIds())
+                    : Set.of();
+            snapshots.declare(last -> last.withPeerDomains(
+                    last.peerDomains().withoutLearned(id -> !requests.containsKey(id) && !needed.contains(id))));
         }
     }
 

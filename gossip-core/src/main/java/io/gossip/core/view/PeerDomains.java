@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 /**
  * The failure domains that the application has not declared together with their members. Immutable.
  *
- * @param undeclared the members that were declared by id alone
+ * @param undeclared the members that were declared by id alone, and this node if a start configuration has only implied it
  * @param configured the domains of the setting {@code memberDomains}
  * @param learned the domains that peers have reported for themselves
  */
@@ -34,5 +34,10 @@ public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> configured
         final Map<NodeId, String> next = new HashMap<>(learned);
         next.keySet().removeIf(peers);
         return new PeerDomains(undeclared, configured, next);
+    }
+
+    /** Returns this without any learned domain, or the same object if it has none. */
+    PeerDomains withNothingLearned() {
+        return learned.isEmpty() ? this : new PeerDomains(undeclared, configured, Map.of());
     }
 }

@@ -57,7 +57,7 @@ final class QuorumPeers {
         final Declaration declaration = snapshots.declaration();
         if (declaration.number() != declarationNumber) {
             active.clear();
-            active.addAll(QuorumRule.countedMembers(declaration));
+            active.addAll(snapshots.rule().countedMembers(declaration));
             active.remove(self);
             // Members that fail together tend to have adjacent ids, and must not all be asked in a row.
             Collections.shuffle(active, new Random(self.value().hashCode()));

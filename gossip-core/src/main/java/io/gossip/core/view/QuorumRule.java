@@ -8,22 +8,48 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
 import io.gossip.QuorumMembership;
+import io.gossip.QuorumProvider;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
-/** Decides which members count for the quorum. Immutable, and uses no clock or I/O. */
+/**
+ * Decides which members count for the quorum. Immutable, and uses no clock or I/O.
+ *
+ * <table>
+ *   <caption>Whether a member counts for the size of the quorum of failure domains</caption>
+ *   <tr><th>Member                                   <th>Active domain <th>Unknown domain <th>Inactive domain
+ *   <tr><td>MANAGED: declared as a quorum member     <td>yes           <td>yes            <td>no
+ *   <tr><td>OPEN: up                                 <td>yes           <td>no             <td>no
+ *   <tr><td>OPEN: failed, also after its removal     <td>yes           <td>yes            <td>no
+ *   <tr><td>OPEN: left, forgotten or never met       <td>no            <td>no             <td>no
+ * </table>
+ *
+ * <p>A member counts as up only if its domain is active, and it seems to receive this node's packets. If the provider ignores domains,
+ * every domain is active.
+ *
+ * <p>In OPEN membership the size is at least {@code expectedMembers}, less the standby members that are up or have failed and are still
+ * in the member table. The other standby members are <em>absent</em>. They are deducted from {@code expectedMembers} only if the declared
+ * domains name exactly that many members, because it could otherwise be the size of the active domains alone.
+ *
+ * <p>A provider receives the standby members that are not absent, and deducts them itself. Absent ones are deducted only for {@link
+ * QuorumProvider#failureDomains()}, because another provider may mean to count them.
+ */
 public final class QuorumRule {
     private final NodeId self;
-    private final MembershipMode mode;
+    private final boolean isOpen;
     private final int expectedMembers;
 
     QuorumRule(final NodeConfig config) {
         this.self = config.nodeId();
-        this.mode = config.membershipMode();
+        this.isOpen = config.membershipMode() == MembershipMode.OPEN;
         this.expectedMembers = config.expectedMembers();
     }
 
@@ -41,7 +67,7 @@ public final class QuorumRule {
      * Returns a peer's failure domain as declared, otherwise as learned, otherwise the empty string. An active map in which the empty
      * domain is active need not list the domains of undeclared peers, so those that it omits count as the empty domain.
      */
-    static String domainOf(final Declaration declaration, final NodeId id) {
+    public static String domainOf(final Declaration declaration, final NodeId id) {
         if (isDomainDeclared(declaration, id)) {
             return isDeclaredWithDomain(declaration, id)
                     ? declaration.nodes().get(id).clusterDomain()
@@ -52,16 +78,19 @@ public final class QuorumRule {
         return activeMap.get("") == ClusterDomainState.ACTIVE && !activeMap.containsKey(learned) ? "" : learned;
     }
 
-    /** Returns whether this node cannot tell if a peer is in an active domain. */
-    public static boolean isDomainUnknown(final Declaration declaration, final NodeId id) {
+    /** Returns whether this node cannot tell if a member is in an active domain. */
+    public boolean isDomainUnknown(final Declaration declaration, final NodeId id) {
         return !declaration.isActive("")
+                && !id.equals(self)
                 && !isDomainDeclared(declaration, id)
                 && !declaration.peerDomains().learned().containsKey(id);
     }
 
-    /** Returns whether a peer is known to be in an inactive domain. */
-    public static boolean isStandby(final Declaration declaration, final NodeId id) {
-        return !declaration.isActive(domainOf(declaration, id)) && !isDomainUnknown(declaration, id);
+    /** Returns whether a member is known to be in an inactive domain. */
+    public boolean isStandby(final Declaration declaration, final NodeId id) {
+        return id.equals(self)
+                ? !declaration.isSelfActive()
+                : !declaration.isActive(domainOf(declaration, id)) && !isDomainUnknown(declaration, id);
     }
 
     /** Returns the declared quorum members in the order of their ids. */
@@ -76,9 +105,13 @@ public final class QuorumRule {
     }
 
     /** Returns the declared quorum members that are not in an inactive domain. */
-    public static List<NodeId> countedMembers(final Declaration declaration) {
+    public List<NodeId> countedMembers(final Declaration declaration) {
+        return withoutStandby(declaration, declaredMembers(declaration));
+    }
+
+    private List<NodeId> withoutStandby(final Declaration declaration, final Collection<NodeId> members) {
         final List<NodeId> ids = new ArrayList<>();
-        for (final NodeId id : declaredMembers(declaration)) {
+        for (final NodeId id : members) {
             if (!isStandby(declaration, id)) {
                 ids.add(id);
             }
@@ -86,22 +119,16 @@ public final class QuorumRule {
         return ids;
     }
 
-    /** Returns the members that this node compares with those of its peers. */
-    List<NodeId> comparedMembers(final Declaration declaration) {
-        final List<NodeId> ids = new ArrayList<>();
-        if (mode == MembershipMode.MANAGED && declaration.needsMajority()) {
-            for (final NodeId id : declaredMembers(declaration)) {
-                final boolean isStandby = id.equals(self)
-                        ? !declaration.isSelfActive()
-                        : isDomainDeclared(declaration, id) && isStandby(declaration, id);
-                if (!isStandby) {
-                    ids.add(id);
-                }
-            }
-        }
-        return ids;
+    /**
+     * Returns the members that this node announces for the comparison of declarations: those that count before it has learned any
+     * domain. Learned domains differ even in a correct cluster, because a restart loses them.
+     */
+    List<NodeId> announcedMembers(final Declaration declaration) {
+        return countedMembers(
+                declaration.withPeerDomains(declaration.peerDomains().withNothingLearned()));
     }
 
+    /** Returns the input of the quorum provider for the members of a view. */
     QuorumMembership membership(
             final Collection<ClusterView.Member> members, final TableSnapshot table, final Declaration declaration) {
         final List<ClusterView.Member> voters = new ArrayList<>(members.size());
@@ -113,22 +140,92 @@ public final class QuorumRule {
                 voters.add(asVoter(member, table, declaration));
             }
         }
+        int count = isOpen ? openCount(table, omitted) : voters.size();
+        if (deductsAbsentStandby(declaration)) {
+            count = Math.min(count, countWithoutAbsentStandby(voters, table, declaration));
+        }
         return new QuorumMembership(
                 self,
                 declaration.domains().own(),
-                mode == MembershipMode.MANAGED ? declaredMembers(declaration).size() : openCount(table, omitted),
+                count,
                 voters,
                 declaration.domains().activeMap());
     }
 
-    /** Returns how many nodes count in open membership, this one included. */
+    /** Returns how many nodes count in open membership, including this node and all standby members. */
     int openCount(final TableSnapshot table, final int omitted) {
-        return Math.max(
-                expectedMembers,
-                table.members().voterCount()
-                        - omitted
-                        + 1
-                        + table.buriedFailures().size());
+        final int listed = table.members().voterCount() - omitted + 1;
+        return Math.max(expectedMembers, listed + table.buriedFailures().size());
+    }
+
+    boolean deductsAbsentStandby(final Declaration declaration) {
+        return isOpen && declaration.quorumProvider() == QuorumProvider.failureDomains();
+    }
+
+    /** Returns the number of members that may be active, plus the standby members that the provider will deduct. */
+    private int countWithoutAbsentStandby(
+            final List<ClusterView.Member> voters, final TableSnapshot table, final Declaration declaration) {
+        final Set<NodeId> expected = expectedIds(declaration);
+        final Set<NodeId> known = new HashSet<>(expected);
+        known.addAll(table.buriedFailures());
+        int listedStandby = 0;
+        for (final ClusterView.Member voter : voters) {
+            known.add(voter.id());
+            listedStandby += isStandby(declaration, voter.id()) ? 1 : 0;
+        }
+        final int active = withoutStandby(declaration, known).size();
+        return Math.max(active, expected.isEmpty() ? expectedMembers : 0) + listedStandby;
+    }
+
+    /** Returns the members that {@code expectedMembers} stands for, or an empty set if the declared domains do not name exactly those. */
+    private Set<NodeId> expectedIds(final Declaration declaration) {
+        final Set<NodeId> ids = new HashSet<>(declaration.nodes().keySet());
+        ids.removeAll(declaration.peerDomains().undeclared());
+        ids.addAll(declaration.peerDomains().configured().keySet());
+        // If an active domain has no declared member, the numbers can match only by coincidence.
+        final Map<String, ClusterDomainState> unnamed =
+                new HashMap<>(declaration.domains().activeMap());
+        for (final NodeId id : ids) {
+            unnamed.remove(domainOf(declaration, id));
+        }
+        if (unnamed.containsValue(ClusterDomainState.ACTIVE)) {
+            return Set.of();
+        }
+        // A start configuration may list only the peers.
+        if (declaration.nodes().containsKey(self)) {
+            ids.add(self);
+        }
+        return ids.size() == expectedMembers && ids.contains(self) ? ids : Set.of();
+    }
+
+    /** Returns whether absent standby members would count through {@code expectedMembers}, which declaring all domains prevents. */
+    public boolean countsAbsentStandby(final Declaration declaration) {
+        return deductsAbsentStandby(declaration)
+                && expectedMembers > 1
+                && expectedIds(declaration).isEmpty();
+    }
+
+    /** Returns the failed members that count although they have been removed from the table. */
+    public List<NodeId> removedFailures(final TableSnapshot table, final Declaration declaration) {
+        return deductsAbsentStandby(declaration)
+                ? withoutStandby(declaration, table.buriedFailures())
+                : table.buriedFailures();
+    }
+
+    /** Returns the peers that would count if their domains were active, in the order of their ids. */
+    public Set<NodeId> standbyPeers(final ClusterView view, final TableSnapshot table, final Declaration declaration) {
+        final Set<NodeId> ids = new TreeSet<>();
+        if (deductsAbsentStandby(declaration)) {
+            ids.addAll(expectedIds(declaration));
+            ids.addAll(table.buriedFailures());
+        }
+        for (final ClusterView.Member member : view.members().values()) {
+            if (member.quorumMember()) {
+                ids.add(member.id());
+            }
+        }
+        ids.removeIf(id -> id.equals(self) || !isStandby(declaration, id));
+        return ids;
     }
 
     /**
@@ -137,21 +234,20 @@ public final class QuorumRule {
      */
     private boolean isOmitted(
             final ClusterView.Member member, final TableSnapshot table, final Declaration declaration) {
-        return mode == MembershipMode.OPEN
-                && !member.id().equals(self)
+        return isOpen
                 && isDomainUnknown(declaration, member.id())
                 && member.status() == NodeStatus.UP
                 && table.lostSince(member.id()).isEmpty();
     }
 
     /**
-     * A provider of the user's, too, shall go by what this node sees, and not by what others say of themselves. When this node
-     * hears nobody, others are as good as down, and so is one that holds this node for DOWN. A member whose failure domain is unknown
-     * may be active, so it is presented as a member of this node's domain that is down: it counts for the size, but not as up.
+     * Returns a member as the provider sees it, without the status that it reports for itself. It is down if no quorum member answers this
+     * node, or if it considers this node DOWN. A member whose domain is unknown may be active, so it is presented as a member of this
+     * node's domain that is down.
      */
     private ClusterView.Member asVoter(
             final ClusterView.Member member, final TableSnapshot table, final Declaration declaration) {
-        final boolean isDomainUnknown = !member.id().equals(self) && isDomainUnknown(declaration, member.id());
+        final boolean isDomainUnknown = isDomainUnknown(declaration, member.id());
         final Optional<Instant> lostSince =
                 isDomainUnknown ? Optional.of(member.since()) : table.lostSince(member.id());
         final boolean isLost = lostSince.isPresent()

@@ -84,6 +84,11 @@ public final class Snapshots implements Supplier<ClusterView> {
         return declaration.get();
     }
 
+    /** Returns the rule that decides which members count for the quorum. */
+    public QuorumRule rule() {
+        return composer.rule;
+    }
+
     /** Returns a member as last published, or null. */
     public MemberSnapshot member(final NodeId id) {
         return table.members().find(id);

@@ -26,7 +26,7 @@ final class ViewComposer {
     final NodeId self;
     private volatile NodeAddress selfAddress;
     private final MembershipMode mode;
-    private final QuorumRule rule;
+    final QuorumRule rule;
 
     ViewComposer(final NodeConfig config, final NodeAddress selfAddress) {
         this.self = config.nodeId();

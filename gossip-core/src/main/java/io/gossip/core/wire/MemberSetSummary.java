@@ -15,6 +15,11 @@ public record MemberSetSummary(int size, long sum, long sumOfSquares, long sumOf
         return new MemberSetSummary(size + 1, sum + hash, sumOfSquares + hash * hash, sumOfCubes + hash * hash * hash);
     }
 
+    /** Returns whether both summarize the same set. Unlike the first call of a record's {@code equals}, this does not slow a start. */
+    public boolean isSameAs(final MemberSetSummary other) {
+        return size == other.size && sum == other.sum;
+    }
+
     /**
      * Returns whether a majority of this set and a majority of the other can be disjoint.
      *

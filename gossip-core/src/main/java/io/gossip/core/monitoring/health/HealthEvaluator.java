@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param view the membership and the quorum
  * @param mode the membership mode
  * @param expectedMembers the minimum cluster size for the quorum in open membership
+ * @param countsAbsentStandby whether that size may include standby members, because not all failure domains are declared
  * @param removedFailures the failed members that count in open membership although the view no longer lists them
  * @param inactiveDomain this node's failure domain, if it is inactive
  * @param findings the active findings, most severe first
@@ -33,6 +34,7 @@ public record HealthEvaluator(
         ClusterView view,
         MembershipMode mode,
         int expectedMembers,
+        boolean countsAbsentStandby,
         List<NodeId> removedFailures,
         Optional<String> inactiveDomain,
         List<Finding> findings) {
@@ -129,7 +131,10 @@ public record HealthEvaluator(
             return "start the missing nodes, or change the declared members with updateCluster";
         }
         if (!areAllKnown) {
-            return "start the other nodes with a common seed, or lower expectedMembers";
+            return "start the other nodes with a common seed, or lower expectedMembers"
+                    + (countsAbsentStandby
+                            ? "; if they are standby members, list all " + expectedMembers + " members in memberDomains"
+                            : "");
         }
         // Forgetting members lowers the quorum, but never below a majority of expectedMembers.
         final boolean wouldForgettingHelp = expectedMembers / 2 < Math.max(1, quorum.up());

@@ -3,6 +3,7 @@ package io.gossip.core.monitoring.health;
 import io.gossip.ClusterView;
 import io.gossip.MembershipMode;
 import io.gossip.NodeConfig;
+import io.gossip.NodeId;
 import io.gossip.QuorumStatus;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
@@ -44,7 +45,7 @@ public final class QuorumCheck {
         this.findings = findings;
         this.isOpen = config.membershipMode() == MembershipMode.OPEN;
         this.expectedMembers = config.expectedMembers();
-        this.regained = new RegainedQuorumCheck(table, findings);
+        this.regained = new RegainedQuorumCheck(table, snapshots.rule(), findings);
         this.nowNs = nowNs;
         this.nextNs = nowNs;
     }
@@ -81,7 +82,8 @@ public final class QuorumCheck {
     private void checkIgnoredDeclaration(final Declaration declaration) {
         if (declaration.nodes().isEmpty()
                 || (declaration.quorumProvider().goesByDomains()
-                        && isCovered(QuorumRule.countedMembers(declaration).size()))) {
+                        && isCovered(
+                                snapshots.rule().countedMembers(declaration).size()))) {
             findings.end(FindingCode.DECLARATION_IGNORED);
         } else {
             report(
@@ -97,7 +99,6 @@ public final class QuorumCheck {
     }
 
     private void checkDomains(final Declaration declaration, final ClusterView view) {
-        final AbbreviatedList standby = new AbbreviatedList();
         final AbbreviatedList unknown = new AbbreviatedList();
         int unknownUp = 0;
         int active = 1;
@@ -105,17 +106,21 @@ public final class QuorumCheck {
             if (!member.quorumMember() || member.id().equals(view.self())) {
                 continue;
             }
-            if (QuorumRule.isDomainUnknown(declaration, member.id())) {
+            if (snapshots.rule().isDomainUnknown(declaration, member.id())) {
                 unknown.add(member.id().value(), member.id().value());
                 unknownUp += member.status().countsAsUp() ? 1 : 0;
-            } else if (QuorumRule.isStandby(declaration, member.id())) {
-                standby.add(member.id().value(), member.id() + " in '" + member.clusterDomain() + "'");
-            } else {
+            } else if (!snapshots.rule().isStandby(declaration, member.id())) {
                 active++;
             }
         }
         final QuorumStatus quorum = view.quorum();
-        if (quorum.inQuorum() && quorum.members() == 1 && standby.count > 0 && unknown.count == 0) {
+        final AbbreviatedList standby = new AbbreviatedList();
+        if (quorum.inQuorum() && quorum.members() == 1 && unknown.count == 0) {
+            for (final NodeId id : snapshots.rule().standbyPeers(view, snapshots.table(), declaration)) {
+                standby.add(id.value(), id + " in '" + QuorumRule.domainOf(declaration, id) + "'");
+            }
+        }
+        if (standby.count > 0) {
             report(
                     FindingCode.SOLE_MEMBER,
                     "this node has a quorum by itself, because the failure domains of all other members are inactive: "

@@ -23,6 +23,7 @@ final class RegainedQuorumCheck {
     private static final long WATCH_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final MemberTable table;
+    private final QuorumRule rule;
     private final Findings findings;
     /** The peers that counted when the quorum was lost, without those that have left gracefully since. */
     private final List<NodeId> formerPeers = new ArrayList<>();
@@ -30,8 +31,9 @@ final class RegainedQuorumCheck {
     private boolean holds;
     private long regainedNs;
 
-    RegainedQuorumCheck(final MemberTable table, final Findings findings) {
+    RegainedQuorumCheck(final MemberTable table, final QuorumRule rule, final Findings findings) {
         this.table = table;
+        this.rule = rule;
         this.findings = findings;
     }
 
@@ -51,8 +53,7 @@ final class RegainedQuorumCheck {
 
     void update(final Declaration declaration, final long nowNs) {
         if (!formerPeers.isEmpty()) {
-            formerPeers.removeIf(
-                    peer -> hasLeftGracefully(table.find(peer)) || QuorumRule.isStandby(declaration, peer));
+            formerPeers.removeIf(peer -> hasLeftGracefully(table.find(peer)) || rule.isStandby(declaration, peer));
         }
         if (!holds || formerPeers.isEmpty()) {
             findings.end(FindingCode.QUORUM_REGAINED);

@@ -37,6 +37,7 @@ public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecyc
                             memory.view(),
                             configuration.node().membershipMode(),
                             configuration.node().expectedMembers(),
+                            memory.countsAbsentStandby(),
                             memory.removedFailures(),
                             memory.inactiveDomain(),
                             memory.findings())

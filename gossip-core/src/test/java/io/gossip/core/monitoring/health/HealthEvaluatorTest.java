@@ -54,7 +54,7 @@ class HealthEvaluatorTest {
 
     private static NodeHealth health(
             final NodeStatus status, final QuorumStatus quorum, final MembershipMode mode, final Finding... findings) {
-        return new HealthEvaluator(view(status, quorum), mode, 0, List.of(), Optional.empty(), List.of(findings))
+        return new HealthEvaluator(view(status, quorum), mode, 0, false, List.of(), Optional.empty(), List.of(findings))
                 .toHealth();
     }
 
@@ -110,6 +110,7 @@ class HealthEvaluatorTest {
                         view(NodeStatus.NOT_IN_QUORUM, quorum),
                         MembershipMode.OPEN,
                         expectedMembers,
+                        false,
                         List.of(),
                         Optional.empty(),
                         List.of())
@@ -162,6 +163,7 @@ class HealthEvaluatorTest {
                                 view(NodeStatus.NOT_IN_QUORUM, lost(3, 2)),
                                 MembershipMode.MANAGED,
                                 0,
+                                false,
                                 List.of(),
                                 Optional.of("east"),
                                 List.of())
