@@ -1,0 +1,280 @@
+package io.gossip.simulation;
+
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.ClusterDomainState;
+import io.gossip.GossipNodeConfiguration;
+import io.gossip.GossipStartConfiguration;
+import io.gossip.MembershipMode;
+import io.gossip.NodeId;
+import io.gossip.NodeStatus;
+import io.gossip.NodeUpdate;
+import io.gossip.QuorumProvider;
+import io.gossip.Retention;
+import io.gossip.core.node.GossipNode;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualClusterBuilder;
+import io.gossip.sim.VirtualNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Plays the manual's procedures for failure domains. The first letter of a node's id is its domain. */
+@Tag("long")
+class FailoverSimulation {
+    private static final Duration SETTLE = ofSeconds(20);
+    private static final Retention RETENTION = new Retention(ofMinutes(2), ofMinutes(5), ofSeconds(20));
+    private static final Duration UNTIL_REMOVED = ofMinutes(3);
+    private static final Duration UNTIL_FORGOTTEN = ofMinutes(9);
+    private static final List<String> SITE_A = List.of("a1", "a2", "a3");
+    private static final List<String> SITE_B = List.of("b1", "b2", "b3");
+
+    private String active = "ab";
+    private boolean setsDomain = true;
+    private QuorumProvider provider = QuorumProvider.failureDomains();
+    private VirtualCluster cluster;
+
+    private VirtualClusterBuilder sites(final BiConsumer<VirtualCluster, GossipNode> declaration) {
+        return VirtualCluster.builder()
+                .nodes("a1", "b1", "a2", "b2", "a3", "b3")
+                .seedNodes(4)
+                .configure(config -> config.quorumProvider(provider).retention(RETENTION))
+                .beforeStart((all, node) -> {
+                    node.updateSelfClusterDomain(
+                            setsDomain ? domainOf(node.config().nodeId()) : "");
+                    node.updateClusterDomainsActiveMap(activeMap());
+                    declaration.accept(all, node);
+                });
+    }
+
+    /** The domain g has only observers. */
+    private static void declareDomains(final VirtualCluster all, final GossipNode node) {
+        node.updateCluster(all.nodes().stream()
+                .filter(each -> !domainOf(each.id()).equals("g"))
+                .collect(Collectors.toMap(
+                        VirtualNode::id,
+                        each -> new NodeUpdate(Optional.of(each.address()), true, domainOf(each.id())))));
+    }
+
+    private static void declareIds(final VirtualCluster all, final GossipNode node) {
+        node.declarations()
+                .declareMembers(all.nodes().stream().map(VirtualNode::id).collect(Collectors.toSet()));
+    }
+
+    private static String domainOf(final NodeId id) {
+        return id.value().substring(0, 1);
+    }
+
+    private Map<String, ClusterDomainState> activeMap() {
+        return active.chars()
+                .boxed()
+                .collect(Collectors.toMap(Character::toString, domain -> ClusterDomainState.ACTIVE));
+    }
+
+    private void start(final VirtualClusterBuilder builder) {
+        cluster = builder.start();
+        cluster.run(SETTLE);
+    }
+
+    private void activate(final String domains) {
+        active = domains;
+        cluster.nodes().stream().filter(VirtualNode::isLive).forEach(node -> node.gossiper()
+                .updateClusterDomainsActiveMap(activeMap()));
+    }
+
+    private void loseSiteAndFailOver() {
+        SITE_A.forEach(cluster::crash);
+        cluster.run(SETTLE);
+        assertFalse(isUp("b1"));
+        activate("b");
+        cluster.run(ofSeconds(1));
+    }
+
+    private boolean isUp(final String id) {
+        return cluster.node(id).store().selfStatus() == NodeStatus.UP;
+    }
+
+    private void assertServesFor(final Duration span) {
+        assertEquals(
+                Optional.empty(),
+                cluster.runUntil(() -> !SITE_B.stream().allMatch(this::isUp), span),
+                () -> cluster.node("b1").gossiper().health().summary());
+    }
+
+    private void restart(final String id) {
+        cluster.node(id).gossiper().stop();
+        cluster.restart(id);
+        cluster.run(SETTLE);
+    }
+
+    private boolean reportsDifference() {
+        return cluster.nodes().stream()
+                .anyMatch(node -> Problems.codes(cluster, node.id().value()).contains("members-differ"));
+    }
+
+    @Test
+    void shouldKeepTheQuorumWhenTheDeactivatedSiteLeavesAndTheOtherRestarts() {
+        start(sites(FailoverSimulation::declareDomains).expectedMembers(6));
+        activate("b");
+        assertServesFor(UNTIL_FORGOTTEN);
+
+        cluster.partition("b3");
+        SITE_B.forEach(this::restart);
+        assertEquals(List.of("b1", "b2"), SITE_B.stream().filter(this::isUp).toList());
+        cluster.heal();
+        cluster.run(SETTLE);
+        assertServesFor(SETTLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"forget", "forgetFailedAfter", "retention"})
+    void shouldKeepTheQuorumWhenTheLostSiteIsForgotten(final String cause) {
+        final VirtualClusterBuilder builder =
+                sites(FailoverSimulation::declareDomains).expectedMembers(6);
+        start(cause.equals("forgetFailedAfter") ? builder.forgetFailedAfter(ofMinutes(1)) : builder);
+        loseSiteAndFailOver();
+        if (cause.equals("forget")) {
+            SITE_A.forEach(id -> cluster.node("b1").gossiper().forget(NodeId.of(id)));
+        }
+
+        assertServesFor(UNTIL_FORGOTTEN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void shouldRememberTheDomainsOfRemovedMembers(final int expectedMembers) {
+        start(sites((all, node) -> {}).expectedMembers(expectedMembers));
+        loseSiteAndFailOver();
+        assertServesFor(UNTIL_REMOVED);
+        assertEquals(3, cluster.node("b1").store().view().members().size());
+
+        activate("ab");
+        cluster.run(ofSeconds(1));
+        assertFalse(isUp("b1"));
+        activate("b");
+        cluster.run(ofSeconds(1));
+        assertServesFor(UNTIL_FORGOTTEN);
+    }
+
+    @Test
+    void shouldNameTheRemedyWhenUndeclaredStandbyMembersCount() {
+        start(sites((all, node) -> {}).expectedMembers(6));
+        loseSiteAndFailOver();
+        cluster.run(UNTIL_REMOVED);
+
+        final String problem = Problems.text(cluster, "b1", "no-quorum");
+        assertTrue(problem.startsWith("3 of 6 members up, 4 needed;") && problem.contains("memberDomains"), problem);
+    }
+
+    @Test
+    void shouldReportASoleMemberWhenItsStandbyHasLeft() {
+        start(sites(FailoverSimulation::declareDomains)
+                .nodes("a1", "b1")
+                .seedNodes(2)
+                .expectedMembers(2));
+        activate("b");
+        cluster.run(UNTIL_FORGOTTEN);
+
+        assertTrue(isUp("b1"));
+        assertTrue(Problems.text(cluster, "b1", "sole-member").contains("a1 in 'a'"));
+    }
+
+    /** In the first case, two standby members and the node itself happen to be as many as the active members. */
+    @ParameterizedTest
+    @CsvSource({"a, 3", "ab, 5"})
+    void shouldCountTheWholeActiveSiteWhenTheStartConfigurationListsOnlyPeers(final String listed, final int expected) {
+        active = "b";
+        final VirtualClusterBuilder builder = sites((all, node) -> {
+            final NodeId self = node.config().nodeId();
+            final Map<NodeId, GossipNodeConfiguration> peers = new TreeMap<>();
+            for (final VirtualNode peer : all.nodes()) {
+                if (listed.contains(domainOf(peer.id())) && !peer.id().equals(self)) {
+                    peers.put(peer.id(), new GossipNodeConfiguration(peer.address(), domainOf(peer.id()), true));
+                }
+            }
+            node.declarations()
+                    .declare(
+                            new GossipStartConfiguration(peers, List.of()),
+                            all.node(self.value()).address());
+        });
+        start(builder.nodes("b1", "b2", "b3", "a1", "a2").expectedMembers(expected));
+
+        cluster.partition("b3");
+        restart("b3");
+
+        assertEquals(List.of("b1", "b2"), SITE_B.stream().filter(this::isUp).toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReportTwoPossibleQuorumsUnlessTheDomainsAreIntroducedFirst(final boolean isSingleRollout) {
+        final List<String> ids = List.of("a1", "a2", "b1", "b2", "b3");
+        provider = QuorumProvider.majority();
+        setsDomain = false;
+        start(sites(FailoverSimulation::declareIds)
+                .nodes(ids.toArray(String[]::new))
+                .membershipMode(MembershipMode.MANAGED));
+        setsDomain = true;
+        if (!isSingleRollout) {
+            ids.forEach(this::restart);
+        }
+
+        provider = QuorumProvider.failureDomains();
+        ids.subList(0, 2).forEach(this::restart);
+        assertEquals(isSingleRollout, reportsDifference());
+        cluster.partition("a1", "a2");
+        cluster.run(SETTLE);
+        assertTrue(isUp("b1"));
+        assertEquals(isSingleRollout, isUp("a1"));
+        assertEquals(isSingleRollout, reportsDifference());
+
+        cluster.heal();
+        SITE_B.forEach(this::restart);
+        assertFalse(reportsDifference());
+    }
+
+    @Test
+    void shouldReportNoDifferenceWhenASiteIsDeactivatedAndAMemberRestarts() {
+        start(sites(FailoverSimulation::declareIds).membershipMode(MembershipMode.MANAGED));
+        activate("b");
+
+        for (final String id : SITE_B) {
+            assertEquals(Optional.empty(), cluster.runUntil(this::reportsDifference, ofSeconds(40)));
+            cluster.crash(id);
+            cluster.restart(id);
+        }
+    }
+
+    @Test
+    void shouldLetObserversFindAnActivatedSiteWithinThreeSeconds() {
+        for (final long seed : Seeds.few(5)) {
+            active = "ag";
+            start(sites(FailoverSimulation::declareDomains)
+                    .nodes("a1", "a2", "a3", "b1", "b2", "b3", "g1", "g2")
+                    .onlookers("g1", "g2")
+                    .membershipMode(MembershipMode.MANAGED)
+                    .seed(seed));
+            cluster.run(ofMinutes(3));
+            SITE_A.forEach(cluster::interfaceDown);
+            SITE_A.forEach(cluster::crash);
+            cluster.run(SETTLE);
+
+            activate("bg");
+
+            cluster.await("the observers are UP", () -> isUp("g1") && isUp("g2"), ofSeconds(3));
+        }
+    }
+}
