@@ -18,6 +18,7 @@ import io.gossip.core.probe.ProbeParts;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.DeclarationMessage;
 import io.gossip.core.wire.PacketEncoder;
+import io.gossip.spi.Lane;
 import io.gossip.store.OwnerStore;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -223,8 +224,8 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
     }
 
     /** See {@link Silence#onPacket}. */
-    public void onPacket(final Member sender, final boolean isAnswer, final long nowNs) {
-        online.silence.onPacket(sender, isAnswer, nowNs);
+    public void onPacket(final Member sender, final Lane lane, final boolean isAnswer, final long nowNs) {
+        online.silence.onPacket(sender, lane, isAnswer, nowNs);
     }
 
     /** See {@link DownReportTracker#onPing}. */

@@ -218,4 +218,44 @@ class FewQuorumMembersSimulation {
 
         assertEquals(List.of(), statusChanges);
     }
+
+    @Tag("long")
+    @ParameterizedTest
+    @CsvSource({"30, 3, 9", "30, 3, 1", "30, 1, 0", "100, 3, 9", "100, 3, 1"})
+    void shouldStayUpOverTcpWhenUdpIsBlockedForOneNode(final int nodes, final int quorumMembers, final int blocked) {
+        for (final long seed : Seeds.few(1)) {
+            start(nodes, quorumMembers, seed);
+            watchFrom(0);
+            IntStream.range(0, nodes).filter(other -> other != blocked).forEach(other -> {
+                cluster.cutDatagrams(id(blocked), id(other));
+                cluster.cutDatagrams(id(other), id(blocked));
+            });
+
+            cluster.run(ofSeconds(40));
+            assertEquals(List.of(), statusChanges, "seed=" + seed);
+
+            cluster.partition(id(blocked));
+            awaitQuorum(Math.max(1, blocked), false, CUT_OFF);
+            statusChanges.clear();
+        }
+    }
+
+    /** Only the few nodes whose own probe of the member fails have a reason to connect. */
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void shouldNotFloodAPausedQuorumMemberWithConnections(final int quorumMembers) {
+        final int nodes = Integer.getInteger("nodes", Seeds.usualOrFull(100, 1_000));
+        start(nodes, quorumMembers, Seeds.few(1)[0]);
+        cluster.run(ofSeconds(10));
+        final long before = cluster.traffic(id(0), Lane.RELIABLE).packetsReceived();
+
+        cluster.pause(id(0));
+        cluster.run(ofSeconds(3));
+        cluster.resume(id(0));
+        cluster.run(ofMillis(1));
+
+        final long messages = cluster.traffic(id(0), Lane.RELIABLE).packetsReceived() - before;
+        assertTrue(messages < 64, "messages=" + messages);
+    }
 }
