@@ -60,6 +60,7 @@ final class DutyProblems {
     private final Map<DutyPart, Failure> failures = new TreeMap<>();
     private final Map<DutyPart, Long> callsSinceNs = new TreeMap<>();
     private final Map<DutyPart, Long> unheldSinceNs = new TreeMap<>();
+    private List<NodeId> blockers = List.of();
     private int shardCount;
 
     private long formerTimeMs;
@@ -149,6 +150,19 @@ final class DutyProblems {
                 : Optional.empty();
     }
 
+    /** Records the voters whose lists keep this member's voter from voting. */
+    void onBlockers(final List<NodeId> current) {
+        blockers = current;
+    }
+
+    Problem votersDiffer(final List<NodeId> others) {
+        return new Problem(
+                VOTERS_DIFFER,
+                "this member's list of voters, " + voters + ", differs by more than one name from that of "
+                        + names(others),
+                "configure the same voters everywhere; to change them, add or remove one at a time");
+    }
+
     void onOffers(final boolean areSuspended) {
         hasSuspendedOffers = areSuspended;
     }
@@ -218,13 +232,9 @@ final class DutyProblems {
     }
 
     private void addMisconfigured(final List<Problem> problems) {
-        final List<NodeId> otherList = votersWith(Verdict.OTHER_VOTERS);
+        final List<NodeId> otherList = blockers.isEmpty() ? votersWith(Verdict.OTHER_VOTERS) : blockers;
         if (!otherList.isEmpty()) {
-            problems.add(new Problem(
-                    VOTERS_DIFFER,
-                    "this member's list of voters, " + voters + ", differs by more than one name from that of "
-                            + names(otherList),
-                    "configure the same voters everywhere; to change them, add or remove one at a time"));
+            problems.add(votersDiffer(otherList));
         }
         final List<NodeId> otherTime = votersWith(Verdict.OTHER_TIME);
         if (!otherTime.isEmpty()) {

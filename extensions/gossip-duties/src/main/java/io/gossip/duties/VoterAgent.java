@@ -4,6 +4,7 @@ import io.gossip.Asked;
 import io.gossip.GossipException;
 import io.gossip.Gossiper;
 import io.gossip.LimitExceededException;
+import io.gossip.NodeHealth.Problem;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.duties.vote.Ballot;
@@ -39,6 +40,9 @@ final class VoterAgent {
     /** The time that a starting voter is given to join the others, beyond its lease time. */
     private static final long JOIN_GRACE_NS = TimeUnit.SECONDS.toNanos(10);
 
+    /** Lists are compared for at least this long after the node's start, because a single voter may have finished its wait before that. */
+    private static final long COMPARISON_NS = TimeUnit.SECONDS.toNanos(3);
+
     private final ModuleNode node;
     private final long originNs;
     private final long leaseNs;
@@ -46,6 +50,7 @@ final class VoterAgent {
     private final List<NodeId> voters;
     private final ReservationStore reservations;
     private final Voter voter;
+    private final VoterListCheck listCheck;
     /** The node ids of the processes that have waited for locks, least recently used first. */
     private final Map<Long, NodeId> waitingMembers = new LinkedHashMap<>(16, 0.75f, true);
     /** When the node was last seen not running. */
@@ -53,9 +58,17 @@ final class VoterAgent {
     /** When the node was last seen without a quorum. */
     private long notUpNs;
 
-    private boolean isReady;
+    /** The voters whose lists keep this one from voting. */
+    private List<NodeId> blockers = List.of();
+    /** Why the node is not ready, or empty. */
+    private String delay = STARTING;
 
-    VoterAgent(final ModuleNode node, final List<NodeId> voters, final List<Integer> hashes, final DutyTimes times) {
+    VoterAgent(
+            final ModuleNode node,
+            final AgentLoop loop,
+            final List<NodeId> voters,
+            final List<Integer> hashes,
+            final DutyTimes times) {
         this.node = node;
         this.originNs = node.nanoTime();
         this.leaseNs = times.grantNs();
@@ -64,6 +77,7 @@ final class VoterAgent {
         this.voters = voters;
         this.reservations = new ReservationStore(node);
         this.voter = new Voter(times, hashes, reservations.table(), 0);
+        this.listCheck = new VoterListCheck(node, loop, voters, Ballot.settingsCheck(times, hashes), this::onBlockers);
         final DutyRecord stored = storedRecord();
         voter.recover(stored, 0);
         if (stored.bound() == 0) {
@@ -96,7 +110,10 @@ final class VoterAgent {
             asked.refuse("the request is malformed or uses an unknown protocol revision");
             return;
         }
-        if (raiseBound(ballot.get())) {
+        if (isBlocked() && !ballot.get().isSettingsCheck()) {
+            // This can last, and holders would keep sending their reservations to a voter that is starting.
+            asked.refuse("this voter's list conflicts with that of other voters, voters=" + voters);
+        } else if (raiseBound(ballot.get())) {
             publisher.republish(() -> reply(asked, ballot.get()));
         } else {
             reply(asked, ballot.get());
@@ -193,7 +210,28 @@ final class VoterAgent {
         if (update(records)) {
             publisher.republish();
         }
+        if (needsListCheck()) {
+            listCheck.run(records.up());
+        }
         report(problems);
+    }
+
+    private synchronized boolean needsListCheck() {
+        final boolean isAlone = isReady() && !voter.hasMetMajority();
+        return !isAlone && (voter.startupWaitNs(nowNs()) > 0 || nowNs() - downNs < COMPARISON_NS);
+    }
+
+    private synchronized void onBlockers(final List<NodeId> current) {
+        blockers = current;
+        voter.setBlocked(isBlocked(), nowNs());
+    }
+
+    private synchronized boolean isBlocked() {
+        return !blockers.isEmpty();
+    }
+
+    private boolean isReady() {
+        return delay.isEmpty();
     }
 
     private synchronized boolean update(final MemberRecords records) {
@@ -218,25 +256,35 @@ final class VoterAgent {
         downNs = node.store().selfStatus() == NodeStatus.DOWN ? nowNs : downNs;
         // Where the other voters have never run this module there is no lease to protect, and waiting would stall the
         // rollout that starts them.
-        final boolean isAlone = !voter.hasMetMajority() && nowNs - notUpNs > leaseNs;
+        final boolean isAlone = !isBlocked() && !voter.hasMetMajority() && nowNs - notUpNs > leaseNs;
         problems.onVoterState(voter.formerTimeMs(nowNs), voter.isFull(nowNs), isAlone);
         if (!hasDisk) {
             problems.onTokenBound(voter.safeRestartEpochMs(), node.epochMs());
         }
-        if (!isReady && (voter.isVoting(nowNs) || isAlone)) {
-            isReady = true;
-            node.delayReadiness(DutyAgent.SOURCE, "");
+        problems.onBlockers(blockers);
+        if (isBlocked()) {
+            final Problem conflict = problems.votersDiffer(blockers);
+            delayReadiness("this voter does not vote, because " + conflict.fact() + "; " + conflict.remedy());
+        } else if (!isReady()) {
+            delayReadiness(voter.isVoting(nowNs) || isAlone ? "" : STARTING);
+        }
+    }
+
+    private void delayReadiness(final String reason) {
+        if (!reason.equals(delay)) {
+            delay = reason;
+            node.delayReadiness(DutyAgent.SOURCE, reason);
         }
     }
 
     /** See {@link Duties#isVoterStarting}. */
     synchronized boolean isStarting() {
-        return !isReady && (voter.hasMetMajority() || nowNs() - downNs < leaseNs + JOIN_GRACE_NS);
+        return !isReady() && (isBlocked() || voter.hasMetMajority() || nowNs() - downNs < leaseNs + JOIN_GRACE_NS);
     }
 
     /** Returns whether the voter votes and has reported so. */
     synchronized boolean isVoting() {
-        return isReady && voter.isVoting(nowNs());
+        return isReady() && voter.isVoting(nowNs());
     }
 
     synchronized DutyRecord addTo(final DutyRecord record) {

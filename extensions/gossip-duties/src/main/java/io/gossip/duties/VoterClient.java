@@ -13,10 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the holder's requests to the voters, and their replies back to the {@link AgentLoop}. */
 final class VoterClient {
+    private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private final ModuleNode node;
     private final AgentLoop loop;
     private final List<NodeId> voters;
@@ -24,6 +27,9 @@ final class VoterClient {
     private final Duration writeTimeout;
     private final Holder holder;
     private final DutyProblems problems;
+    private final RefusalTracker refusals;
+    private final Ballot settingsCheck;
+    private long nextCheckNs;
 
     VoterClient(
             final ModuleNode node,
@@ -39,6 +45,18 @@ final class VoterClient {
         this.writeTimeout = Duration.ofNanos(times.writeTimeoutNs());
         this.holder = holder;
         this.problems = problems;
+        this.refusals = new RefusalTracker(voters.size());
+        this.settingsCheck = Ballot.settingsCheck(
+                times,
+                voters.stream().map(name -> Ballot.shortHash(name.value())).toList());
+    }
+
+    /** Asks whether the voters accept this member's settings: before others hand shards over to it, and for as long as a voter refuses them. */
+    void checkSettings(final long nowNs) {
+        if (nowNs >= nextCheckNs && (holder.shards().awaitsHandOver() || refusals.isRefusedByAny())) {
+            nextCheckNs = nowNs + CHECK_INTERVAL_NS;
+            ask(settingsCheck, 0, -1);
+        }
     }
 
     /** See {@link Holder.Effects#ask}. */
@@ -93,10 +111,13 @@ final class VoterClient {
         final long nowNs = loop.nowNs();
         if (reply.isPresent()) {
             problems.onReply(voters.get(index), ballot, reply.get(), nowNs);
+            refusals.onReply(index, ballot, reply.get());
             holder.onReply(round, index, ballot, reply.get(), nowNs, node.epochMs());
         } else {
             problems.onNoReply(voters.get(index), failure);
+            refusals.onNoReply(index);
             holder.onNoReply(round, nowNs);
         }
+        holder.shards().setRefused(refusals.isRefused());
     }
 }

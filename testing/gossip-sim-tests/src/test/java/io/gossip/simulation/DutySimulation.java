@@ -428,8 +428,10 @@ class DutySimulation {
         lab.run(Duration.ofSeconds(10));
         assertEquals(List.of(), lab.free());
         final long before = lab.bytes();
-        lab.run(Duration.ofSeconds(60));
-        return (lab.bytes() - before) / 60;
+        // Over a single minute, the idle traffic alone varies by 100 bytes a second.
+        lab.cluster.run(Duration.ofSeconds(600));
+        assertEquals(List.of(), lab.free());
+        return (lab.bytes() - before) / 600;
     }
 
     @Test

@@ -152,6 +152,28 @@ public record Ballot(
         return new Ballot(Kind.RENEW_ALL, requester, 0, List.of(), LockFields.NONE, Map.of(), count, digest);
     }
 
+    /** Returns a renewal without leases. Voters of every release compare its settings with their own, and grant nothing. */
+    public static Ballot settingsCheck(final DutyTimes times, final List<Integer> voters) {
+        return new BallotFactory(Reply.UNKNOWN_OWNER, times, voters).of(Kind.RENEW, List.of(), LockFields.NONE);
+    }
+
+    /** Returns whether this is a {@link #settingsCheck}. */
+    public boolean isSettingsCheck() {
+        return kind == Kind.RENEW && tokens.isEmpty();
+    }
+
+    static String votersText(final List<Integer> voters) {
+        return voters.stream().map(Integer::toHexString).collect(Collectors.joining(","));
+    }
+
+    static List<Integer> parseVoters(final String word) {
+        final List<Integer> voters = new ArrayList<>();
+        for (final String name : word.split(",", -1)) {
+            voters.add(Integer.parseUnsignedInt(name, 16));
+        }
+        return voters;
+    }
+
     /** Returns a request that ends another process's reservation. It releases no grant, because its requester owns none. */
     public static Ballot forcedRelease(final DutyPart name, final long token, final long remainingMs) {
         final LockFields fields = new LockFields(0, remainingMs, Reservation.FORCED_SERIAL, 0);
@@ -166,7 +188,7 @@ public record Ballot(
         }
         final Map<DutyPart, String> fields = new TreeMap<>();
         tokens.forEach((part, token) -> fields.put(part, Long.toString(token, RADIX)));
-        final String names = voters.stream().map(Integer::toHexString).collect(Collectors.joining(","));
+        final String names = votersText(voters);
         final String appended = lock.needsRevision1()
                 ? " " + lock.reserveMs() + ' ' + lock.serial() + ' ' + lock.ticket() + ' ' + lock.mode().letter
                         + reservationsText()
@@ -210,11 +232,7 @@ public record Ballot(
         }
         final Map<DutyPart, Long> tokens = new TreeMap<>();
         fields.forEach((part, token) -> tokens.put(part, Long.parseLong(token, RADIX)));
-        final String[] names = words[3].split(",", -1);
-        final List<Integer> voters = new ArrayList<>();
-        for (final String name : names) {
-            voters.add(Integer.parseUnsignedInt(name, 16));
-        }
+        final List<Integer> voters = parseVoters(words[3]);
         final long requester = Long.parseLong(words[1], RADIX);
         final LockFields lock = new LockFields(
                 number(words, 4),

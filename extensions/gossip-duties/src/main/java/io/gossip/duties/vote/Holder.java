@@ -230,7 +230,7 @@ public final class Holder {
                 declined.add(lease.part());
             }
         });
-        final boolean isOut = shards.offers().isLeaving() || rounds.health.isCutOff(nowNs);
+        final boolean isOut = shards.offers().isLeaving() || shards.isRefused() || rounds.health.isCutOff(nowNs);
         final Map<String, Integer> offers = isOut ? Map.of() : shards.offers().published();
         final long timeMs = leases.hasHeldAny() || !held.isEmpty() ? times.grantMs() : 0;
         return new DutyRecord(offers, declined, held, Map.of(), 0, timeMs, offers.isEmpty() ? 0 : DutyRecord.REVISION);

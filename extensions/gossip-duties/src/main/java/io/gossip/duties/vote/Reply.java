@@ -3,6 +3,7 @@ package io.gossip.duties.vote;
 import io.gossip.InvalidValueException;
 import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.PartLines;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,8 +19,15 @@ import org.jspecify.annotations.Nullable;
  *     ticket in the queues of the names, or 0
  * @param refused the leases that are refused; with {@link Verdict#YES}, all others of the request are granted
  * @param revision the voter's protocol revision, appended to the first line if the request {@linkplain LockFields#needsRevision1 needs it}; else 0
+ * @param voters the voter's list, appended after the revision in the reply to a {@link Ballot#settingsCheck}; empty otherwise, and up to release 10
  */
-public record Reply(Verdict verdict, long waitMs, long highestToken, Map<DutyPart, Refusal> refused, int revision) {
+public record Reply(
+        Verdict verdict,
+        long waitMs,
+        long highestToken,
+        Map<DutyPart, Refusal> refused,
+        int revision,
+        List<Integer> voters) {
     /** Stands for an operator or an unidentified successor. No process has this id, so a holder concludes that it has lost the lease. */
     static final long UNKNOWN_OWNER = -1;
 
@@ -60,6 +68,16 @@ public record Reply(Verdict verdict, long waitMs, long highestToken, Map<DutyPar
      */
     public record Refusal(long remainingMs, long owner, boolean isReserved) {}
 
+    /** Creates a reply without the list of voters. */
+    public Reply(
+            final Verdict verdict,
+            final long waitMs,
+            final long highestToken,
+            final Map<DutyPart, Refusal> refused,
+            final int revision) {
+        this(verdict, waitMs, highestToken, refused, revision, List.of());
+    }
+
     /** Returns why the lease is refused, or null if it is granted. */
     @Nullable
     Refusal refusal(final DutyPart part) {
@@ -86,7 +104,8 @@ public record Reply(Verdict verdict, long waitMs, long highestToken, Map<DutyPar
                 part,
                 refusal.remainingMs() + ":" + Long.toString(refusal.owner(), RADIX)
                         + (refusal.isReserved() ? RESERVED : "")));
-        final String appended = revision == 0 ? "" : " " + revision;
+        final String appended =
+                revision == 0 ? "" : " " + revision + (voters.isEmpty() ? "" : " " + Ballot.votersText(voters));
         return verdict.letter
                 + ' '
                 + waitMs
@@ -129,7 +148,12 @@ public record Reply(Verdict verdict, long waitMs, long highestToken, Map<DutyPar
         });
         final int revision = words.length > WORDS ? Integer.parseInt(words[WORDS]) : 0;
         return new Reply(
-                verdictOf(words[0]), Long.parseLong(words[1]), Long.parseLong(words[2], RADIX), refused, revision);
+                verdictOf(words[0]),
+                Long.parseLong(words[1]),
+                Long.parseLong(words[2], RADIX),
+                refused,
+                revision,
+                words.length > WORDS + 1 ? Ballot.parseVoters(words[WORDS + 1]) : List.of());
     }
 
     private static Verdict verdictOf(final String letter) {

@@ -37,6 +37,8 @@ public final class ShardTracker {
     private final FlapDetector flaps;
     private long handOverNs = DEFAULT_HAND_OVER_TIMEOUT.toNanos();
     private long nextReviewNs = Holder.NEVER;
+    private boolean awaitsHandOver;
+    private boolean isRefused;
 
     ShardTracker(
             final NodeId self,
@@ -131,8 +133,14 @@ public final class ShardTracker {
             }
         }
         final List<ShardLease> wanted = new ArrayList<>();
+        awaitsHandOver = false;
         assignment.forEach((part, assignee) -> {
-            if (assignee.equals(self) && offers.takes(part, nowNs) && !isHeldByOther(part, up)) {
+            if (!assignee.equals(self) || !offers.takes(part, nowNs)) {
+                return;
+            }
+            if (isHeldByOther(part, up)) {
+                awaitsHandOver = true;
+            } else {
                 final Lease lease = leases.get(part);
                 if (lease == null) {
                     final ShardLease shard = new ShardLease(part, new Claim(voterCount, times.validityNs()));
@@ -160,6 +168,23 @@ public final class ShardTracker {
         if (offers.resumeUnlessTakenBy(flaps.isFlapping(nowNs) ? others.values() : List.of())) {
             leases.markChanged();
         }
+    }
+
+    /** Returns whether the last review has assigned this member a shard that another still holds. */
+    public boolean awaitsHandOver() {
+        return awaitsHandOver;
+    }
+
+    /** Sets whether the voters refuse this member's settings. It publishes no offers meanwhile, because it could not acquire its shards. */
+    public void setRefused(final boolean value) {
+        if (isRefused != value) {
+            isRefused = value;
+            leases.markChanged();
+        }
+    }
+
+    boolean isRefused() {
+        return isRefused;
     }
 
     /** Returns whether this member leaves duties to others because it has lost its leases repeatedly. */

@@ -38,11 +38,12 @@ public final class Voter {
 
     private final DutyTimes times;
     private final List<Integer> voters;
-    private final long startedNs;
     private final GrantTable grants;
     private final ReservationTable reservations;
     private final TokenClock tokens = new TokenClock();
 
+    private long startedNs;
+    private boolean isBlocked;
     private boolean hasMetMajority;
     private long metMajorityNs;
     /** The longest lease time that a holder may rely on, from this run of the voter or an earlier one. */
@@ -98,7 +99,13 @@ public final class Voter {
     /** Returns the remaining wait after the start, during which all requests are refused; 0 once it is over. */
     public long startupWaitNs(final long nowNs) {
         final long recoveryNs = hasMetMajority ? metMajorityNs + RECOVERY_NS - nowNs : RECOVERY_NS;
-        return Math.max(0, Math.max(startedNs + longestLeaseNs - nowNs, recoveryNs));
+        return Math.max(0, Math.max(longestLeaseNs - (isBlocked ? 0 : nowNs - startedNs), recoveryNs));
+    }
+
+    /** Sets whether voters with a conflicting list may be granting leases. The wait after the start begins anew when that ends. */
+    public void setBlocked(final boolean value, final long nowNs) {
+        startedNs = isBlocked ? nowNs : startedNs;
+        isBlocked = value;
     }
 
     /** Returns whether the records of a majority of the voters have been seen. */
@@ -198,6 +205,9 @@ public final class Voter {
     /** Decides on a request. Reservations that it changes must be saved before the reply is sent. */
     public Reply answer(final Ballot ballot, final long nowNs) {
         final Reply reply = decide(ballot, nowNs);
+        if (ballot.isSettingsCheck()) {
+            return new Reply(reply.verdict(), reply.waitMs(), 0, Map.of(), DutyRecord.REVISION, voters);
+        }
         return ballot.lock().needsRevision1() ? reply.withRevision(DutyRecord.REVISION) : reply;
     }
 
@@ -238,7 +248,7 @@ public final class Voter {
         if (ballot.kind() == Kind.RENEW_ALL) {
             return grants.renewAll(ballot, nowNs);
         }
-        if (difference(ballot.voters()) > 1) {
+        if (VoterLists.conflict(voters, ballot.voters())) {
             return Reply.of(Verdict.OTHER_VOTERS, 0);
         }
         if (ballot.dutyTimeMs() > times.grantNs() / NS_PER_MS) {
@@ -274,12 +284,6 @@ public final class Voter {
             reservations.update(part, token, ballot.requester(), ballot.lock(), true, nowNs);
         }
         return true;
-    }
-
-    /** Returns the number of names that are in only one of the two lists of voters. */
-    private long difference(final List<Integer> others) {
-        return others.stream().filter(name -> !voters.contains(name)).count()
-                + voters.stream().filter(name -> !others.contains(name)).count();
     }
 
     private boolean tryMakeRoom(final Ballot ballot, final long nowNs) {

@@ -42,6 +42,9 @@
  * earlier T is lost only if all members that know it restart together without disks, or if there is a single voter and the holder was cut off
  * just after its first lease.
  *
+ * <p>The majorities of two lists share a voter if the lists differ by at most one name. A voter therefore refuses requesters with other lists,
+ * and {@code VoterLists} keeps it from starting beside voters that have one. That check sees only the voters that it can reach.
+ *
  * <h2>Tokens across restarts</h2>
  *
  * <p>A requester draws its token from the {@code TokenClock}. If a voter refuses it as too low, the requester retries at once with a higher
