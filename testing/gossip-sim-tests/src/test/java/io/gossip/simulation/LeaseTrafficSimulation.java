@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.MessageLimits;
 import io.gossip.Messenger;
 import io.gossip.NodeId;
 import io.gossip.Question;
@@ -15,11 +16,17 @@ import io.gossip.duties.FencedLock;
 import io.gossip.duties.LockAttempt;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
+import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Leases and the application's messages do not delay each other. */
 class LeaseTrafficSimulation {
@@ -62,18 +69,30 @@ class LeaseTrafficSimulation {
         assertTrue(lock.holds());
     }
 
-    @Test
+    static Stream<Arguments> narrowLinks() {
+        return LongStream.of(Seeds.range(1, Seeds.usualOrFull(5, 20)))
+                .boxed()
+                .flatMap(seed -> Stream.of(Arguments.of(2_000, 150, seed), Arguments.of(1_000, 50, seed)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("narrowLinks")
     @Tag("long")
-    void shouldRenewWhileRequestsFillTheWindowsToAllVoters() {
-        final FencedLock lock = lab.acquire(lab.duties("n3").lock("job", HOUR));
-        final RequestLoad load = new RequestLoad(lab.cluster);
-        lab.cluster.bandwidth("n3", Bandwidth.ofKilobits(2_000).withQueue(Duration.ofMillis(150)));
+    void shouldRenewWhileRequestsFillTheWindowsToAllVoters(final int kilobits, final int queueMs, final long seed) {
+        final LeaseCluster narrow = new LeaseCluster(5, seed);
+        final FencedLock lock = narrow.acquire(narrow.duties("n3").lock("job", HOUR));
+        final RequestLoad load = new RequestLoad(narrow.cluster);
+        narrow.cluster.bandwidth("n3", Bandwidth.ofKilobits(kilobits).withQueue(Duration.ofMillis(queueMs)));
         VOTERS.forEach(voter -> load.serve(voter, 1, 0).keepOpen("n3", voter, 1_000, 100));
 
-        lab.run(30);
+        narrow.run(30);
 
         assertTrue(lock.holds());
-        assertTrue(lab.problems("n3").contains("messages-throttled"));
+        assertTrue(narrow.problems("n3").contains("messages-throttled"));
+        // A sender that overlooks the overflow stays at its full rate.
+        final long fullRate = 30 * MessageLimits.defaults().bytesPerSecond();
+        final long sent = narrow.cluster.traffic("n3", Lane.BEST_EFFORT).bytesSent();
+        assertTrue(sent < fullRate * 3 / 4, () -> "sent=" + sent);
     }
 
     /** With the application's rate and its initial burst, the loop would take more than two seconds. */
