@@ -36,9 +36,11 @@ module io.gossip.api {
             io.gossip.services,
             io.gossip.sim;
     exports io.gossip.spi.service to
+            io.gossip.core,
             io.gossip.services;
     exports io.gossip.spi.duty to
             io.gossip.cli,
+            io.gossip.core,
             io.gossip.duties;
 
     uses io.gossip.spi.GossiperProvider;

@@ -223,7 +223,12 @@ public interface GossipStore {
         return storeKeyValue(StoreKey.bytes(key));
     }
 
-    /** {@return names of all live keys of all shown nodes, whatever their status; a fresh set} */
+    /**
+     * {@return names of all live keys of all shown nodes, whatever their status; a fresh set}
+     *
+     * <p>The names that begin with {@code gossip.} belong to this library. Spare them when you clear a node's values, or the node loses its zone,
+     * and a voter its reservations and its bound on fencing tokens.
+     */
     Set<String> storeKeys();
 
     /**

@@ -3,20 +3,17 @@ package io.gossip.services;
 import io.gossip.GossipStore;
 import io.gossip.StoreKey;
 import io.gossip.spi.ModuleNode;
-import java.security.SecureRandom;
+import io.gossip.spi.service.CurrentProcess;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** Identifies the process that wrote a record. A durable record outlives its process and is stale after a restart. */
 final class ProcessId {
-    /** A random id of this JVM. */
-    private static final String CURRENT = Long.toString(new SecureRandom().nextLong() >>> 1, Character.MAX_RADIX);
-
     private ProcessId() {}
 
     /** Returns the id of the node's process. No record outlives a simulated process, and its packets must be the same in every JVM. */
     static String of(final ServiceNode node) {
-        return node.support() instanceof ModuleNode ? "simulated" : CURRENT;
+        return node.support() instanceof ModuleNode ? "simulated" : CurrentProcess.ID;
     }
 
     /**

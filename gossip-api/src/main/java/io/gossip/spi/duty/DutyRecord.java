@@ -56,9 +56,12 @@ public record DutyRecord(
     /** The empty record. */
     public static final DutyRecord NONE = new DutyRecord(Map.of(), Set.of(), Map.of(), Map.of(), 0, 0);
 
+    /** The name of {@link #KEY}. */
+    public static final String KEY_NAME = "gossip.duties";
+
     /** The key of the record in the store. */
     public static final StoreKey<DutyRecord> KEY =
-            StoreKey.of("gossip.duties", ValueCodec.text(DutyRecord::toText, DutyRecord::parse));
+            StoreKey.of(KEY_NAME, ValueCodec.text(DutyRecord::toText, DutyRecord::parse));
 
     private static final String OFFER = "offer";
     private static final String AWAY = "away";

@@ -7,6 +7,7 @@ import io.gossip.JournalException;
 import io.gossip.LimitExceededException;
 import io.gossip.NodeAddress;
 import io.gossip.core.node.NodeMemory;
+import io.gossip.core.node.RestoredRecord;
 import io.gossip.core.shell.system.Surroundings;
 import io.gossip.spi.NodeOperations;
 import io.gossip.spi.name.ZoneRecord;
@@ -99,6 +100,7 @@ public record Foundation(NodeMemory memory, Optional<JournalAgent> journal) {
                 memory.resumeNumbers(journal.numberBlock(), agent::reserveNumbers);
             }
             journal.recovered().restoreTimes(memory.self());
+            RestoredRecord.removeStaleEntries(memory);
             sayZone(memory, operations);
             isLaid = true;
             return new Foundation(memory, Optional.of(agent));
