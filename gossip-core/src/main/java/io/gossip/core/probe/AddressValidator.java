@@ -183,6 +183,10 @@ public final class AddressValidator implements TimedTask {
         validation.attempts++;
         final long target = validation.pending.claim().idHash();
         final NodeAddress address = validation.pending.claim().address();
+        if (validation.attempts == attemptAfterSilence(address)) {
+            // The transport may still encrypt for an earlier process at this address.
+            parts.outbox().destinations().onSilence(address);
+        }
         parts.ownWord().tryPing(parts.outbox().packet(), validation.sequence, target);
         send(validation, address);
         final NodeAddress seenAt = validation.pending.seenAt();
@@ -194,6 +198,11 @@ public final class AddressValidator implements TimedTask {
             pingReliably(validation, address);
             pingIndirectly(validation);
         }
+    }
+
+    /** A silence also moves a host name to its next address, which an ack that is merely slow must not cause. */
+    private int attemptAfterSilence(final NodeAddress address) {
+        return parts.outbox().destinations().addressesOf(address).size() > 1 ? ATTEMPTS : FIRST_INDIRECT_ATTEMPT;
     }
 
     /** Returns whether the node is a new member that all others are validating too. */
