@@ -12,6 +12,9 @@ final class UnworkableSettings {
     /** A peer is verified ten times in each {@code forgetAfter}, and each time may need three round trips. */
     private static final int MIN_ROUND_TRIPS_PER_RETENTION = 30;
 
+    /** With an explicit budget, bulk transfers get this multiple of {@code byteBudget}. */
+    private static final int BULK_FACTOR = 4;
+
     private UnworkableSettings() {}
 
     static void log(final NodeConfig config, final NodeOperations operations, final boolean hasKeys) {
@@ -33,6 +36,18 @@ final class UnworkableSettings {
                     "maxOwners",
                     Integer.toString(config.limits().maxOwners()),
                     "the node has no room for all members: raise it to at least " + size);
+        }
+    }
+
+    /** Warns if {@code maxByteBudget} was raised while {@code byteBudget} is unset. A lower value is meant as a cap. */
+    static void logBulkLimit(final NodeConfig config, final NodeOperations operations) {
+        final long max = operations.maxByteBudget().orElse(0);
+        if (max >= NodeOperations.DEFAULT_MAX_BYTE_BUDGET) {
+            SettingLog.warn(
+                    "maxByteBudget",
+                    Long.toString(max),
+                    "it limits bulk transfers, such as the download at a join, to " + BULK_FACTOR * config.byteBudget()
+                            + " bytes per second: raise byteBudget too, or leave both unset");
         }
     }
 

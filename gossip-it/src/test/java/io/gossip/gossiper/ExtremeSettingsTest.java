@@ -70,6 +70,19 @@ class ExtremeSettingsTest {
                 warnings);
     }
 
+    @Test
+    void shouldWarnWhenOnlyTheUpperBudgetIsRaised() {
+        startAndStop(Gossiper.node("a").maxByteBudget(5_000_000).byteBudget(5_000_000));
+        startAndStop(Gossiper.node("a").maxByteBudget(100_000));
+        assertEquals(List.of(), warnings);
+
+        startAndStop(Gossiper.node("a").maxByteBudget(5_000_000));
+
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(
+                warnings.get(0).matches(".*maxByteBudget='5000000'.* 256000 .*raise byteBudget.*"), warnings::toString);
+    }
+
     /** {@code SettingEndsSimulation} has the settings of the protocol. */
     static Stream<Named<UnaryOperator<GossiperBuilder>>> ends() {
         return Stream.of(
