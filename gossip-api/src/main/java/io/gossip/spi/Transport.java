@@ -224,6 +224,17 @@ public interface Transport extends AutoCloseable {
         return List.of();
     }
 
+    /**
+     * Returns some of the sources whose packets have been dropped since the last call, because they exceeded {@link #maxPacketLength}.
+     *
+     * @return the addresses; the default implementation returns none
+     * @hidden
+     */
+    @Internal
+    default List<NodeAddress> pollOversizedSources() {
+        return List.of();
+    }
+
     /** Releases everything; packets that have not left yet are lost. Idempotent; callable from any thread, also in a callback. */
     @Override
     void close();

@@ -154,6 +154,14 @@ public abstract class TransportLayer implements Transport {
         return inner().countersByLabel();
     }
 
+    /** @hidden */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    @Override
+    public List<NodeAddress> pollOversizedSources() {
+        return inner().pollOversizedSources();
+    }
+
     @Override
     public List<NodeHealth.Problem> currentProblems() {
         return inner().currentProblems();

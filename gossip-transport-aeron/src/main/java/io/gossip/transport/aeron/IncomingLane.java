@@ -8,6 +8,7 @@ import io.aeron.logbuffer.Header;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.gossip.NodeAddress;
 import io.gossip.core.net.address.AddressResolver;
+import io.gossip.core.net.address.RecentSources;
 import io.gossip.core.net.queue.MemoryBudget;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
@@ -35,6 +36,8 @@ final class IncomingLane implements ControlledFragmentHandler {
 
     /** A sender leaves a shared publication without notice, so idle streams are dropped. The next frame creates a new one. */
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(1);
+
+    final RecentSources oversizedSources = new RecentSources();
 
     private final LaneTraits traits;
     private final AeronCounters counters;
@@ -255,7 +258,7 @@ final class IncomingLane implements ControlledFragmentHandler {
     private void onWhole(final IncomingStream stream, final DirectBuffer buffer, final int offset, final int length) {
         tearOff(stream);
         if (length > traits.maxLength()) {
-            counters.increment(traits.counts().overlong());
+            onOversized(stream);
         } else if (length <= piece.capacity()) {
             piece.putBytes(0, buffer, offset, length);
             handOver(stream, stream.reader().source(), piece, 0, length);
@@ -269,11 +272,16 @@ final class IncomingLane implements ControlledFragmentHandler {
     private void onFirst(final IncomingStream stream, final DirectBuffer buffer, final int offset, final int length) {
         tearOff(stream);
         if (stream.reader().messageLength() > traits.maxLength()) {
-            counters.increment(traits.counts().overlong());
+            onOversized(stream);
             return;
         }
         begin(stream, stream.reader().messageLength());
         onNext(stream, buffer, offset, length);
+    }
+
+    private void onOversized(final IncomingStream stream) {
+        counters.increment(traits.counts().overlong());
+        oversizedSources.add(stream.reader().source());
     }
 
     private void begin(final IncomingStream stream, final int length) {

@@ -1,6 +1,7 @@
 package io.gossip.transport.udp;
 
 import io.gossip.core.net.address.LinkLocalZones;
+import io.gossip.core.net.address.RecentSources;
 import io.gossip.core.net.address.SourceAddresses;
 import io.gossip.core.net.tcp.OpenSockets;
 import io.gossip.core.net.tcp.ReadyListener;
@@ -20,6 +21,8 @@ final class DatagramLane implements ReadyListener {
     private static final int SOURCES_REMEMBERED = 4_096;
     /** How often it asks for another packet behind a lone one. */
     private static final int POLLS_PER_SECOND_LOOK = 4;
+
+    final RecentSources oversizedSources = new RecentSources();
 
     private final DatagramChannel channel;
     private final OpenSockets sockets;
@@ -120,6 +123,7 @@ final class DatagramLane implements ReadyListener {
     private int handOver(final PacketHandler handler, final SocketAddress source, final int length) {
         if (length > maxLength) {
             counters.increment(UdpCounter.PACKETS_OVERLONG);
+            oversizedSources.add(sources.nameOf(source));
             return 0;
         }
         counters.add(UdpCounter.PACKETS_RECEIVED, UdpCounter.PACKET_BYTES_RECEIVED, length);

@@ -209,6 +209,11 @@ final class UdpLanes implements Transport {
     }
 
     @Override
+    public List<NodeAddress> pollOversizedSources() {
+        return packets.oversizedSources.poll();
+    }
+
+    @Override
     public void onSilence(final NodeAddress destination) {
         resolver.onSilence(destination);
     }
