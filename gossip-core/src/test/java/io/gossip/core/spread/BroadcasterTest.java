@@ -561,7 +561,7 @@ class BroadcasterTest extends BroadcastFixture {
         assertTrue(rumorQueue.isEmpty());
 
         broadcaster.onZoneChanged(false, NOW_NS + 1);
-        write("w", NOW_NS + Broadcaster.LATE_NS);
+        write("w", NOW_NS + BroadcastQueue.LATE_NS);
         assertFalse(rumorQueue.isEmpty());
     }
 

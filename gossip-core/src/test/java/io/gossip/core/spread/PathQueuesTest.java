@@ -81,7 +81,7 @@ class PathQueuesTest extends BroadcastFixture {
             sent += write("later-" + i, lateNs + i * Cluster.MS).size();
         }
 
-        assertTrue(sent < Broadcaster.MAX_FAN_OUT, "sent=" + sent);
+        assertTrue(sent < BroadcastSender.MAX_FAN_OUT, "sent=" + sent);
     }
 
     @Test

@@ -98,7 +98,7 @@ class RelayPolicyTest extends BroadcastFixture {
             receive(owner);
             broadcaster.onBroadcastMissed(Cluster.hash(owner), NOW_NS);
         }
-        assertEquals(8 * Broadcaster.MAX_FAN_OUT, sharesSent());
+        assertEquals(8 * BroadcastSender.MAX_FAN_OUT, sharesSent());
     }
 
     /** Then every record is new, and would go from each node to all. */
