@@ -22,9 +22,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class LingerCostSimulation {
     private static VirtualCluster start(final int nodes) {
+        return start(nodes, ofMillis(50));
+    }
+
+    private static VirtualCluster start(final int nodes, final Duration linger) {
         final VirtualCluster cluster = VirtualCluster.builder()
                 .nodes(nodes)
-                .writeLinger(ofMillis(50))
+                .writeLinger(linger)
                 .keepsEvents(false)
                 .checkInterval(ofMillis(10))
                 .start();
@@ -55,6 +59,35 @@ class LingerCostSimulation {
         final RefreshLoad.Cost cost = measure(start(64), 1, ofMillis(40));
 
         assertTrue(cost.packets() <= 0.4 * 64 * 25, cost::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 25})
+    void shouldSaveOverTheWholeRangeOfTheSetting(final int writesPerSecond) {
+        final RefreshLoad.Cost none = costOfSixteen(0, writesPerSecond);
+        final RefreshLoad.Cost advised = costOfSixteen(50, writesPerSecond);
+        assertTrue(advised.packets() <= 0.4 * none.packets(), advised + " none=" + none);
+
+        for (final int lingerMillis : List.of(1, 10, 100, 200, 500, 1_000)) {
+            final RefreshLoad.Cost cost = costOfSixteen(lingerMillis, writesPerSecond);
+            final String text = "lingerMillis=" + lingerMillis + " " + cost + " none=" + none + " advised=" + advised;
+            if (lingerMillis < 50) {
+                // A write that shares no packet takes 16 hops instead of 15.
+                assertTrue(cost.packets() <= 1.1 * none.packets() && cost.bytes() <= 1.1 * none.bytes(), text);
+            } else {
+                assertTrue(cost.packets() <= 1.25 * advised.packets() && cost.bytes() <= none.bytes(), text);
+            }
+        }
+    }
+
+    private static RefreshLoad.Cost costOfSixteen(final int lingerMillis, final int writesPerSecond) {
+        final VirtualCluster cluster = start(16, ofMillis(lingerMillis));
+        final RefreshLoad load = new RefreshLoad(cluster, 1, Long.BYTES);
+        final Duration period = ofSeconds(1).dividedBy(writesPerSecond);
+        load.run(period, 2 * writesPerSecond);
+        final RefreshLoad.Cost cost = load.run(period, 4 * writesPerSecond);
+        cluster.await("all writes arrive", cluster.views()::allHoldTheSame, ofMillis(lingerMillis + 10));
+        return cost;
     }
 
     @Test
