@@ -67,7 +67,7 @@ class DomainTraceHashSimulation {
     private int turn;
     private final VirtualCluster cluster = VirtualCluster.builder()
             .nodes(CORE)
-            .seed(42)
+            .seed(Seeds.pinned(42))
             .membershipMode(MembershipMode.MANAGED)
             .intervals(GossipIntervals.lan().withQuorumTimeout(Duration.ofSeconds(4)))
             .link(LinkModel.lan().withLoss(0.03))

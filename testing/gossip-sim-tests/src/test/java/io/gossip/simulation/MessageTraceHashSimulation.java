@@ -37,7 +37,7 @@ class MessageTraceHashSimulation {
     }
 
     private static long run(final int seed) {
-        final LeaseCluster lab = new LeaseCluster(4, seed);
+        final LeaseCluster lab = new LeaseCluster(4, Seeds.pinned(seed));
         final VirtualCluster cluster = lab.cluster;
         final Random random = new Random(seed);
         final int[] lengths = {10, 1_000, 1_000, 4_000};

@@ -1,6 +1,7 @@
 package io.gossip.simulation;
 
 import io.gossip.sim.swarm.KnownFailures;
+import io.gossip.sim.time.RandomStreams;
 import java.util.stream.LongStream;
 
 /**
@@ -8,7 +9,15 @@ import java.util.stream.LongStream;
  * {@code -Dseeds.first=77} others.
  */
 public final class Seeds {
+    /** The value of {@code -Dseeds.shift}, which the simulator adds to every seed. */
+    public static final long SHIFT = new RandomStreams(0).seed();
+
     private Seeds() {}
+
+    /** Returns the argument with which the simulator uses exactly this seed, whatever the shift. */
+    public static long pinned(final long seed) {
+        return seed - SHIFT;
+    }
 
     /** @return this many, unless the command line says how many */
     public static long[] few(final int count) {
@@ -42,9 +51,9 @@ public final class Seeds {
         return Boolean.getBoolean("long");
     }
 
-    /** Returns the seeds, and with {@code -Dlong} also those that are known to fail, unless the command line chooses the first seed. */
+    /** Returns the seeds, and with {@code -Dlong} also those that are known to fail, unless the command line chooses other seeds. */
     static LongStream withListed(final long[] seeds, final KnownFailures known) {
-        final boolean runsListed = isLong() && Long.getLong("seeds.first") == null;
+        final boolean runsListed = isLong() && SHIFT == 0 && Long.getLong("seeds.first") == null;
         return LongStream.concat(LongStream.of(seeds), runsListed ? known.seeds() : LongStream.empty())
                 .distinct();
     }

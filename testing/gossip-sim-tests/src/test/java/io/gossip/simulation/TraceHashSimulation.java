@@ -28,7 +28,7 @@ class TraceHashSimulation {
 
     @Test
     void shouldGiveThePinnedTraceOnEveryJvm() {
-        assertEquals(PINNED, eventfulRun(42));
+        assertEquals(PINNED, eventfulRun(Seeds.pinned(42)));
     }
 
     /** A bit of everything: loss, writes, partition, crash, restart, clock step, pause, departure. */

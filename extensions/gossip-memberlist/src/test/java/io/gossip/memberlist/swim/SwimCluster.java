@@ -175,7 +175,7 @@ public final class SwimCluster {
     private long count;
 
     public SwimCluster(final long seed) {
-        random = new Random(seed);
+        random = new Random(seed + Long.getLong("io.gossip.internal.seedShift", 0));
     }
 
     public Node add(final String name) {

@@ -151,7 +151,8 @@ public final class Swarm {
                     "seed " + seed + " failed at " + run.cluster().elapsed().toMillis() + " ms in "
                             + (isInPast ? "its past" : "phase " + run.phase())
                             + ": " + (e instanceof AssertionError ? e.getMessage() : e.toString())
-                            + "\n  " + String.join("\n  ", run.schedule) + "\nReplay with: " + replayCommand() + seed,
+                            + "\n  " + String.join("\n  ", run.schedule) + "\nReplay with: " + replayCommand()
+                            + run.streams.seed(),
                     e);
         }
     }

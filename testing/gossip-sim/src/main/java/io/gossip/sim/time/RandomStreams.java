@@ -10,11 +10,14 @@ public final class RandomStreams {
     private static final long FNV_OFFSET = 0xCBF29CE484222325L;
     private static final long FNV_PRIME = 0x100000001B3L;
 
+    /** Set only by this project's build, to find tests that depend on their seed. */
+    private static final long SEED_SHIFT = Long.getLong("io.gossip.internal.seedShift", 0);
+
     private final long seed;
 
     /** @param seed the root of everything random in a simulation */
     public RandomStreams(final long seed) {
-        this.seed = seed;
+        this.seed = seed + SEED_SHIFT;
     }
 
     /** {@return the root seed} */
