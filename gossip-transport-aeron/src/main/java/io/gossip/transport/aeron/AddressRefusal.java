@@ -32,6 +32,10 @@ enum AddressRefusal {
         this.remedy = remedy;
     }
 
+    boolean mayBeInUse() {
+        return this == IN_USE || this == IN_USE_OR_PRIVILEGED;
+    }
+
     /** Returns the start of the error message. */
     String fact() {
         return fact;

@@ -34,7 +34,7 @@ import java.util.function.Supplier;
 final class Opening {
     private static final int DESTINATIONS_REMEMBERED = 16_384;
 
-    /** Longer than a driver takes to release the socket of a client that it knows to be gone. */
+    /** How long an address may stay in use after a driver should have released it. */
     private static final long BIND_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
 
     /** A live driver may be busy with the publications of other clients. A dead one is detected by its heartbeat. */
@@ -43,6 +43,7 @@ final class Opening {
     private static final int FREE_PORT_ATTEMPTS = 8;
     private static final int INTERRUPTED_ATTEMPTS = 100;
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long PORT_POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final AeronTransportConfig config;
     private final ClientConfig client;
@@ -246,8 +247,11 @@ final class Opening {
     private void take(final DriverConnection connection, final AeronEndpoint endpoint, final Waiter waiter) {
         final long beginNs = clock.getAsLong();
         final long bindTimeoutNs = bindTimeoutNs(connection);
-        long answeredNs = beginNs;
-        long inUseNs = beginNs;
+        if (isEmbedded() && endpoint.bind().getPort() != 0) {
+            awaitFreePort(connection, endpoint.bind(), beginNs + bindTimeoutNs);
+        }
+        long answeredNs = clock.getAsLong();
+        long inUseNs = answeredNs;
         RuntimeException known = null;
         while (!endpoint.isReady()) {
             final long nowNs = clock.getAsLong();
@@ -278,10 +282,20 @@ final class Opening {
         }
     }
 
+    /** Waits without asking the driver, because another node of that driver would log each refusal as an error. */
+    private void awaitFreePort(
+            final DriverConnection connection, final InetSocketAddress address, final long deadlineNs) {
+        while (AddressRefusal.of(address).mayBeInUse() && clock.getAsLong() < deadlineNs && !connection.isLost()) {
+            OwnedClient.releaseClosedSockets();
+            connection.work(clock.getAsLong());
+            LockSupport.parkNanos(PORT_POLL_NS);
+        }
+    }
+
     /** An external driver holds the socket of a killed node until that client times out. */
     private long bindTimeoutNs(final DriverConnection connection) {
         return isEmbedded()
-                ? BIND_TIMEOUT_NS
+                ? BIND_TIMEOUT_NS + OwnedClient.untilSocketsReleasedNs()
                 : BIND_TIMEOUT_NS + connection.aeron().context().interServiceTimeoutNs();
     }
 

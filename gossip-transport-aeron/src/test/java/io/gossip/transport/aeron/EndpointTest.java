@@ -25,6 +25,7 @@ import java.net.NetworkInterface;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -108,6 +109,34 @@ class EndpointTest {
                     assertThrows(TransportException.class, () -> open(at("127.0.0.1:" + other.getLocalPort())));
             assertTrue(thrown.getMessage().startsWith("address in use, bind=127.0.0.1:"), thrown::getMessage);
         }
+    }
+
+    @Test
+    @Tag("long")
+    void shouldReopenWithoutARefusalWhenTheSharedDriverStillHoldsThePort() {
+        final TransportPeer other = open(at("127.0.0.1:0"));
+        final TransportPeer first = open(at("127.0.0.1:0"));
+        TransportPeer.until(() -> other.send(Lane.RELIABLE, first, bytes(1, 100)) > 0, other);
+        TransportPeer.until(() -> !first.received().isEmpty(), first, other);
+        first.close();
+
+        final TransportPeer second = open(at(first.address().toString()));
+
+        assertEquals(0, second.transport().countersByLabel().get("endpoints refused by the driver"));
+    }
+
+    /** A driver needs 2 s to release a socket, and the usual timeout of 2 s must remain after that. */
+    @Test
+    @Tag("long")
+    void shouldWaitLongerForAPortWhenATransportOfASharedDriverHasJustClosed() {
+        final TransportPeer other = open(at("127.0.0.1:0"));
+        final TransportPeer closing = open(at("127.0.0.1:0"));
+        final long startNs = System.nanoTime();
+        closing.close();
+
+        assertThrows(TransportException.class, () -> open(at(other.address().toString())));
+
+        assertTrue(System.nanoTime() - startNs >= TimeUnit.SECONDS.toNanos(4));
     }
 
     @Test

@@ -92,6 +92,11 @@ public final class OwnedClient implements DriverConnection {
         EmbeddedDriver.invokeAll();
     }
 
+    /** {@return for how much longer the embedded drivers of this process may hold the sockets of closed transports} */
+    public static long untilSocketsReleasedNs() {
+        return EmbeddedDriver.untilSocketsReleasedNs();
+    }
+
     private static OwnedClient tryOpen(final DriverSettings settings, final DriverEvents events) {
         final EmbeddedDriver embedded =
                 settings.external().isPresent() ? null : EmbeddedDriver.acquire(settings, events);
