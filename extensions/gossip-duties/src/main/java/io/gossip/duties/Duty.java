@@ -18,6 +18,8 @@ public interface Duty {
      * after this method returns or the {@linkplain Duties#handOverTimeout hand-over timeout} passes. If the voters cannot be reached, about a
      * tenth of the duty time remains.
      *
+     * <p>Each {@code begin} that returns normally is followed by one call, if need be after {@link Duties#close} has returned.
+     *
      * @param term the same object as in {@link #begin}
      */
     void end(Term term);

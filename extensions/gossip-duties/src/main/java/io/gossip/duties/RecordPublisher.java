@@ -1,6 +1,7 @@
 package io.gossip.duties;
 
 import io.gossip.GossipException;
+import io.gossip.LifecycleException;
 import io.gossip.LimitExceededException;
 import io.gossip.spi.ModuleNode;
 import io.gossip.spi.duty.DutyRecord;
@@ -85,12 +86,12 @@ final class RecordPublisher {
         }
     }
 
-    /** While the disk fails, only the latest write is retried: its bound is at least that of the earlier ones. */
+    /** Until the node is closed, a failed write is retried, but only the latest: its bound is at least that of the earlier ones. */
     private void awaitDisk(final VoterAgent agent, final DutyRecord record, final long number, final Runnable action) {
         final Object unused = node.durable().whenComplete((done, failure) -> {
             if (failure == null) {
                 agent.onWritten(record);
-            } else {
+            } else if (!(failure instanceof LifecycleException)) {
                 node.runAfter(DISK_RETRY, () -> {
                     if (isLatest(number)) {
                         awaitDisk(agent, record, number, () -> {});

@@ -12,9 +12,11 @@ import io.gossip.spi.duty.DutyPart;
 import io.gossip.spi.duty.DutyRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,11 +40,12 @@ final class ShardRunner {
     /** The same offers once the loop has seen them. */
     private final Map<String, Offer> offers = new TreeMap<>();
     /** The duty that has begun a shard also ends it, whatever is offered in the meantime. */
-    private final Map<ShardLease, Running> running = new HashMap<>();
+    private final Map<ShardLease, Running> running = new LinkedHashMap<>();
     /** The shard whose callback each thread is running. */
     private final Map<Thread, ShardLease> callbacks = new ConcurrentHashMap<>();
 
     private boolean areElectionsClosed;
+    private volatile boolean isClosed;
 
     /**
      * An offered duty.
@@ -56,7 +59,20 @@ final class ShardRunner {
             Duty duty,
             @Nullable LeaderElection election) {}
 
-    private record Running(Offer offer, HeldTerm term) {}
+    /** The callbacks of one term. Thread-safe. */
+    private record Running(Offer offer, HeldTerm term, AtomicBoolean isEndOwed) {
+        void begin() {
+            offer.duty.begin(term);
+            isEndOwed.set(true);
+        }
+
+        /** Calls {@code end} at most once, and only after {@code begin} has returned normally. */
+        void end() {
+            if (isEndOwed.getAndSet(false)) {
+                offer.duty.end(term);
+            }
+        }
+    }
 
     ShardRunner(
             final ModuleNode node,
@@ -166,12 +182,12 @@ final class ShardRunner {
                 });
                 return;
             }
-            final HeldTerm term = new HeldTerm(offer.shownName, shard, loop);
-            running.put(shard, new Running(offer, term));
+            final Running work = new Running(offer, new HeldTerm(offer.shownName, shard, loop), new AtomicBoolean());
+            running.put(shard, work);
             if (offer.shards == 1) {
                 log.onLeadershipAcquired(shard);
             }
-            call(shard, () -> offer.duty.begin(term), hasFailed -> {
+            call(shard, () -> runBegin(work), hasFailed -> {
                 if (hasFailed) {
                     running.remove(shard);
                 }
@@ -182,11 +198,19 @@ final class ShardRunner {
                 new CallbackThrottle.Callback(start, () -> !shard.mayBegin(times, loop.nowNs())), false, loop.nowNs());
     }
 
+    /** Runs on a callback thread. The loop makes no call after a close, so either this method or {@link #close} sees that {@code end} is owed. */
+    private void runBegin(final Running work) {
+        work.begin();
+        if (isClosed) {
+            work.end();
+        }
+    }
+
     /** An {@code end} waits for a thread only as long as the lease is being renewed. */
     void end(final ShardLease shard) {
         final Running work = running.remove(shard);
         final Runnable start = () -> {
-            call(shard, () -> work.offer.duty.end(work.term), hasFailed -> tracker.onEnded(shard, loop.nowNs()));
+            call(shard, work::end, hasFailed -> tracker.onEnded(shard, loop.nowNs()));
             if (work.offer.shards == 1) {
                 log.onLeadershipEnded(shard, shard.isExpiring(times, loop.nowNs()));
             }
@@ -231,7 +255,13 @@ final class ShardRunner {
 
     /** Called after all leases have been invalidated, which makes every waiting callback urgent. */
     void close() {
+        isClosed = true;
         throttle.run(loop.nowNs());
+        running.forEach((shard, work) -> {
+            if (work.isEndOwed.get()) {
+                call(shard, work::end, hasFailed -> {});
+            }
+        });
         closeElections();
     }
 
