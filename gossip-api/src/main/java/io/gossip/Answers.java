@@ -8,6 +8,8 @@ import java.util.function.BiConsumer;
  * Collects the responses to a query that was sent to several members. By the timeout, each member has either responded or is {@linkplain
  * #missing missing}. Thread-safe and non-blocking.
  *
+ * <p>The futures of one object complete one after the other, so an action that depends on one of them must not wait for another.
+ *
  * @param <A> the response type
  */
 public interface Answers<A> extends AutoCloseable {

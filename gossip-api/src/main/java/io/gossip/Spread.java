@@ -6,6 +6,8 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Which members have received this node's writes and events: all those before {@link Messenger#spread} was called. Any thread; nothing
  * here blocks.
+ *
+ * <p>The futures of one object complete one after the other, so an action that depends on one of them must not wait for another.
  */
 public interface Spread {
     /**

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The library renews the lease of a held lock in the background. If the holder crashes, pauses or is cut off, another member can acquire the
  * lock after one duty time, unless the lock is {@link #reserved}.
+ *
+ * <p>The thread that drives a node in {@linkplain io.gossip.AgentMode#INVOKER invoker mode} must use {@link #acquireAsync}, because the blocking
+ * methods run no duty cycles.
  */
 public final class DistributedLock {
     private final DutyContext context;
