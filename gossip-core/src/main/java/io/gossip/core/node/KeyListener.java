@@ -1,7 +1,10 @@
 package io.gossip.core.node;
 
+import io.gossip.ClusterView;
 import io.gossip.NodeId;
+import io.gossip.spi.annotation.Internal;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Hears of values of shown peers under keys that it names. */
 public interface KeyListener {
@@ -75,4 +78,15 @@ public interface KeyListener {
      * @param hasDeclarationChanged whether the application has declared members or statuses
      */
     default void onReported(final boolean haveMembersChanged, final boolean hasDeclarationChanged) {}
+
+    /**
+     * Follows {@link #onReported} on a running node, so that the views which subscriptions have read can be compared with the events.
+     *
+     * @param view returns the view whose statuses have been reported, or null if further reports are due
+     * @param inQuorum the verdict on the quorum that was reported last
+     * @hidden
+     */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    default void checkSnapshots(final Supplier<ClusterView> view, final boolean inQuorum) {}
 }

@@ -84,11 +84,11 @@ public final class PeerStatuses {
     public void onView(final ClusterView view) {
         toldOfOthers.clear();
         touched.clear();
-        lastDeclaration = snapshots.declaration();
         lastSuspected = snapshots.table().suspected();
         for (final ClusterView.Member member : view.members().values()) {
             if (!member.id().equals(self)) {
                 toldOfOthers.put(member.id(), member.status());
+                touch(member.id()); // the declaration may have changed since the view
             }
         }
     }

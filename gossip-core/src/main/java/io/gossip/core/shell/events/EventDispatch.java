@@ -1,5 +1,6 @@
 package io.gossip.core.shell.events;
 
+import io.gossip.ClusterView;
 import io.gossip.GossipEvent;
 import io.gossip.GossipListener;
 import io.gossip.KeyPrefix;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Announces every change of a node's membership and store, its own writes included, to the subscriptions that follow it. Thread-safe; no
@@ -161,6 +163,13 @@ public final class EventDispatch implements GossipListener, KeyListener {
             }
         }
         router.routeChanges(haveMembersChanged || hasDeclarationChanged);
+    }
+
+    @Override
+    public void checkSnapshots(final Supplier<ClusterView> view, final boolean inQuorum) {
+        for (final EventQueue queue : queues.snapshot()) {
+            queue.checkSnapshot(view, inQuorum);
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossip.core.shell.events;
 
+import io.gossip.ClusterView;
 import io.gossip.GossipEvent;
 import io.gossip.GossipListener;
 import io.gossip.GossipStore;
@@ -11,11 +12,13 @@ import io.gossip.core.node.OwnerValues;
 import io.gossip.spi.MemberStateListener;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 /**
  * The events that one {@link GossipListener} has yet to receive, bounded in number and in bytes. The first event is a snapshot. Every
@@ -44,12 +47,15 @@ final class EventQueue extends SerialSubscription {
     private volatile boolean isDeclarationChanged;
     private volatile boolean haveMembersChanged;
 
+    /** The check of the first snapshot or the latest resync, or null once it is complete. Written under the lock. */
+    private volatile SnapshotCheck check = new SnapshotCheck();
+
     // Confined to the delivery.
     private boolean hasBegun;
     /** Values that were read from the store. They precede the queued items. */
     private Iterator<GossipEvent> fromStore = Collections.emptyIterator();
 
-    /** Holds either an event or a peer's values. */
+    /** Holds either an event or a peer's values. An event is a delta if it corrects a snapshot. */
     private record Item(GossipEvent event, OwnerValues values, boolean isDelta, long length) {}
 
     EventQueue(final GossipListener listener, final Set<String> keys, final EventDispatch dispatch) {
@@ -111,6 +117,9 @@ final class EventQueue extends SerialSubscription {
                 items.add(item);
                 count++;
                 bytes += item.length();
+                if (check != null) {
+                    check.onEvent(item.event());
+                }
             }
         }
     }
@@ -141,6 +150,31 @@ final class EventQueue extends SerialSubscription {
         return item;
     }
 
+    /** See {@link EventDispatch#checkSnapshots}. Protocol thread only. */
+    void checkSnapshot(final Supplier<ClusterView> reported, final boolean inQuorum) {
+        final SnapshotCheck pending = check;
+        final ClusterView view = pending == null || pending.snapshot == null ? null : reported.get();
+        if (view == null) {
+            return;
+        }
+        // The verdict on a declaration can come a duty cycle after its statuses.
+        final boolean includesQuorum = view.quorum().inQuorum() == inQuorum;
+        final List<GossipEvent> corrections;
+        synchronized (lock) {
+            if (pending != check) {
+                return;
+            }
+            corrections = pending.corrections(view, includesQuorum);
+            for (final GossipEvent event : corrections) {
+                add(new Item(event, null, true, 0));
+            }
+            check = includesQuorum ? null : pending;
+        }
+        if (!corrections.isEmpty()) {
+            signal();
+        }
+    }
+
     void onDeclarationChanged() {
         if (!feed.keys.isEmpty()) {
             isDeclarationChanged = true;
@@ -161,6 +195,9 @@ final class EventQueue extends SerialSubscription {
         final Item item;
         synchronized (lock) {
             lost = droppedSinceResync;
+            if (lost > 0) {
+                check = new SnapshotCheck();
+            }
             item = hasBegun && lost == 0 && !fromStore.hasNext() ? poll() : null;
             droppedSinceResync = 0;
         }
@@ -209,11 +246,14 @@ final class EventQueue extends SerialSubscription {
 
     private GossipEvent readStoreOrNull(final long lost) {
         final GossipStore store = dispatch.memory.store();
-        if (!hasBegun) {
-            return begin(new GossipEvent.Snapshot(store.nodeId(), store.view()));
-        }
-        if (lost > 0) {
-            return begin(new GossipEvent.Resync(store.nodeId(), store.view(), lost));
+        if (!hasBegun || lost > 0) {
+            final ClusterView view = store.view();
+            final GossipEvent first = begin(
+                    hasBegun
+                            ? new GossipEvent.Resync(store.nodeId(), view, lost)
+                            : new GossipEvent.Snapshot(store.nodeId(), view));
+            check.snapshot = view;
+            return first;
         }
         if (fromStore.hasNext()) {
             return fromStore.next();
@@ -227,7 +267,8 @@ final class EventQueue extends SerialSubscription {
         if (item.event() == null) {
             return item.isDelta() ? feed.apply(item.values()) : feed.next(item.values());
         }
-        if (item.event() instanceof GossipEvent.PeerStatusChanged change && !feed.keys.isEmpty()) {
+        // No values follow a correction, so the feed must reconcile them itself.
+        if (item.event() instanceof GossipEvent.PeerStatusChanged change && !item.isDelta() && !feed.keys.isEmpty()) {
             feed.onStatus(change.node(), change.after());
         }
         return item.event() instanceof GossipEvent.Snapshot ? begin(item.event()) : item.event();
