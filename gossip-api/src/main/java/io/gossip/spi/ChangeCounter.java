@@ -15,4 +15,14 @@ public interface ChangeCounter {
      * reports that or a later change to any listener. Thread-safe, and allocates nothing.
      */
     long changeCount();
+
+    /**
+     * From now on, also calls the listener when the watched values are the same, but a member or any member's value of the key may have
+     * changed. That serves a listener that reads the store itself, and so may have seen a change that has since been undone.
+     *
+     * @return false if this subscription cannot do that
+     */
+    default boolean tryReportEveryChange() {
+        return false;
+    }
 }

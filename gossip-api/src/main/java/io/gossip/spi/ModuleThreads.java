@@ -1,9 +1,12 @@
 package io.gossip.spi;
 
+import io.gossip.Batch;
 import io.gossip.spi.annotation.Internal;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * The threads that a node in a real process offers to modules. Thread-safe.
@@ -21,4 +24,13 @@ public interface ModuleThreads {
 
     /** Runs a check on the protocol thread at intervals of at least a second while the node runs, until it returns false. It must not block. */
     default void checkEverySecond(final BooleanSupplier check) {}
+
+    /** Returns the pool that completes the application's futures. It rejects tasks once the node is closed. */
+    Executor futures();
+
+    /**
+     * Does the same as {@link io.gossip.GossipStore#updateSelf(Consumer)}, for one caller at a time, so that a batch can depend on what it
+     * reads. Listeners are notified after the lock has been released. The consumer must not block.
+     */
+    void updateExclusively(Consumer<Batch> writes);
 }

@@ -190,7 +190,11 @@ final class DutyAgent {
      * @return completes with true when nothing is held any more, or with false when the {@link HandOverTracker} stops waiting
      */
     CompletableFuture<Boolean> leave(final @Nullable ShardLease callback) {
-        final Thread caller = Thread.currentThread();
+        return leave(callback, Thread.currentThread());
+    }
+
+    /** Does the same for a given caller, whose own locks it waits for only briefly. With null, it waits for all locks in full. */
+    CompletableFuture<Boolean> leave(final @Nullable ShardLease callback, final @Nullable Thread caller) {
         final CompletableFuture<Boolean> result = new CompletableFuture<>();
         // Read here, because the node may have been restarted by the time the task runs.
         final Generation generation = generation();

@@ -66,12 +66,12 @@ final class HandOverTracker {
     /** The result is true if nothing is held any more when the wait ends. */
     void add(
             final CompletableFuture<Boolean> result,
-            final Thread caller,
+            final @Nullable Thread caller,
             final @Nullable Lease callback,
             final long timeoutNs,
             final long nowNs) {
         takers.forEach((lock, taker) -> {
-            if (taker.isThread(caller)) {
+            if (caller != null && taker.isThread(caller)) {
                 shortDeadlinesNs.putIfAbsent(lock, nowNs + times.validityNs());
             }
         });

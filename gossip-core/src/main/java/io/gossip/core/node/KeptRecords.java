@@ -3,6 +3,7 @@ package io.gossip.core.node;
 import io.gossip.Generation;
 import io.gossip.NodeId;
 import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.join.JoinProgress;
 import io.gossip.core.membership.Member;
 import io.gossip.core.probe.CheckPinger;
 import io.gossip.core.send.ProtocolContext;
@@ -12,9 +13,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks the records that this node has kept from an earlier run, which lack what their owners wrote in between. Such a record counts as
- * arrived when it has reached the first version that its owner reports in this run. Owners are pinged for that only while the
- * application waits for the records. Protocol thread only, except {@link #mayBeStale}.
+ * Tracks the records that may lack writes from before this node joined: those kept from an earlier run, and those of the members that it
+ * finds while it joins, which may be a third member's copies. Such a record is confirmed when it has reached the first version that its
+ * owner reports in this run, or when the owner does not answer. Owners are pinged only while the application waits for the records.
+ * Protocol thread only, except {@link #mayBeStale}.
  */
 final class KeptRecords implements TimedTask {
     private static final int MAX_PINGS_PER_TICK = 64;
@@ -27,31 +29,69 @@ final class KeptRecords implements TimedTask {
         OwnerDigest reported;
 
         int attempts;
+
+        /** When a copy counts without the owner's report. */
+        long expiryNs = NEVER;
+
+        /** Whether the record arrives in this run. */
+        final boolean isCopy;
+
+        Kept(final boolean isCopy) {
+            this.isCopy = isCopy;
+        }
     }
 
+    private final NodeMemory memory;
     private final ProtocolContext context;
     private final CheckPinger pinger;
     private final long tickNs;
+    private final long probeIntervalNs;
     private final Map<NodeId, Kept> stale = new ConcurrentHashMap<>();
     private final OwnerDigest visible = new OwnerDigest();
     private volatile boolean isAwaited;
+    private volatile boolean areCopiesAwaited;
     private long nextNs = Long.MIN_VALUE;
 
     KeptRecords(final NodeMemory memory, final ProtocolContext context, final CheckPinger pinger) {
+        this.memory = memory;
         this.context = context;
         this.pinger = pinger;
         this.tickNs = memory.config.intervals().tickNs();
-        memory.reader().forEachOwner(owner -> stale.put(owner, new Kept()));
+        this.probeIntervalNs = memory.config.intervals().probeIntervalNs();
+        memory.reader().forEachOwner(owner -> stale.put(owner, new Kept(false)));
         stale.remove(memory.config.nodeId());
     }
 
-    /** Returns whether a member's record may lack writes from before this run, and if so has the member asked. Any thread. */
-    boolean mayBeStale(final NodeId member) {
-        final boolean isKept = stale.containsKey(member);
-        if (isKept) {
-            isAwaited = true;
+    /**
+     * Returns whether a member's record is unconfirmed, and if so has the member asked. Any thread.
+     *
+     * @param doubtsCopies false if only the records of earlier runs need a confirmation
+     */
+    boolean mayBeStale(final NodeId member, final boolean doubtsCopies) {
+        final Kept kept = stale.get(member);
+        final boolean isDoubted = kept != null && (doubtsCopies || !kept.isCopy);
+        if (isDoubted) {
+            if (kept.isCopy) {
+                areCopiesAwaited = true;
+            }
+            if (!isAwaited) {
+                isAwaited = true;
+                memory.wake();
+            }
         }
-        return isKept;
+        return isDoubted;
+    }
+
+    /** Notes a member that has become present. */
+    void onJoined(final Member member) {
+        if (memory.joinStage != JoinProgress.Stage.COMPLETE) {
+            stale.putIfAbsent(member.id(), new Kept(true));
+        }
+    }
+
+    /** Notes that a member's record has been released. */
+    void onRemoved(final Member member) {
+        stale.remove(member.id());
     }
 
     /** Notes the version that a member has reported for its own record. */
@@ -88,19 +128,27 @@ final class KeptRecords implements TimedTask {
     public void run(final long nowNs) {
         isAwaited = false;
         nextNs = nowNs + tickNs;
+        // The view can show a member as up for a while after it has gone.
+        stale.entrySet().removeIf(entry -> entry.getValue().isCopy && !isPresent(entry.getKey()));
         int left = MAX_PINGS_PER_TICK;
         for (final Member member : context.table().peers()) {
             final Kept kept = stale.get(member.id());
-            if (kept == null || kept.reported != null) {
+            if (kept == null || kept.reported != null || (kept.isCopy && !areCopiesAwaited)) {
                 continue;
             }
             isAwaited = true;
-            if (kept.attempts == MAX_ATTEMPTS) {
+            if (kept.isCopy ? nowNs >= kept.expiryNs : kept.attempts == MAX_ATTEMPTS) {
                 stale.remove(member.id());
             } else if (left-- > 0 && context.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
                 kept.attempts++;
+                kept.expiryNs = Math.min(kept.expiryNs, nowNs + probeIntervalNs);
                 pinger.ping(member);
             }
         }
+    }
+
+    private boolean isPresent(final NodeId id) {
+        final Member member = context.table().find(id);
+        return member != null && member.isPresent();
     }
 }

@@ -34,6 +34,7 @@ import java.util.function.Consumer;
  * is full, routing does not throw, and marks all subscriptions instead.
  */
 final class ChangeRouter implements LifePredicate {
+    private final NodeMemory memory;
     private final OwnerReader reader;
     private final LifePredicate liveRecords;
     private final SubscriptionTrie<StoreSubscription> trie = new SubscriptionTrie<>();
@@ -41,6 +42,7 @@ final class ChangeRouter implements LifePredicate {
     private final RecordScan scan;
     private final Header header = new Header();
     private final Consumer<StoreSubscription> markAll = new MarkAll();
+    private final List<StoreSubscription> memberFollowers = new ArrayList<>();
 
     /** The owners that have a visible record or followers. Empty while there are no subscriptions. */
     private final Map<NodeId, RoutedOwner> owners = new ConcurrentHashMap<>();
@@ -52,6 +54,7 @@ final class ChangeRouter implements LifePredicate {
     private volatile long resetCount;
 
     ChangeRouter(final NodeMemory memory) {
+        this.memory = memory;
         this.reader = memory.reader();
         this.liveRecords = memory.liveRecords();
         this.scan = new RecordScan(memory, trie, signals);
@@ -68,6 +71,14 @@ final class ChangeRouter implements LifePredicate {
         subscription.markAll();
     }
 
+    /** Marks a subscription now, after each change of a member, and after each change of a record that is not live. The caller signals it. */
+    synchronized void followMembers(final StoreSubscription subscription) {
+        if (subscription.isRouted) {
+            memberFollowers.add(subscription);
+            subscription.markAll();
+        }
+    }
+
     private void skipToPresent(final NodeId id) {
         if (reader.look(id, header) && liveRecords.test(id, header.counter, header.nonce)) {
             final RoutedOwner owner = owner(id);
@@ -78,6 +89,7 @@ final class ChangeRouter implements LifePredicate {
 
     synchronized void remove(final StoreSubscription subscription) {
         subscription.isRouted = false;
+        memberFollowers.remove(subscription);
         trie.remove(subscription.name, subscription.isPrefix, subscription);
         if (trie.isEmpty()) {
             hasSubscriptions = false;
@@ -143,6 +155,7 @@ final class ChangeRouter implements LifePredicate {
         synchronized (this) {
             try {
                 if (hasSubscriptions && (haveStatusesChanged || hasLostChanges)) {
+                    memberFollowers.forEach(markAll);
                     enqueueAll();
                 }
                 while (firstChanged != null) {
@@ -246,6 +259,9 @@ final class ChangeRouter implements LifePredicate {
                 !owner.needsReset && (isLive ? owner.isLiveIn(header.counter, header.nonce) : owner.generation == null);
         if (!isSameRecord || (isLive && header.version != owner.version && !scan.tryAdvance(owner))) {
             reset(owner, isLive ? new Generation(header.counter, header.nonce) : null);
+        }
+        if (!isLive && !memberFollowers.isEmpty() && memory.status(owner.id).isValid()) {
+            memberFollowers.forEach(markAll);
         }
         if (!isVisible && !owner.isQueued && owner.followers.isEmpty()) {
             owners.remove(owner.id);

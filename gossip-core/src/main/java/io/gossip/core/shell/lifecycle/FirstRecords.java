@@ -1,12 +1,17 @@
 package io.gossip.core.shell.lifecycle;
 
+import io.gossip.Gossiper;
+import io.gossip.LifecycleException;
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.core.join.JoinProgress.Stage;
 import io.gossip.core.monitoring.health.HealthEvaluator;
 import io.gossip.core.node.NodeMemory;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Reports a node as not ready until it has the first records of the members that it found when it joined. Thread-safe. */
@@ -14,6 +19,10 @@ public final class FirstRecords implements Supplier<NodeHealth> {
     private final NodeMemory memory;
     private final Lifecycle lifecycle;
     private final Supplier<NodeHealth> health;
+    private final long timeoutNs;
+
+    /** When the wait for the records began. After the timeout, copies count without their owners' confirmation. */
+    private volatile long waitStartNs;
 
     /** The run whose start has finished waiting for its seeds, or null. */
     private volatile NodeRunner joined;
@@ -22,10 +31,42 @@ public final class FirstRecords implements Supplier<NodeHealth> {
     private volatile NodeRunner satisfied;
 
     /** Creates a check that restricts the readiness which {@code health} reports. */
-    FirstRecords(final NodeMemory memory, final Lifecycle lifecycle, final Supplier<NodeHealth> health) {
+    FirstRecords(
+            final NodeMemory memory,
+            final Lifecycle lifecycle,
+            final Supplier<NodeHealth> health,
+            final Duration timeout) {
         this.memory = memory;
         this.lifecycle = lifecycle;
         this.health = health;
+        this.timeoutNs = timeout.toNanos();
+    }
+
+    /**
+     * Implements {@link Gossiper#awaitRecords}. The owners are asked for their versions only when all records have arrived, so that their
+     * answers neither queue behind the download nor start a second one.
+     */
+    public static boolean await(
+            final Gossiper node, final NodeMemory memory, final BooleanSupplier haveArrived, final Duration timeout) {
+        final AtomicBoolean hadRecords = new AtomicBoolean();
+        try {
+            node.await(
+                    store -> {
+                        if (!haveArrived.getAsBoolean()) {
+                            return false;
+                        }
+                        hadRecords.set(true);
+                        return timeout.isZero()
+                                || memory.membersWithoutConfirmedRecord().isEmpty();
+                    },
+                    timeout);
+        } catch (final LifecycleException e) {
+            // A callback in a simulation cannot wait for the owners.
+            if (!hadRecords.get()) {
+                throw e;
+            }
+        }
+        return hadRecords.get();
     }
 
     /** Returns the result of {@link io.gossip.Gossiper#awaitRecords} without waiting. */
@@ -52,6 +93,7 @@ public final class FirstRecords implements Supplier<NodeHealth> {
 
     /** Notes that the start of a run has finished waiting for its seeds. */
     void onJoinEnded(final NodeRunner run) {
+        waitStartNs = System.nanoTime();
         joined = run;
     }
 
@@ -65,16 +107,24 @@ public final class FirstRecords implements Supplier<NodeHealth> {
         }
         final boolean isUp = memory.store().selfStatus() == NodeStatus.UP;
         final Stage stage = stageOf(memory, run);
-        if (haveArrived(memory, stage)) {
-            // A lone node without a quorum has yet to find the members that it expects.
-            if (isUp || stage == Stage.COMPLETE) {
-                satisfied = run;
-            }
-            return true;
+        // The view shows the first peer a moment before the stage changes, so the records count in earlier stages too.
+        if (stage == Stage.LEARNING || (stage != Stage.OFFLINE && !missing().isEmpty())) {
+            return false;
         }
-        // The view shows the first peer a moment before the stage changes.
-        return stage == Stage.OFFLINE
-                || (stage == Stage.CONTACTING && memory.membersWithoutRecord().isEmpty());
+        // A lone node without a quorum has yet to find the members that it expects.
+        if (stage == Stage.COMPLETE || (stage == Stage.ALONE && isUp)) {
+            satisfied = run;
+        } else {
+            waitStartNs = System.nanoTime();
+        }
+        return true;
+    }
+
+    private List<NodeId> missing() {
+        final List<NodeId> missing = memory.membersWithoutRecord();
+        return missing.isEmpty() && System.nanoTime() - waitStartNs < timeoutNs
+                ? memory.membersWithoutConfirmedRecord()
+                : missing;
     }
 
     @Override
@@ -88,7 +138,7 @@ public final class FirstRecords implements Supplier<NodeHealth> {
     }
 
     private String reason() {
-        final List<NodeId> missing = memory.membersWithoutRecord();
+        final List<NodeId> missing = missing();
         if (missing.isEmpty()) {
             return "this node is joining, and does not know all members yet; wait";
         }
