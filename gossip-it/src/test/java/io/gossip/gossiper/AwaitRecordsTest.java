@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.AgentMode;
+import io.gossip.GossipIntervals;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.InvalidValueException;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -177,6 +179,36 @@ class AwaitRecordsTest {
             assertTrue(joiner.health().ready(), joiner.health().summary());
             joiner.stop();
         }
+    }
+
+    /** The owner runs no duty cycle, so it neither spreads its last write nor answers the joiner. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void shouldBecomeReadyWhenTheOwnerConfirmsACopyOrAtTheTimeout(final boolean timesOut) {
+        final Gossiper seed = build(node("seed").toleratedPause(Duration.ofMinutes(5)));
+        final Gossiper owner = build(node("owner").agentMode(AgentMode.INVOKER));
+        final Gossiper joiner = build(node("joiner")
+                .intervals(GossipIntervals.lan().withProbeInterval(LIMIT))
+                .toleratedPause(Duration.ofMinutes(5))
+                .joinTime(LIMIT)
+                .awaitRecords(timesOut ? Duration.ofMillis(200) : LIMIT));
+        owner.updateSelf(ENDPOINT, "old");
+        seed.start();
+        owner.start(seed.address());
+        assertTrue(owner.await(store -> !seed.values(ENDPOINT).isEmpty(), LIMIT));
+        owner.updateSelf(ENDPOINT, "new");
+
+        final CompletableFuture<?> started = CompletableFuture.runAsync(() -> joiner.start(seed.address()));
+        Awaitility.await().atMost(LIMIT).until(() -> joiner.awaitRecords(Duration.ZERO));
+        if (!timesOut) {
+            assertFalse(joiner.health().ready() || started.isDone());
+            assertTrue(owner.await(store -> started.isDone(), LIMIT));
+        }
+        started.join();
+
+        assertTrue(joiner.health().ready(), joiner.health().summary());
+        assertEquals(timesOut ? "old" : "new", joiner.values(ENDPOINT).get(owner.nodeId()));
     }
 
     @Test

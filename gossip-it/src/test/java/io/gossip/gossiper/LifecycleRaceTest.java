@@ -12,17 +12,27 @@ import io.gossip.GossipTimeoutException;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.LifecycleException;
+import io.gossip.MembershipMode;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.QuorumMembership;
 import io.gossip.QuorumProvider;
 import io.gossip.QuorumStatus;
 import io.gossip.StoreKey;
+import io.gossip.duties.Duties;
+import io.gossip.duties.DutyLock;
+import io.gossip.duties.LockAttempt;
+import io.gossip.it.CountingDuty;
+import io.gossip.it.NodeMirror;
+import io.gossip.it.TransportUnderTest;
+import io.gossip.jqwik.DriverFolder;
+import io.gossip.services.Services;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.spi.TransportProvider;
+import io.gossip.transport.aeron.AeronTransportProvider;
 import io.gossip.transport.udp.UdpTransportProvider;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
@@ -45,10 +55,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Several threads call the lifecycle of one node, and interrupt each other. A seed fixes the settings and each thread's calls, but not
+ * Several threads call the lifecycle of one node and its modules, and interrupt each other. A seed fixes the settings and each thread's calls, but not
  * their interleaving. {@code -Dseeds} sets the number of seeds.
  */
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -56,14 +67,20 @@ class LifecycleRaceTest {
     private static final int THREADS = 4;
     private static final int CALLS = 60;
     private static final Duration SHORT = Duration.ofMillis(5);
+    private static final Duration DUTY_TIME = Duration.ofSeconds(1);
     private static final Duration LIMIT = Duration.ofMinutes(1);
-    private static final StoreKey<Long> KEY = StoreKey.int64("key");
+    private static final StoreKey<Long> KEY = NodeMirror.USERS.key("0");
     private static final Map<String, ClusterDomainState> ACTIVE = Map.of("east", ClusterDomainState.ACTIVE);
 
     @TempDir
     private Path directory;
 
-    private final RecordingProvider udp = new RecordingProvider();
+    @DriverFolder
+    private Path drivers;
+
+    private final CountingDuty duty = new CountingDuty(() -> LockSupport.parkNanos(SHORT.toNanos()));
+
+    private final RecordingProvider transports = new RecordingProvider();
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
     private final Queue<CompletableFuture<?>> futures = new ConcurrentLinkedQueue<>();
 
@@ -85,19 +102,22 @@ class LifecycleRaceTest {
 
     private record Call(String name, Allowed allowed, Runnable action) {}
 
+    private record Racer(Gossiper node, Services services, Duties duties) {}
+
     private static final class RecordingProvider implements TransportProvider {
         final Queue<Transport> opened = new ConcurrentLinkedQueue<>();
         volatile Runnable whileOpening = () -> {};
+        volatile TransportProvider delegate = new UdpTransportProvider();
 
         @Override
         public String name() {
-            return "udp";
+            return delegate.name();
         }
 
         @Override
         public Transport open(final TransportConfiguration configuration) {
             whileOpening.run();
-            final Transport transport = new UdpTransportProvider().open(configuration);
+            final Transport transport = delegate.open(configuration);
             opened.add(transport);
             return transport;
         }
@@ -105,7 +125,7 @@ class LifecycleRaceTest {
 
     private GossiperBuilder racer() {
         return Gossiper.node("racer")
-                .transportProvider(udp)
+                .transportProvider(transports)
                 .clusterDomain("east")
                 .joinTime(SHORT)
                 .leaveAtClose(SHORT)
@@ -113,17 +133,29 @@ class LifecycleRaceTest {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @CsvSource({"UDP, OWN_THREAD, 12", "UDP, INVOKER, 12", "AERON, OWN_THREAD, 2", "AERON, INVOKER, 2"})
     @Tag("long")
-    void shouldNeitherHangNorLeakNorThrowWhatIsNotDocumented(final AgentMode mode) throws InterruptedException {
+    void shouldNeitherHangNorLeakNorThrowWhatIsNotDocumented(
+            final TransportUnderTest transport, final AgentMode mode, final int seeds) throws InterruptedException {
         final List<WeakReference<Gossiper>> closed = new ArrayList<>();
-        try (Gossiper peer = Gossiper.node("peer")
-                .transport("udp")
+        if (transport == TransportUnderTest.AERON) {
+            transports.delegate = new AeronTransportProvider();
+        }
+        try (Gossiper peer = transport
+                .select(Gossiper.node("peer"), drivers)
                 .leaveAtClose(Duration.ZERO)
+                .dutyTime(DUTY_TIME)
                 .build()) {
+            Duties.of(peer, "peer");
+            peer.updateSelf(KEY, 1L);
             peer.start();
-            for (int seed = 1; seed <= Integer.getInteger("seeds", 12); seed++) {
-                closed.add(race(mode, new SplittableRandom(seed), peer));
+            final int first = Integer.getInteger("seeds.first", 1);
+            for (int seed = first; seed < first + Integer.getInteger("seeds", seeds); seed++) {
+                final GossiperBuilder builder = transport
+                        .select(racer(), drivers)
+                        .transportProvider(transports)
+                        .agentMode(mode);
+                closed.add(raceUntilClosed(builder, new SplittableRandom(seed), peer, seed % 2 == 0));
                 assertNothingIsLeft("seed=" + seed);
             }
         }
@@ -133,9 +165,33 @@ class LifecycleRaceTest {
         });
     }
 
-    private WeakReference<Gossiper> race(final AgentMode mode, final SplittableRandom random, final Gossiper peer)
+    /** Either the closes race with the other calls, or the node first has to work again, and its peer must then see it leave. */
+    private WeakReference<Gossiper> raceUntilClosed(
+            final GossiperBuilder builder, final SplittableRandom random, final Gossiper peer, final boolean restarts)
             throws InterruptedException {
-        final GossiperBuilder builder = racer().agentMode(mode)
+        final Racer racer = build(builder, random, peer);
+        final Gossiper node = racer.node();
+        final NodeMirror mirror = new NodeMirror(node, () -> {});
+        final boolean closesDuties = random.nextInt(8) != 0;
+        final Call close = new Call("close", Allowed.NONE, () -> {
+            node.close();
+            if (closesDuties) {
+                racer.duties().close();
+            }
+        });
+        try (node) {
+            race(calls(racer, peer), CALLS, restarts ? List.of() : List.of(close), random);
+            if (restarts) {
+                assertWorksAfterARestart(racer, mirror, peer);
+                race(List.of(close), 1, List.of(), random);
+                await("the peer sees a leave", () -> peer.moduleSupport().hasLeft(node.nodeId()));
+            }
+        }
+        return new WeakReference<>(node);
+    }
+
+    private Racer build(final GossiperBuilder builder, final SplittableRandom random, final Gossiper peer) {
+        builder.dutyTime(DUTY_TIME)
                 .quorumProvider(random.nextBoolean() ? QuorumProvider.failureDomains() : QuorumProvider.majority())
                 .awaitRecords(random.nextBoolean() ? SHORT : Duration.ZERO);
         if (random.nextBoolean()) {
@@ -143,21 +199,62 @@ class LifecycleRaceTest {
         }
         if (random.nextBoolean()) {
             builder.expectedMembers(2).seeds(() -> Set.of(peer.address()));
+        } else if (random.nextBoolean()) {
+            builder.members("racer", "peer");
         }
         final Gossiper node = builder.build();
-        final List<Call> calls = calls(node, peer);
+        final Racer racer =
+                new Racer(node, Services.of(node), Duties.of(node, random.nextBoolean() ? "racer" : "peer"));
+        racer.services().offer("lasting", 80);
+        racer.duties().offer("duty", 2, duty);
+        return racer;
+    }
+
+    private void assertWorksAfterARestart(final Racer racer, final NodeMirror mirror, final Gossiper peer) {
+        final Gossiper node = racer.node();
+        node.updateClusterDomainsActiveMap(ACTIVE);
+        node.updateCluster(NodeMirror.members("racer,peer"));
+        racer.services().withdraw(NodeMirror.SERVICE);
+        make(new Call("leave", Allowed.WRONG_PHASE, () -> node.stop(SHORT)));
+        node.start(peer.address());
+
+        final CompletableFuture<LockAttempt> attempt =
+                racer.duties().lock("last", LIMIT).acquireAsync(LIMIT);
+        assertTrue(node.await(store -> attempt.isDone(), LIMIT));
+        attempt.join()
+                .lock()
+                .orElseThrow(() -> new AssertionError(attempt.join()))
+                .close();
+        final Services seen = Services.of(peer);
+        Awaitility.await().atMost(LIMIT).pollInterval(SHORT).untilAsserted(() -> {
+            if (node.configuration().agentMode() == AgentMode.INVOKER) {
+                node.doWork();
+            }
+            assertEquals(2, node.view().up().size());
+            assertEquals(
+                    node.view().members().get(node.nodeId()).incarnation(),
+                    peer.view().members().get(node.nodeId()).incarnation());
+            assertEquals(1, seen.liveInstances("lasting").size());
+            assertEquals(Set.of("lasting"), seen.names());
+            mirror.assertEqualsNode();
+        });
+    }
+
+    /** Each thread makes a number of random calls, and then the last ones. */
+    private void race(final List<Call> calls, final int count, final List<Call> last, final SplittableRandom random)
+            throws InterruptedException {
         final List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < THREADS; i++) {
             final SplittableRandom own = random.split();
             threads.add(new Thread(() -> {
-                for (int call = 0; call < CALLS; call++) {
+                for (int call = 0; call < count; call++) {
                     if (own.nextInt(8) == 0) {
                         threads.get(own.nextInt(THREADS)).interrupt();
                     }
                     make(calls.get(own.nextInt(calls.size())));
                     LockSupport.parkNanos(own.nextInt(2_000_000));
                 }
-                make(new Call("close", Allowed.NONE, node::close));
+                last.forEach(this::make);
             }));
         }
         threads.forEach(Thread::start);
@@ -165,10 +262,11 @@ class LifecycleRaceTest {
             thread.join(LIMIT.toMillis());
             assertFalse(thread.isAlive(), () -> "a call hangs at " + Arrays.toString(thread.getStackTrace()));
         }
-        return new WeakReference<>(node);
     }
 
-    private List<Call> calls(final Gossiper node, final Gossiper peer) {
+    private List<Call> calls(final Racer racer, final Gossiper peer) {
+        final Gossiper node = racer.node();
+        final Services services = racer.services();
         final Allowed phase = Allowed.WRONG_PHASE;
         final Allowed answer = Allowed.WRONG_PHASE_OR_NO_ANSWER;
         return List.of(
@@ -178,6 +276,19 @@ class LifecycleRaceTest {
                 new Call("leave", phase, () -> node.stop(SHORT)),
                 new Call("activate", Allowed.NONE, () -> node.updateClusterDomainsActiveMap(ACTIVE)),
                 new Call("deactivate", Allowed.NONE, () -> node.updateClusterDomainsActiveMap(Map.of())),
+                new Call("add members", Allowed.NONE, () -> node.updateCluster(NodeMirror.members("racer,peer,x,y"))),
+                new Call("remove members", Allowed.NONE, () -> node.updateCluster(NodeMirror.members("racer"))),
+                new Call("offer", Allowed.NONE, () -> services.offer(NodeMirror.SERVICE, 80)),
+                new Call("withdraw", Allowed.NONE, () -> services.withdraw(NodeMirror.SERVICE)),
+                new Call("drain", Allowed.NONE, () -> follow(services.drain(NodeMirror.SERVICE), Allowed.NONE)),
+                new Call(
+                        "lock",
+                        phase,
+                        () -> follow(
+                                racer.duties()
+                                        .takeLater("lock", LIMIT, Duration.ZERO)
+                                        .thenAccept(lock -> lock.ifPresent(DutyLock::close)),
+                                Allowed.NONE)),
                 new Call("updateSelf", Allowed.NONE, () -> node.updateSelf(KEY, System.nanoTime())),
                 new Call("awaitRecords", Allowed.NONE, () -> node.awaitRecords(SHORT)),
                 new Call("awaitStatus", Allowed.NONE, () -> node.awaitStatus(NodeStatus.UP, SHORT)),
@@ -188,7 +299,11 @@ class LifecycleRaceTest {
                         node::doWork),
                 new Call("watch", phase, () -> node.watch(KEY, values -> {})),
                 new Call("ping", answer, () -> node.ping(peer.nodeId(), peer.address())),
-                new Call("forget", answer, () -> node.forget(NodeId.of("unknown"))),
+                new Call("forget", answer, () -> {
+                    if (node.configuration().node().membershipMode() == MembershipMode.OPEN) {
+                        node.forget(NodeId.of("unknown"));
+                    }
+                }),
                 new Call("update", answer, () -> node.update(Map.of())),
                 new Call("joinAsync", Allowed.NONE, () -> follow(node.joinAsync(List.of(peer.address())), phase)),
                 new Call(
@@ -228,7 +343,8 @@ class LifecycleRaceTest {
         }
         await("all threads end, " + context, () -> Thread.getAllStackTraces().keySet().stream()
                 .noneMatch(thread -> thread.getName().startsWith("gossip-racer")));
-        for (Transport transport = udp.opened.poll(); transport != null; transport = udp.opened.poll()) {
+        await("each begin has one end, " + context, () -> duty.begun() == duty.ended());
+        for (Transport transport = transports.opened.poll(); transport != null; transport = transports.opened.poll()) {
             assertEquals(
                     Transport.CLOSED,
                     transport.send(Lane.BEST_EFFORT, transport.localAddress(), NioBuffer.allocate(1), 0, 1),
@@ -248,7 +364,7 @@ class LifecycleRaceTest {
         final Gossiper node = racer().durableDirectory(directory).build();
         node.start();
         node.stop();
-        udp.whileOpening = node::close;
+        transports.whileOpening = node::close;
 
         assertThrows(LifecycleException.class, node::start);
         assertNothingIsLeft("after the start");

@@ -1,5 +1,7 @@
 package io.gossip.it;
 
+import io.gossip.GossiperBuilder;
+import java.nio.file.Path;
 import java.util.List;
 
 /** The transports that the scenarios run over. A scenario knows nothing of them unless it is about one. */
@@ -31,5 +33,11 @@ public enum TransportUnderTest {
     /** @return flags that a JVM needs to use it */
     public List<String> jvmFlags() {
         return jvmFlags;
+    }
+
+    /** Makes a node in this JVM use this transport, with a folder for Aeron's driver. */
+    public GossiperBuilder select(final GossiperBuilder builder, final Path drivers) {
+        builder.transport(transportName);
+        return this == AERON ? builder.transportOption("embeddedDirectory", drivers.toString()) : builder;
     }
 }
