@@ -133,10 +133,18 @@ class LifecycleRaceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UDP, OWN_THREAD, 12", "UDP, INVOKER, 12", "AERON, OWN_THREAD, 2", "AERON, INVOKER, 2"})
+    @CsvSource({
+        "UDP, OWN_THREAD, peer, 12",
+        "UDP, INVOKER, peer, 12",
+        "UDP, OWN_THREAD, racer, 4",
+        "UDP, INVOKER, racer, 4",
+        "AERON, OWN_THREAD, racer, 2",
+        "AERON, INVOKER, peer, 2"
+    })
     @Tag("long")
     void shouldNeitherHangNorLeakNorThrowWhatIsNotDocumented(
-            final TransportUnderTest transport, final AgentMode mode, final int seeds) throws InterruptedException {
+            final TransportUnderTest transport, final AgentMode mode, final String voter, final int seeds)
+            throws InterruptedException {
         final List<WeakReference<Gossiper>> closed = new ArrayList<>();
         if (transport == TransportUnderTest.AERON) {
             transports.delegate = new AeronTransportProvider();
@@ -146,7 +154,7 @@ class LifecycleRaceTest {
                 .leaveAtClose(Duration.ZERO)
                 .dutyTime(DUTY_TIME)
                 .build()) {
-            Duties.of(peer, "peer");
+            Duties.of(peer, voter);
             peer.updateSelf(KEY, 1L);
             peer.start();
             final int first = Integer.getInteger("seeds.first", 1);
@@ -154,6 +162,7 @@ class LifecycleRaceTest {
                 final GossiperBuilder builder = transport
                         .select(racer(), drivers)
                         .transportProvider(transports)
+                        .voters(voter)
                         .agentMode(mode);
                 closed.add(raceUntilClosed(builder, new SplittableRandom(seed), peer, seed % 2 == 0));
                 assertNothingIsLeft("seed=" + seed);
@@ -203,8 +212,7 @@ class LifecycleRaceTest {
             builder.members("racer", "peer");
         }
         final Gossiper node = builder.build();
-        final Racer racer =
-                new Racer(node, Services.of(node), Duties.of(node, random.nextBoolean() ? "racer" : "peer"));
+        final Racer racer = new Racer(node, Services.of(node), Duties.of(node));
         racer.services().offer("lasting", 80);
         racer.duties().offer("duty", 2, duty);
         return racer;
