@@ -9,6 +9,7 @@ import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.Subscription;
 import io.gossip.duties.Duties;
+import io.gossip.duties.DutyLock;
 import io.gossip.duties.LockAttempt;
 import io.gossip.services.Services;
 import java.lang.ref.WeakReference;
@@ -70,6 +71,11 @@ class ConcurrentStopTest {
 
     private static void await(final BooleanSupplier condition) {
         Awaitility.await().atMost(LIMIT).pollInterval(BRIEF).until(condition::getAsBoolean);
+    }
+
+    private static void awaitNoThread(final String prefix) {
+        await(() -> Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith(prefix)));
     }
 
     private static Thread spawn(final Runnable task) {
@@ -255,8 +261,7 @@ class ConcurrentStopTest {
 
         release.complete(null);
 
-        await(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("gossip-closed-voter")));
+        awaitNoThread("gossip-closed-voter");
         await(() -> {
             System.gc();
             return closed.refersTo(null);
@@ -290,8 +295,29 @@ class ConcurrentStopTest {
         release.complete(null);
 
         await(() -> duty.ended() >= duty.begun());
-        await(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("gossip-interrupted-dut")));
+        awaitNoThread("gossip-interrupted-dut");
         assertEquals(duty.begun(), duty.ended());
+    }
+
+    /** A late {@code stop} during a JVM shutdown would return false because of such a write. */
+    @Test
+    void shouldWriteNothingWhenTheNodeIsClosedAfterItsHandOver() throws InterruptedException {
+        final Gossiper voter = start(builder("voter"));
+        final Gossiper node = start(builder("handed-over"));
+        node.joinAsync(List.of(voter.address())).join();
+        Duties.of(voter, "voter");
+        final DutyLock lock = Duties.of(node, "voter")
+                .lock("lock", LIMIT)
+                .tryAcquire(LIMIT)
+                .lock()
+                .orElseThrow();
+        node.moduleSupport().beforeLeaving(lock::close);
+        node.stop(LIMIT);
+        final long version = node.localNodeInfo(node.nodeId()).version();
+
+        node.close();
+
+        awaitNoThread("gossip-handed-over");
+        assertEquals(version, node.localNodeInfo(node.nodeId()).version());
     }
 }

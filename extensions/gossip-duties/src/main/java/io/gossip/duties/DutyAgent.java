@@ -165,9 +165,12 @@ final class DutyAgent {
         loop.tryExecute(() -> {
             isNodeClosed = true;
             if (!isClosed) {
-                leftGeneration = Optional.empty();
                 shards.closeElections();
-                holder.leave(loop.nowNs());
+                // A second leave could change the record, and stop would report that write as unconfirmed.
+                if (leftGeneration.isEmpty()) {
+                    holder.leave(loop.nowNs());
+                }
+                leftGeneration = Optional.empty();
             }
         });
     }
