@@ -22,6 +22,9 @@ final class LoadGenerator implements AutoCloseable {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(60);
 
+    /** {@link #drain} repeats its write, because bare sockets can lose it. */
+    private static final int POLLS_PER_MARKER = 200;
+
     /**
      * The outcome of one run.
      *
@@ -121,8 +124,10 @@ final class LoadGenerator implements AutoCloseable {
         final long marker = nextValue++;
         final long deadlineNs = System.nanoTime() + DRAIN_TIMEOUT.toNanos();
         for (int owner = 0; owner < nodes; owner++) {
-            store.put(owner, 0, marker);
-            while (oldestValue(owner, 0) != marker) {
+            for (int polls = 0; oldestValue(owner, 0) != marker; polls++) {
+                if (polls % POLLS_PER_MARKER == 0) {
+                    store.put(owner, 0, marker);
+                }
                 if (System.nanoTime() - deadlineNs > 0) {
                     throw new IllegalStateException(
                             "a write was not replicated, owner=" + owner + " timeout=" + DRAIN_TIMEOUT);

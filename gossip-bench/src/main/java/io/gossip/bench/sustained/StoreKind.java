@@ -5,6 +5,7 @@ import java.util.Locale;
 
 /** The stores that are compared. */
 enum StoreKind {
+    SOCKETS("Bare sockets"),
     UDP("gossip over UDP"),
     AERON("gossip over Aeron"),
     HAZELCAST("Hazelcast");
@@ -21,6 +22,7 @@ enum StoreKind {
 
     ReplicatedStore start(final int nodes) {
         return switch (this) {
+            case SOCKETS -> new SocketStore(nodes);
             case UDP -> new GossipStore(NodeVariant.UDP, nodes);
             // Nodes that share a driver would bypass the network.
             case AERON -> new GossipStore(NodeVariant.AERON_DRIVER_EACH, nodes);

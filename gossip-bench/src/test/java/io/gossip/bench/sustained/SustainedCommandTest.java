@@ -81,6 +81,51 @@ class SustainedCommandTest {
     }
 
     @Test
+    void shouldReplicateABurstOfSeveralDatagramsOverBareSockets() throws Exception {
+        try (ReplicatedStore store = StoreKind.SOCKETS.start(3);
+                LoadGenerator load = new LoadGenerator(store, 3, 1)) {
+            for (int key = 1; key <= 150; key++) {
+                store.put(1, key, -key);
+            }
+            load.drain();
+
+            for (int key = 1; key <= 150; key++) {
+                assertEquals(-key, store.get(0, 1, key));
+                assertEquals(-key, store.get(2, 1, key));
+                assertEquals(0, store.get(0, 2, key));
+            }
+        }
+    }
+
+    @Test
+    void shouldDrainWhenAWriteIsLost() throws Exception {
+        final ReplicatedStore values = new BlockingStore(new AtomicLongArray(2 * ReplicatedStore.KEYS), 0);
+        final ReplicatedStore store = new ReplicatedStore() {
+            private int writes;
+
+            @Override
+            public void put(final int owner, final int key, final long value) {
+                if (writes++ > 0) {
+                    values.put(owner, key, value);
+                }
+            }
+
+            @Override
+            public long get(final int reader, final int owner, final int key) {
+                return values.get(reader, owner, key);
+            }
+
+            @Override
+            public void close() {}
+        };
+        try (LoadGenerator load = new LoadGenerator(store, 2, 1)) {
+            load.drain();
+
+            assertEquals(1, store.get(1, 0, 0));
+        }
+    }
+
+    @Test
     void shouldCountOverwrittenValuesButNotThoseOfAnEarlierRun() {
         final Schedule schedule = new Schedule(2, 1_000, 5_000, 0, 700);
 
