@@ -181,6 +181,22 @@ class JoinEventsSimulation {
         assertEquals(List.of("earlier before", "after"), log.lines);
     }
 
+    /** The joiner's first copy of the publisher's record is stale, so the event is still spreading. */
+    @Test
+    void shouldDeliverAnEventOnceWhenItHasNotReachedTheSeedAtTheJoin() {
+        start(3, LinkModel.lan(), 1);
+        cluster.block("n2");
+        publish("n2", "spreading");
+        cluster.run(Duration.ofMillis(200));
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.run(Duration.ofMillis(200));
+
+        cluster.unblock("n2");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("spreading"), log.lines);
+    }
+
     @Test
     void shouldReportMissedEventsWhenThePublisherCannotBeAsked() {
         start(3, LinkModel.lan(), 1);

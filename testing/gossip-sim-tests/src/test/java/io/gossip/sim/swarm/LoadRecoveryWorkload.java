@@ -27,6 +27,7 @@ final class LoadRecoveryWorkload implements Workload {
     private static final int MAX_REQUESTS_PER_SECOND = 2_000;
     private static final int BURST_FACTOR = 5;
     private static final int HEADER_LENGTH = 100;
+    private static final int SEGMENT_LENGTH = 1_400;
 
     /** A load whose calls wait longer than this has a backlog, which may still be growing. */
     private static final int MAX_WAIT_MILLIS = 100;
@@ -68,8 +69,8 @@ final class LoadRecoveryWorkload implements Workload {
                 MAX_REQUESTS_PER_SECOND,
                 Draw.between(random, 300_000, 12_000_000) / Math.max(shape.requestLength(), shape.answerLength()));
         final int wanted = (int) requests / (shape.call() == SteadyLoad.Call.ONE ? 1 : servers.size());
-        final int rate = findSustainedRate(
-                load, Math.min(wanted, documentedLimit(shape, callers, servers)), 3 * latencyMillis + MAX_WAIT_MILLIS);
+        final int limit = Math.min(rateLimit(shape, callers, servers), linkLimit(shape, callers, servers));
+        final int rate = findSustainedRate(load, Math.min(wanted, limit), 3 * latencyMillis + MAX_WAIT_MILLIS);
         final Disturbance disturbance = Draw.oneOf(random, List.of(Disturbance.values()));
         final Duration time = Draw.millis(random, 50, 1_500);
         final String text = rate + " calls a second of " + shape + " from " + callerCount + " to " + servers.size()
@@ -92,7 +93,7 @@ final class LoadRecoveryWorkload implements Workload {
     }
 
     /** Returns the most calls a second from which the manual promises a recovery to a caller that does not wait for all answers. */
-    private int documentedLimit(
+    private int rateLimit(
             final SteadyLoad.Shape shape, final List<VirtualNode> callers, final List<VirtualNode> servers) {
         if (servers.size() == 1 || shape.call() == SteadyLoad.Call.ONE || shape.call() == SteadyLoad.Call.ALL) {
             return Integer.MAX_VALUE;
@@ -104,6 +105,24 @@ final class LoadRecoveryWorkload implements Workload {
                 isFastAndLocal ? 0 : (shape.requestLength() + HEADER_LENGTH) * servers.size() / callers.size();
         return (int) MessageLimits.defaults().bytesPerSecond()
                 / Math.max(requestBytes, shape.answerLength() + HEADER_LENGTH);
+    }
+
+    /** Returns the calls a second that fill three quarters of a link, above which the manual promises no recovery. */
+    private int linkLimit(
+            final SteadyLoad.Shape shape, final List<VirtualNode> callers, final List<VirtualNode> servers) {
+        final int length = Math.max(shape.requestLength(), shape.answerLength());
+        final int wireLength = length + HEADER_LENGTH * (1 + length / SEGMENT_LENGTH);
+        final int requestsPerCall = shape.call() == SteadyLoad.Call.ONE ? 1 : servers.size();
+        return (int) (Math.min(capacity(callers), capacity(servers)) * 3 / 4 / wireLength / requestsPerCall);
+    }
+
+    /** Returns the bytes a second that the links of these nodes carry if each takes an equal part. */
+    private long capacity(final List<VirtualNode> nodes) {
+        final long kilobits = nodes.stream()
+                .mapToLong(node -> run.links.healthy(node).kilobits())
+                .min()
+                .orElseThrow();
+        return nodes.size() * kilobits * 1_000 / Byte.SIZE;
     }
 
     private int drawLength() {
