@@ -68,11 +68,14 @@ class BulkFlowSimulation {
         assertTrue(delays.get(delays.size() / 2) <= 50, delays.toString());
     }
 
-    /** The limits are the mean delays of release 6, whose transfers keep no share of a full link. The downloads last for over 16 s. */
+    /**
+     * The baselines are the mean delays of release 6, whose transfers keep no share of a full link. One share may lengthen the queue by a
+     * third, whereas shares of each other's queue would compound. The downloads last for over 16 s.
+     */
     @ParameterizedTest(name = "{0} owners, {1} kbit/s, latency of {2} ms")
     @CsvSource({"7, 10000, 0, 73", "15, 10000, 0, 108", "7, 10000, 20, 109", "7, 2000, 0, 164"})
     void shouldNotTakeSharesOfAQueueThatOtherDownloadsCause(
-            final int owners, final int kilobits, final int latencyMillis, final int limitMillis) {
+            final int owners, final int kilobits, final int latencyMillis, final int baselineMillis) {
         final LongSummaryStatistics delays = new LongSummaryStatistics();
         for (long seed = 0; seed < 8; seed++) {
             final VirtualCluster cluster =
@@ -94,7 +97,7 @@ class BulkFlowSimulation {
             cluster.await(
                     "the reader has all records", () -> reader.values(DONE).size() == owners, Duration.ofSeconds(16));
         }
-        assertTrue(delays.getAverage() <= limitMillis, delays.toString());
+        assertTrue(delays.getAverage() <= baselineMillis * 4 / 3.0, delays.toString());
     }
 
     /** Returns the milliseconds until the reader has the write, up to a second, and then lets the interval between writes pass. */

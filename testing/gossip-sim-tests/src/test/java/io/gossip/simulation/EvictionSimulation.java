@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class EvictionSimulation {
     private static final int PART_LENGTH = 50_000;
+    private static final int LARGE_LENGTH = 500_000;
+    private static final StoreLimits LIMITS = StoreLimits.defaults().withMaxValueLength(LARGE_LENGTH);
 
     private StoreLimits limits;
     private VirtualCluster cluster;
@@ -32,13 +34,13 @@ class EvictionSimulation {
 
     /** Only the reader has the limit. */
     private void start(final int maxKiB) {
-        limits = StoreLimits.defaults().withMaxMemory((long) maxKiB << 10);
+        limits = LIMITS.withMaxMemory((long) maxKiB << 10);
         cluster = VirtualCluster.builder()
                 .nodes("reader")
                 .seed(1)
                 .configure(node -> node.limits(limits))
                 .start();
-        limits = StoreLimits.defaults();
+        limits = LIMITS;
         reader = cluster.node("reader");
         DirectMemoryFaults.inject(reader, () -> isShort);
     }
@@ -120,13 +122,14 @@ class EvictionSimulation {
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void shouldLoadRefusedRecordsWhenLeavesMakeRoom(final int surge) {
-        start(8_192);
+        start(4_096);
         int pods = 0;
         do {
-            add("pod" + pods, 20, PART_LENGTH);
+            // A single value arrives in one piece, so that every attempt needs the same memory.
+            add("pod" + pods, 1, LARGE_LENGTH);
         } while (holds("pod" + pods++));
         final int first = pods - 1;
-        IntStream.range(1, surge).forEach(i -> add("pod" + (first + i), 20, PART_LENGTH));
+        IntStream.range(1, surge).forEach(i -> add("pod" + (first + i), 1, LARGE_LENGTH));
         cluster.run(ofSeconds(90));
         assertFalse(holds("pod" + first));
 

@@ -86,10 +86,11 @@ class FailedRecordEvictionSimulation {
         return IntStream.range(0, 100).filter(i -> holds("dead" + i)).boxed().toList();
     }
 
-    /** Adds live members until the reader refuses one, and returns its id. */
+    /** Adds live members until the reader refuses one, and returns its id. Each has a single value, so that every attempt needs the same memory. */
     private String fill(final int size) {
         for (int i = 0; ; i++) {
-            add("live" + i, size);
+            cluster.add("live" + i).store().updateSelf(PARTS.key("0"), new byte[1_000 * size]);
+            cluster.run(ofSeconds(3));
             if (!holds("live" + i)) {
                 return "live" + i;
             }

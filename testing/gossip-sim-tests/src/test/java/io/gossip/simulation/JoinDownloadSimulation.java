@@ -62,7 +62,8 @@ class JoinDownloadSimulation {
                     + joiner.traffic(Lane.BEST_EFFORT).bytesReceived();
         }
         final double copies = (double) received / (joiners * MEMBERS * RECORD_LENGTH);
-        assertTrue(copies < 1.5, "copies=" + copies);
+        // Headers, tables and probes add up to a fifth. A joiner contacts up to eight seeds at once.
+        assertTrue(copies < 1.2 + (double) Math.min(seeds, 8) / MEMBERS, "copies=" + copies);
     }
 
     @ParameterizedTest

@@ -57,13 +57,16 @@ class LoadSimulation {
         assertTrue(result.worstFinding().orElse("").contains("maxByteBudget does not help"), result.toString());
     }
 
-    /** Each member's link takes half of what it needs. Checks of all members would keep it full: with the last two seeds they begin. */
+    /**
+     * Each member's link takes half of what it needs, and checks of all members would keep it full. The first six seconds are not measured,
+     * because a member's broadcasts can queue for that long before one is so late that it announces its writes by id.
+     */
     @ParameterizedTest
     @ValueSource(longs = {1, 11, 15})
     void shouldBeNoLaterOverFullLinksThanWithAFixedBudget(final long seed) {
         final Load.Plan plan = Load.Plan.usual(20, 1_000).over(130_000);
-        final Load.Result fixed = Load.run(plan.fixed(64_000).upTo(64_000), 9, seed);
-        final Load.Result result = Load.run(plan, 9, seed);
+        final Load.Result fixed = Load.run(plan.fixed(64_000).upTo(64_000), 18, seed);
+        final Load.Result result = Load.run(plan, 18, seed);
         assertEquals(0, result.dead(), result.toString());
         assertTrue(result.medianMs() <= TOLERANCE * fixed.medianMs(), result + " fixed=" + fixed);
         assertTrue(result.p99Ms() <= TOLERANCE * fixed.p99Ms(), result + " fixed=" + fixed);

@@ -15,6 +15,7 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
@@ -170,10 +171,14 @@ class PathSimulation {
         assertTrue(allFind(cluster, FindingCode.STREAMS_LOST), "for as long as it is so");
     }
 
-    /** A node that is written to all the time, over links that lose a packet in five, has no reason to shorten them. */
+    /**
+     * At 20 % loss, all eight long pings of a check go unanswered once in 3,500 checks. These clusters make about 160 checks, so one of them
+     * may be mistaken.
+     */
     @Test
     @Tag("long")
     void shouldNotTakeLossForAFilter() {
+        final Set<Integer> mistaken = new TreeSet<>();
         for (int seed = 0; seed < 10; seed++) {
             final VirtualCluster cluster = settled(VirtualCluster.builder()
                     .nodes(8)
@@ -182,9 +187,12 @@ class PathSimulation {
             for (int second = 0; second < 60; second++) {
                 cluster.write("n" + second % 8, LONG, second + "x".repeat(3_000));
                 cluster.run(Duration.ofSeconds(1));
-                assertTrue(allFindNothing(cluster), "seed " + seed + " second " + second);
+                if (!allFindNothing(cluster)) {
+                    mistaken.add(seed);
+                }
             }
         }
+        assertTrue(mistaken.size() <= 1, "seeds=" + mistaken);
     }
 
     @Test

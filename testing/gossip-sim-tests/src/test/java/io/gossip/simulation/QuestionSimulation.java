@@ -324,7 +324,8 @@ class QuestionSimulation {
                         .forEach(node -> assertEquals(
                                 value, node.store().value(id("n0"), key).orElseThrow()));
             });
-            cluster.run(Duration.ofMillis(loss == 0 ? 50 : 2_000));
+            // Any repetition can be lost too, so only the timeout bounds the wait.
+            cluster.run(loss == 0 ? Duration.ofMillis(50) : LIMIT);
             valueOf(checked);
             assertTrue(spread.missing().isEmpty());
         }

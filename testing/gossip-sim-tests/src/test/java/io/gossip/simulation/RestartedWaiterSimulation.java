@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.duties.FencedLock;
 import io.gossip.duties.LockAttempt;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,8 @@ class RestartedWaiterSimulation {
         if (waitsAgain) {
             assertFalse(request("n4").isDone());
         }
+        // A withdrawal that overtakes the release finds the lock held, and leaves the old request to expire.
+        cluster.link("n4", LinkModel.fixed(Duration.ofMillis(5)));
         final long before = cluster.totalTraffic(Lane.BEST_EFFORT).packetsSent();
 
         held.close();
