@@ -23,13 +23,11 @@ final class Cuts {
 
     private final SwarmRun run;
     private final VirtualCluster cluster;
-    private final QuorumCheck check;
     private final RandomGenerator random;
 
-    Cuts(final SwarmRun run, final QuorumCheck check) {
+    Cuts(final SwarmRun run) {
         this.run = run;
         this.cluster = run.cluster();
-        this.check = check;
         this.random = run.random("cuts");
     }
 
@@ -58,7 +56,7 @@ final class Cuts {
                     .filter(node -> run.deployment.domainOf(node.id()).equals(domain))
                     .forEach(group::add);
             others.removeAll(group);
-            deactivate(domain);
+            run.deployment.deactivate(domain, run.repaired());
         } else {
             for (int left = Math.max(1, Draw.oneOf(random, 1, 1, 2, (others.size() - 1) / 2, others.size() / 2));
                     left > 0;
@@ -96,16 +94,11 @@ final class Cuts {
         }
     }
 
-    private void deactivate(final String domain) {
-        check.onInactive(domain);
-        run.repaired().forEach(node -> node.gossiper().updateClusterDomainsActiveMap(run.quorum.activeMap(domain)));
-    }
-
     void heal() {
         run.note("heal the cuts");
         cluster.heal();
         if (run.quorum.domains() > 0) {
-            deactivate(QuorumSettings.STANDBY);
+            run.deployment.deactivate(QuorumSettings.STANDBY, run.repaired());
         }
     }
 }

@@ -29,6 +29,12 @@ final class Deployment {
     /** The members that are currently left out of the declaration. */
     final Set<NodeId> removed = new TreeSet<>();
 
+    /** The one failure domain that is currently inactive. */
+    String inactiveDomain = QuorumSettings.STANDBY;
+
+    /** Whether the domains of all members are declared although the membership is OPEN. */
+    boolean declaresOpenDomains;
+
     private final QuorumSettings quorum;
 
     private Deployment(final QuorumSettings quorum, final RegionLayout sites, final List<String> onlookers) {
@@ -58,6 +64,13 @@ final class Deployment {
                 .toList();
         final Deployment deployment = new Deployment(quorum, sites, onlookers);
         IntStream.range(counted, nodes).forEach(i -> deployment.uncounted.add(NodeId.of("n" + i)));
+        if (quorum.domains() > 0) {
+            deployment.declaresOpenDomains = !isManaged && random.nextInt(3) > 0;
+            if (random.nextBoolean()) {
+                // The first node may be the only seed, and so must be active.
+                deployment.inactiveDomain = deployment.domainOf(NodeId.of("n1"));
+            }
+        }
         return deployment;
     }
 
@@ -85,6 +98,21 @@ final class Deployment {
                         : Integer.parseInt(id.value().substring(1)) % quorum.domains());
     }
 
+    boolean isActive(final NodeId id) {
+        return !domainOf(id).equals(inactiveDomain);
+    }
+
+    /** Gives the nodes the active map in which only this domain is inactive. */
+    void deactivate(final String domain, final List<VirtualNode> nodes) {
+        inactiveDomain = domain;
+        nodes.forEach(node -> node.gossiper().updateClusterDomainsActiveMap(quorum.activeMap(domain)));
+    }
+
+    /** Returns whether every node knows the domains of all members without having met them. */
+    boolean declaresDomains(final MembershipMode mode) {
+        return mode == MembershipMode.OPEN ? declaresOpenDomains : !quorum.declaresIdsOnly();
+    }
+
     /** Returns the current argument of {@code updateCluster}. */
     Map<NodeId, NodeUpdate> declaration(final VirtualCluster cluster) {
         final Map<NodeId, NodeUpdate> members = new TreeMap<>();
@@ -106,15 +134,18 @@ final class Deployment {
             } else if (quorum.domains() > 0 || !uncounted.isEmpty()) {
                 node.updateCluster(declaration(cluster));
             }
+        } else if (declaresOpenDomains) {
+            node.updateCluster(declaration(cluster));
         }
         if (quorum.domains() > 0) {
             node.updateSelfClusterDomain(domainOf(node.config().nodeId()));
-            node.updateClusterDomainsActiveMap(quorum.activeMap(QuorumSettings.STANDBY));
+            node.updateClusterDomainsActiveMap(quorum.activeMap(inactiveDomain));
         }
     }
 
     @Override
     public String toString() {
-        return sites + ", " + uncounted.size() + " members that do not count, onlookers " + onlookers;
+        return sites + ", " + uncounted.size() + " members that do not count, onlookers " + onlookers + ", inactive "
+                + inactiveDomain + (declaresOpenDomains ? ", declared domains" : "");
     }
 }

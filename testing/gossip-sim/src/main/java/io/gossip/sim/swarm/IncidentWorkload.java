@@ -51,6 +51,18 @@ final class IncidentWorkload {
         run.deployment.onlookers.forEach(run.cluster()::add);
         run.links.apply();
         run.members().forEach(this::onStarted);
+        run.enter(Phase.HEALED, activeMembers());
+    }
+
+    List<VirtualNode> activeMembers() {
+        return run.members().stream()
+                .filter(node -> run.deployment.isActive(node.id()))
+                .toList();
+    }
+
+    /** Activates all failure domains. */
+    void activateAll() {
+        run.deployment.deactivate(QuorumSettings.STANDBY, run.members());
         run.enter(Phase.HEALED, run.members());
     }
 
@@ -177,7 +189,7 @@ final class IncidentWorkload {
         final ClusterView view = reader.store().view();
         for (final Map.Entry<VirtualNode, Long> last : written.entrySet()) {
             final VirtualNode owner = last.getKey();
-            if (owner.equals(reader) || !run.deployment.isShown(owner.id())) {
+            if (owner.equals(reader) || !run.deployment.isShown(owner.id()) || !run.deployment.isActive(owner.id())) {
                 continue;
             }
             if (!MembershipCheck.isUp(view, owner)

@@ -9,6 +9,7 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -64,6 +65,7 @@ final class Incidents {
     void play() {
         workload.start();
         settle();
+        activateStandbySite();
         final Optional<RecoveryCheck> recovery =
                 isLarge ? Optional.empty() : Optional.of(new RecoveryCheck(run, workload));
         final List<Kind> kinds = Stream.of(Kind.values())
@@ -73,7 +75,11 @@ final class Incidents {
             playIncident(Draw.oneOf(random, kinds));
             settle();
         }
+        if (run.quorum.domains() > 0 && !isLarge) {
+            failOver();
+        }
         recovery.ifPresent(RecoveryCheck::awaitRecovery);
+        endOpenDeclaration();
         for (final String onlooker : deployment.onlookers) {
             leave(cluster.node(onlooker));
             run.retired.add(NodeId.of(onlooker));
@@ -222,6 +228,46 @@ final class Incidents {
         cluster.heal();
     }
 
+    /** Deactivates a site, which may also die. The others must keep their quorum when its members leave or are removed. */
+    private void failOver() {
+        final String domain = deployment.domainOf(anyNode().id());
+        final List<String> site = run.members().stream()
+                .filter(node -> deployment.domainOf(node.id()).equals(domain))
+                .map(node -> node.id().value())
+                .toList();
+        final List<String> lost = random.nextBoolean() ? site : List.of();
+        run.note("deactivate " + domain + ", and crash " + lost);
+        site.forEach(this::touch);
+        deployment.deactivate(domain, run.members());
+        lost.forEach(cluster::crash);
+        workload.pass(run.timing.intervals().quorumTimeout());
+        hold();
+        workload.quorum.pending().ifPresent(run::fail);
+        lost.forEach(this::restart);
+        activateStandbySite();
+    }
+
+    private void activateStandbySite() {
+        if (!deployment.inactiveDomain.equals(QuorumSettings.STANDBY)) {
+            run.note("activate " + deployment.inactiveDomain);
+            // The returning members count before they are up.
+            run.untouched.clear();
+            workload.activateAll();
+            settle();
+        }
+    }
+
+    /** The workloads may add members to an OPEN cluster without declaring them. */
+    private void endOpenDeclaration() {
+        if (deployment.declaresOpenDomains) {
+            deployment.declaresOpenDomains = false;
+            // Each node must first learn the domains.
+            run.untouched.clear();
+            onAllNodes(node -> node.updateCluster(Map.of()));
+            settle();
+        }
+    }
+
     /** Makes a node a quorum member or ends that role, plays a fault with the new quorum, and then undoes the change. */
     private void changeRole() {
         final NodeId id = NodeId.of("n" + random.nextInt(1, run.settings.nodes()));
@@ -283,11 +329,11 @@ final class Incidents {
             workload.quorum.onStep();
         } while (findUnsettled().isPresent());
         run.note("at rest");
-        run.members().forEach(node -> run.untouched.add(node.id()));
+        workload.activeMembers().forEach(node -> run.untouched.add(node.id()));
     }
 
     private Optional<String> findUnsettled() {
-        return workload.findOpenCall().or(workload.quorum::pending).or(() -> run.members().stream()
+        return workload.findOpenCall().or(workload.quorum::pending).or(() -> workload.activeMembers().stream()
                 .flatMap(node -> workload.findMissing(node).stream())
                 .findFirst());
     }

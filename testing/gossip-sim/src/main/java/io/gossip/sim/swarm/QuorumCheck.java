@@ -41,7 +41,6 @@ final class QuorumCheck implements Workload {
 
     private final SwarmRun run;
     private final Map<NodeId, Minority> minorities = new HashMap<>();
-    private String inactiveDomain = QuorumSettings.STANDBY;
     private int knownMembers;
     private Duration nextCheck = Duration.ZERO;
     private int seenFaults;
@@ -71,7 +70,12 @@ final class QuorumCheck implements Workload {
 
     /** Returns whether the members that no fault has touched include a majority. */
     boolean isMajorityUntouched() {
-        return 2 * run.untouched.stream().filter(run.deployment::counts).count() > maxSize();
+        return 2
+                        * run.untouched.stream()
+                                .filter(run.deployment::counts)
+                                .filter(run.deployment::isActive)
+                                .count()
+                > maxSize();
     }
 
     @Override
@@ -100,11 +104,6 @@ final class QuorumCheck implements Workload {
         knownMembers = remembered.compareTo(groupTimeout().multipliedBy(2)) >= 0
                 ? run.repaired().size()
                 : 0;
-    }
-
-    /** Notes the one failure domain that is inactive from now on. */
-    void onInactive(final String domain) {
-        inactiveDomain = domain;
     }
 
     /** Describes a repaired member that has paths to a majority of repaired members, but is not UP. */
@@ -199,7 +198,7 @@ final class QuorumCheck implements Workload {
     }
 
     private boolean isActive(final VirtualNode node) {
-        return !run.deployment.domainOf(node.id()).equals(inactiveDomain);
+        return run.deployment.isActive(node.id());
     }
 
     private boolean counts(final VirtualNode node) {
@@ -219,17 +218,19 @@ final class QuorumCheck implements Workload {
         return Math.max(run.quorum.expectedMembers(), knownMembers) - inactive;
     }
 
-    /** Returns the largest such size. A node may not know the domain of a member that is away or that it has removed. */
+    /** Returns the largest such size. A node may not know the undeclared domain of a member that is away. */
     private int maxSize() {
-        final int all = run.members().size();
-        if (run.settings.mode() == MembershipMode.OPEN) {
-            return Math.max(run.quorum.expectedMembers(), all);
-        }
-        return (int) run.members().stream()
+        final boolean areDeclared = run.deployment.declaresDomains(run.settings.mode());
+        final int counted = (int) run.members().stream()
                 .filter(node -> run.deployment.counts(node.id()))
-                .filter(node -> isActive(node)
-                        || (run.quorum.declaresIdsOnly() && !run.repaired().contains(node)))
+                .filter(node ->
+                        isActive(node) || !(areDeclared || run.repaired().contains(node)))
                 .count();
+        final int expected = run.quorum.expectedMembers();
+        return run.settings.mode() == MembershipMode.MANAGED
+                        || (areDeclared && expected == run.members().size())
+                ? counted
+                : Math.max(expected, counted);
     }
 
     private static String explanation(final VirtualNode node) {

@@ -58,6 +58,7 @@ final class RecoveryCheck {
         final SwarmRun twin = new SwarmRun(run.seed, OptionalInt.of(run.settings.nodes()), run.variant);
         final IncidentWorkload twinWorkload = new IncidentWorkload(twin);
         twinWorkload.start();
+        twinWorkload.activateAll();
         twin.cluster().run(run.cluster().elapsed());
         final RecoveryCheck check = new RecoveryCheck(twin, twinWorkload);
         return List.of(baseline, check.baseline, check.measure());

@@ -34,8 +34,9 @@
  * cluster in its members, records, quorum, problems, memory and idle traffic, and in the time until a joiner is ready.
  *
  * <p>A {@linkplain io.gossip.sim.swarm.Swarm#deployed deployed} cluster draws its timers, limits, roles and sites, and the times above grow with
- * its timers. It first has crashes, outages, restarts of its seed, changes of address and changes of its declaration, one at a time. The nodes
- * that an incident does not touch must keep their quorum and answer each other. Afterwards, the traffic, the delay of writes and the
+ * its timers. It first has crashes, outages, restarts of its seed, changes of address and changes of its declaration, one at a time. With failure
+ * domains, it may start with a site on standby, and it fails over and back without a partition. The nodes that
+ * an incident does not touch must keep their quorum and answer each other. Afterwards, the traffic, the delay of writes and the
  * problems must be about those of a cluster without faults.
  */
 @NullMarked
