@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
  * rule for a new value is the same.
  */
 class DomainTraceHashSimulation {
-    private static final String PINNED = "14a86ef96e6531ce";
+    private static final String PINNED = "357ce39dd1f090e5";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;

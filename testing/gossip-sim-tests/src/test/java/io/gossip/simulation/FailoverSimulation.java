@@ -10,6 +10,7 @@ import io.gossip.ClusterDomainState;
 import io.gossip.GossipNodeConfiguration;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.MembershipMode;
+import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
@@ -275,6 +276,8 @@ class FailoverSimulation {
             activate("bg");
 
             cluster.await("the observers are UP", () -> isUp("g1") && isUp("g2"), ofSeconds(3));
+            SITE_B.forEach(id -> assertEquals(
+                    0, cluster.node(id).node().counters().value(NodeCounter.STALLS), "an activation is no stall"));
         }
     }
 }
