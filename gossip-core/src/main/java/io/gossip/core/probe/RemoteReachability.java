@@ -1,0 +1,149 @@
+package io.gossip.core.probe;
+
+import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.membership.Member;
+import io.gossip.core.task.TimedTask;
+import io.gossip.core.wire.MemberState;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.IntSupplier;
+
+/**
+ * Tests whether this node still reaches a majority when remote members fall silent. They are suspected so slowly that the first is
+ * declared dead while most still seem alive, and a minority would then take that failure for confirmed.
+ *
+ * <p>The test lasts while a remote member is suspected, and pings the other remote members until enough have answered. Unlike a {@link
+ * MassFailureSweep} it accuses no member, because the cause may be congestion or a brief outage. Run by the {@link SuspicionVerifier}, on
+ * the protocol thread only.
+ */
+final class RemoteReachability implements TimedTask, IntSupplier {
+    /** With more remote members, the result is extrapolated from this many. */
+    private static final int MAX_SAMPLE_SIZE = 64;
+
+    private static final int MAX_ROUNDS = 4;
+
+    private final ProbeParts parts;
+    private final CheckPinger pinger;
+    private final long stepNs;
+    private final List<Member> remote = new ArrayList<>();
+    private final List<Member> unanswered = new ArrayList<>();
+    private boolean isRunning;
+    private int rounds;
+    private long roundNs;
+    private long nextNs = NEVER;
+
+    RemoteReachability(final ProbeParts parts, final CheckPinger pinger, final long stepNs) {
+        this.parts = parts;
+        this.pinger = pinger;
+        this.stepNs = stepNs;
+    }
+
+    void onAccused(final Member suspect) {
+        if (!isRunning && mayBeRemote(suspect)) {
+            nextNs = Math.min(nextNs, startNs(suspect));
+        }
+    }
+
+    /** Most suspicions are refuted by this time, and the rest of the shortest one leaves time for the answers. */
+    private long startNs(final Member suspect) {
+        return suspect.suspicion().beganNs() + parts.membership().timeouts().silenceNs() / 3;
+    }
+
+    /** Handles the ack of a check ping, whose sender is null if it is unknown. */
+    void onAck(final Member sender) {
+        unanswered.remove(sender);
+    }
+
+    @Override
+    public long deadlineNs() {
+        return nextNs;
+    }
+
+    @Override
+    public void run(final long nowNs) {
+        nextNs = NEVER;
+        for (final Member suspect : parts.table().suspects()) {
+            nextNs = mayBeRemote(suspect) ? Math.min(nextNs, startNs(suspect)) : nextNs;
+        }
+        if (nextNs == NEVER) {
+            stop();
+        } else if (isRunning) {
+            // The first round has had time for its answers.
+            parts.membership().unreached(this);
+            pingUnanswered(nowNs);
+        } else if (parts.table().all().stream().noneMatch(this::isRemote)) {
+            nextNs = NEVER;
+        } else if (nextNs <= nowNs) {
+            start();
+            pingUnanswered(nowNs);
+        }
+    }
+
+    private void pingUnanswered(final long nowNs) {
+        nextNs = nowNs + roundNs;
+        if (rounds < MAX_ROUNDS && !parts.membership().isMajorityWithout(getAsInt())) {
+            rounds++;
+            for (final Member member : unanswered) {
+                if (isUnsuspected(member) && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
+                    pinger.ping(member);
+                }
+            }
+        }
+    }
+
+    private void stop() {
+        isRunning = false;
+        remote.clear();
+        unanswered.clear();
+        parts.membership().unreached(null);
+    }
+
+    private void start() {
+        isRunning = true;
+        rounds = 0;
+        roundNs = 0;
+        for (final Member peer : parts.table().peers()) {
+            roundNs = Math.max(
+                    roundNs, 2 * stepNs + (peer.isReached() ? peer.link().baseRoundTripNs() : 0));
+            if (mayBeRemote(peer) && isUnsuspected(peer)) {
+                remote.add(peer);
+            }
+        }
+        // Hashes are unrelated to regions, and each node takes another sample.
+        remote.sort(
+                Comparator.comparingLong(member -> member.hash() ^ parts.self().hash()));
+        unanswered.addAll(sample());
+    }
+
+    /** Returns the number of unsuspected remote members that have not answered. */
+    @Override
+    public int getAsInt() {
+        return countUnsuspected(remote) * countUnsuspected(unanswered) / Math.max(1, countUnsuspected(sample()));
+    }
+
+    private List<Member> sample() {
+        return remote.subList(0, Math.min(MAX_SAMPLE_SIZE, remote.size()));
+    }
+
+    /** Without zones, a node has not measured the distance of most members until it has probed them. */
+    private boolean mayBeRemote(final Member member) {
+        return isRemote(member)
+                || !(parts.table().isZoned()
+                        || (member.isReached() && member.link().isNear()));
+    }
+
+    /** One slow answer suffices here, because a mistake costs only a ping. */
+    private boolean isRemote(final Member member) {
+        return parts.table().isInRemoteZone(member)
+                || (member.isReached() && member.link().baseRoundTripNs() > 0);
+    }
+
+    private static boolean isUnsuspected(final Member member) {
+        return member.state() == MemberState.ALIVE;
+    }
+
+    private static int countUnsuspected(final List<Member> members) {
+        return (int) members.stream().filter(RemoteReachability::isUnsuspected).count();
+    }
+}

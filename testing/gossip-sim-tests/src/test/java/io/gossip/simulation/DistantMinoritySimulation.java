@@ -1,0 +1,120 @@
+package io.gossip.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gossip.GossipEvent;
+import io.gossip.Gossiper;
+import io.gossip.StoreKey;
+import io.gossip.services.Services;
+import io.gossip.sim.Regions;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LatencyShape;
+import io.gossip.sim.network.LinkModel;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A small region is cut off from the others, which are 40 ms away. */
+@Tag("long")
+class DistantMinoritySimulation {
+    private static final LinkModel DISTANT = LinkModel.of(ofMillis(40), ofMillis(44), LatencyShape.UNIFORM);
+
+    /** A slash in the ids makes the regions zones. The last case has more remote members than a node pings. */
+    @ParameterizedTest
+    @CsvSource({"8, 12, 1, /, 5", "8, 12, 1, -, 5", "10, 4, 3, /, 3", "10, 4, 3, -, 3", "10, 70, 1, /, 1"})
+    void shouldTakeTheOtherSideForDeadOnlyOnTheMajority(
+            final int minoritySize,
+            final int regionSize,
+            final int otherRegions,
+            final String separator,
+            final int seeds) {
+        final List<List<String>> regions = new ArrayList<>();
+        IntStream.range(0, otherRegions).forEach(i -> regions.add(ids("r" + i + separator, regionSize)));
+        final List<String> majority = regions.stream().flatMap(List::stream).toList();
+        final List<String> minority = ids("edge" + separator, minoritySize);
+        regions.add(minority);
+        for (final long seed : Seeds.few(seeds)) {
+            final VirtualCluster cluster = start(regions, seed);
+            majority.forEach(id -> Services.of(cluster.node(id).gossiper()).offer("billing", 8080));
+            final List<Services> callers = minority.stream()
+                    .map(id -> Services.of(cluster.node(id).gossiper()))
+                    .toList();
+            cluster.run(ofSeconds(20));
+
+            cluster.partition(minority.toArray(String[]::new));
+            final CompletableFuture<Boolean> onMinority =
+                    write(cluster.node(minority.get(0)).gossiper(), 0.51);
+            final CompletableFuture<Boolean> onMajority =
+                    write(cluster.node(majority.get(0)).gossiper(), 1);
+            cluster.run(ofSeconds(25));
+
+            assertEquals(
+                    List.of(false, true), List.of(onMinority.getNow(true), onMajority.getNow(false)), "seed=" + seed);
+            callers.forEach(caller ->
+                    assertEquals(majority.size(), caller.instances("billing").size(), "seed=" + seed));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldDeclareNoMemberDownWhenTheLinkIsLossyOrCongested(final boolean isCongested) {
+        for (final long seed : Seeds.few(6)) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(Regions.ids(20, 2))
+                    .seed(seed)
+                    .start();
+            final Regions regions = Regions.connect(cluster, DISTANT);
+            cluster.run(ofSeconds(25));
+
+            if (isCongested) {
+                regions.narrow(Bandwidth.ofKilobits(128));
+                regions.fill();
+            } else {
+                regions.link(DISTANT.withLoss(0.4));
+            }
+            cluster.run(ofSeconds(30));
+
+            assertEquals(
+                    0,
+                    cluster.nodes().stream()
+                            .flatMap(node -> node.events().stream())
+                            .filter(seen -> seen.event() instanceof GossipEvent.MemberFailed)
+                            .count(),
+                    "seed=" + seed);
+        }
+    }
+
+    private static List<String> ids(final String prefix, final int count) {
+        return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
+    }
+
+    private static VirtualCluster start(final List<List<String>> regions, final long seed) {
+        final String[] all = regions.stream().flatMap(List::stream).toArray(String[]::new);
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(all)
+                .seed(seed)
+                .checkInterval(ofSeconds(1))
+                .start();
+        for (final List<String> region : regions) {
+            final Set<String> others = new HashSet<>(List.of(all));
+            region.forEach(others::remove);
+            cluster.share(Set.copyOf(region), others).link(DISTANT);
+        }
+        return cluster;
+    }
+
+    private static CompletableFuture<Boolean> write(final Gossiper node, final double share) {
+        node.updateSelf(StoreKey.int64("key"), 1L);
+        return node.messenger().spread(ofSeconds(20)).reached(share);
+    }
+}
