@@ -41,20 +41,22 @@ import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Runs every benchmark for a moment in this JVM: that it runs and checks itself, not how fast it is. */
+@Tag("long")
 class SmokeTest {
     private static Collection<RunResult> results;
 
     @BeforeAll
     static void runAll() {
-        System.setProperty("jmh.ignoreLock", "true");
-        results = run(
-                new OptionsBuilder().measurementTime(TimeValue.milliseconds(5)).addProfiler(GCProfiler.class));
+        results = run(new OptionsBuilder()
+                .include(".*")
+                .measurementTime(TimeValue.milliseconds(5))
+                .addProfiler(GCProfiler.class));
     }
 
-    private static Collection<RunResult> run(final ChainedOptionsBuilder options) {
+    static Collection<RunResult> run(final ChainedOptionsBuilder options) {
+        System.setProperty("jmh.ignoreLock", "true");
         try {
-            return new Runner(options.include(".*")
-                            .forks(0)
+            return new Runner(options.forks(0)
                             .warmupIterations(0)
                             .measurementIterations(1)
                             .param("owners", "128")
@@ -134,11 +136,11 @@ class SmokeTest {
 
     /** On a busy machine, a short iteration may end after the first call. */
     @Test
-    @Tag("long")
     void shouldPassTheChecksOfEveryBenchmarkWhenItIsCalledOnlyOnce() {
         assertEquals(
                 results.size(),
-                run(new OptionsBuilder().mode(Mode.SingleShotTime)).size());
+                run(new OptionsBuilder().include(".*").mode(Mode.SingleShotTime))
+                        .size());
     }
 
     @Test

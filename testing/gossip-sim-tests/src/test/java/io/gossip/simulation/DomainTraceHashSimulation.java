@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
  * the trace it pins what all nodes show and some of what they count, as not every reaction sends or reports something. The
  * rule for a new value is the same.
  */
+@Tag("long")
 class DomainTraceHashSimulation {
     private static final String PINNED = "357ce39dd1f090e5";
 
