@@ -40,7 +40,7 @@ final class VoterAgent {
     /** The time that a starting voter is given to join the others, beyond its lease time. */
     private static final long JOIN_GRACE_NS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Lists are compared for at least this long after the node's start, because a single voter may have finished its wait before that. */
+    /** Lists are compared for at least this long after the node has joined, because a single voter may have finished its wait before that. */
     private static final long COMPARISON_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final ModuleNode node;
@@ -57,6 +57,10 @@ final class VoterAgent {
     private long downNs;
     /** When the node was last seen without a quorum. */
     private long notUpNs;
+    /** Whether the node has yet to reach a quorum in this run. */
+    private boolean isJoining = true;
+    /** When that was last seen. */
+    private long joiningNs;
 
     /** The voters whose lists keep this one from voting. */
     private List<NodeId> blockers = List.of();
@@ -218,7 +222,10 @@ final class VoterAgent {
 
     private synchronized boolean needsListCheck() {
         final boolean isAlone = isReady() && !voter.hasMetMajority();
-        return !isAlone && (voter.startupWaitNs(nowNs()) > 0 || nowNs() - downNs < COMPARISON_NS);
+        // A stopped node sees no other voter, which must not lift a block.
+        return !isAlone
+                && node.store().selfStatus() != NodeStatus.DOWN
+                && (voter.startupWaitNs(nowNs()) > 0 || nowNs() - joiningNs < COMPARISON_NS);
     }
 
     private synchronized void onBlockers(final List<NodeId> current) {
@@ -252,8 +259,11 @@ final class VoterAgent {
 
     private synchronized void report(final DutyProblems problems) {
         final long nowNs = nowNs();
-        notUpNs = node.store().selfStatus() == NodeStatus.UP ? notUpNs : nowNs;
-        downNs = node.store().selfStatus() == NodeStatus.DOWN ? nowNs : downNs;
+        final NodeStatus status = node.store().selfStatus();
+        notUpNs = status == NodeStatus.UP ? notUpNs : nowNs;
+        downNs = status == NodeStatus.DOWN ? nowNs : downNs;
+        isJoining = status == NodeStatus.DOWN || (isJoining && status != NodeStatus.UP);
+        joiningNs = isJoining ? nowNs : joiningNs;
         // Where the other voters have never run this module there is no lease to protect, and waiting would stall the
         // rollout that starts them.
         final boolean isAlone = !isBlocked() && !voter.hasMetMajority() && nowNs - notUpNs > leaseNs;

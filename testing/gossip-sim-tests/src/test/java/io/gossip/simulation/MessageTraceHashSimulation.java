@@ -25,7 +25,7 @@ class MessageTraceHashSimulation {
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("e3e82add4d015e14", hashOf(6, 36));
+        assertEquals("4b1060de3db9d484", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {
