@@ -3,6 +3,7 @@ package io.gossip.core.node;
 import io.gossip.GossipException;
 import io.gossip.GossipStore;
 import io.gossip.StoreKey;
+import io.gossip.spi.Arguments;
 import io.gossip.spi.annotation.Internal;
 import io.gossip.spi.duty.DutyRecord;
 import io.gossip.spi.service.CurrentProcess;
@@ -24,7 +25,7 @@ public final class RestoredRecord {
 
     /** Removes all leases and offers of duties, and the services and places of other JVMs. Call it before the node starts. */
     public static void removeStaleEntries(final NodeMemory memory) {
-        final GossipStore store = memory.store();
+        final GossipStore store = Arguments.notNull(memory, "memory").store();
         for (final String key : memory.keysOf(store.nodeId())) {
             try {
                 if (key.startsWith(ServiceRecord.PREFIX)) {

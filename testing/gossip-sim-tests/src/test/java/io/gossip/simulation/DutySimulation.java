@@ -429,7 +429,7 @@ class DutySimulation {
         assertEquals(List.of(), lab.free());
         final long before = lab.bytes();
         // Over a single minute, the idle traffic alone varies by 100 bytes a second.
-        lab.cluster.run(Duration.ofSeconds(600));
+        lab.cluster.run(Duration.ofMinutes(10));
         assertEquals(List.of(), lab.free());
         return (lab.bytes() - before) / 600;
     }

@@ -11,6 +11,7 @@ import io.gossip.GossipIntervals;
 import io.gossip.MembershipMode;
 import io.gossip.MessageLimits;
 import io.gossip.NodeAddress;
+import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
@@ -28,6 +29,7 @@ import io.gossip.sim.trace.TraceHash;
 import io.gossip.sim.trace.TraceKind;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
+import io.gossip.spi.NodeOperations;
 import io.gossip.spi.PacketHandler;
 import io.gossip.spi.SignHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -68,6 +70,8 @@ class NullArgumentTest {
             entry(NodeAddress.class, ADDRESS),
             entry(NodeId.class, NodeId.of("n1")),
             entry(Duration.class, Duration.ofMillis(1)),
+            entry(NodeConfig.class, NodeConfig.builder(NodeId.of("n0")).build()),
+            entry(NodeOperations.class, NodeOperations.none()),
             entry(List.class, List.of()),
             entry(Set.class, Set.of()),
             entry(Set[].class, new Set<?>[] {Set.of(ADDRESS)}),

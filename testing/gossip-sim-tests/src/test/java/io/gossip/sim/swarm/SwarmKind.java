@@ -1,6 +1,7 @@
 package io.gossip.sim.swarm;
 
 import io.gossip.InvalidValueException;
+import io.gossip.rollout.RolloutSwarm;
 import io.gossip.simulation.LeaseWorkload;
 import java.util.List;
 import java.util.Locale;
@@ -19,11 +20,13 @@ public enum SwarmKind {
     RECOVERY,
     LOCKS,
     AGEDLOCKS,
-    LEAVES;
+    LEAVES,
+    ROLLOUTS;
 
     /** The final checks of idle traffic and cuts depend little on the workload, so a specialised swarm makes them for one seed in this many. */
     private static final int SEEDS_PER_FINAL_CHECK = 4;
 
+    /** Returns the swarm of a kind whose nodes keep their settings. */
     private Swarm swarm(final long seed) {
         final Swarm basis = seed % SEEDS_PER_FINAL_CHECK == 0
                 ? Swarm.withoutWrites()
@@ -41,12 +44,17 @@ public enum SwarmKind {
             case LOCKS -> basis.with(LeaseWorkload::new).withPacketBound();
             case AGEDLOCKS -> basis.aged().with(LeaseWorkload::new).withPacketBound();
             case LEAVES -> basis.with(TransitionWorkload::withLeaves);
+            case ROLLOUTS -> throw new IllegalStateException("a rollout has its own driver");
         };
     }
 
     /** Runs one seed, and throws an {@link AssertionError} if it fails. */
     public void run(final long seed) {
-        swarm(seed).replayedBy(replayCommand()).run(seed);
+        if (this == ROLLOUTS) {
+            RolloutSwarm.run(seed, replayCommand());
+        } else {
+            swarm(seed).replayedBy(replayCommand()).run(seed);
+        }
     }
 
     /** Returns the command that runs the seed which is appended to it. */
