@@ -172,8 +172,8 @@ class PathSimulation {
     }
 
     /**
-     * At 20 % loss, all eight long pings of a check go unanswered once in 3,500 checks. These clusters make about 160 checks, so one of them
-     * may be mistaken.
+     * At 20 % loss, all eight long pings of a check go unanswered once in 3,500 checks. About as rarely, retransmissions delay its
+     * reliable message beyond the timeout. These clusters make about 160 checks, so chance explains up to two mistakes.
      */
     @Test
     @Tag("long")
@@ -192,7 +192,7 @@ class PathSimulation {
                 }
             }
         }
-        assertTrue(mistaken.size() <= 1, "seeds=" + mistaken);
+        assertTrue(mistaken.size() <= 2, "seeds=" + mistaken);
     }
 
     @Test
