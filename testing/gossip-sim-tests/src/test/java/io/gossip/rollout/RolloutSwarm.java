@@ -55,7 +55,8 @@ public final class RolloutSwarm {
 
     /** Runs one seed, and throws an {@link AssertionError} if it fails. */
     public static void run(final long seed, final String replayCommand) {
-        final RandomGenerator random = new RandomStreams(seed).stream("rollout");
+        final RandomStreams streams = new RandomStreams(seed);
+        final RandomGenerator random = streams.stream("rollout");
         final SettingTable.Row row = SettingTable.ROLLED.get(random.nextInt(SettingTable.ROLLED.size()));
         final LinkModel link =
                 random.nextBoolean() ? LinkModel.lan() : LinkModel.fixed(Duration.ofMillis(random.nextInt(1, 30)));
@@ -76,7 +77,8 @@ public final class RolloutSwarm {
             operator.verify();
         } catch (final AssertionError | RuntimeException e) {
             throw new AssertionError(
-                    "seed=" + seed + " setting=" + row + ": " + e.getMessage() + "\n" + replayCommand + seed, e);
+                    "seed=" + seed + " setting=" + row + ": " + e.getMessage() + "\n" + replayCommand + streams.seed(),
+                    e);
         }
     }
 

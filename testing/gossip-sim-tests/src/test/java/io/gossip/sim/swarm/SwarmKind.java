@@ -3,6 +3,7 @@ package io.gossip.sim.swarm;
 import io.gossip.InvalidValueException;
 import io.gossip.rollout.RolloutSwarm;
 import io.gossip.simulation.LeaseWorkload;
+import io.gossip.simulation.Seeds;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -53,7 +54,7 @@ public enum SwarmKind {
         if (this == ROLLOUTS) {
             RolloutSwarm.run(seed, replayCommand());
         } else {
-            swarm(seed).replayedBy(replayCommand()).run(seed);
+            swarm(seed + Seeds.SHIFT).replayedBy(replayCommand()).run(seed);
         }
     }
 
