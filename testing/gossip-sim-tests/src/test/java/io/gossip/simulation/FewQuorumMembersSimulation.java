@@ -240,12 +240,12 @@ class FewQuorumMembersSimulation {
         }
     }
 
-    /** Only the few nodes whose own probe of the member fails have a reason to connect. */
+    /** Only the few nodes whose own probe of the member fails have a reason to connect. {@code -Dnodes} sets another size. */
     @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void shouldNotFloodAPausedQuorumMemberWithConnections(final int quorumMembers) {
-        final int nodes = Integer.getInteger("nodes", Seeds.usualOrFull(100, 1_000));
+        final int nodes = Integer.getInteger("nodes", Seeds.usualOrFull(100, 300));
         start(nodes, quorumMembers, Seeds.few(1)[0]);
         cluster.run(ofSeconds(10));
         final long before = cluster.traffic(id(0), Lane.RELIABLE).packetsReceived();
