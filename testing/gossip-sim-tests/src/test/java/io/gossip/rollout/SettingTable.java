@@ -60,11 +60,11 @@ final class SettingTable {
             row("writeLinger", node -> node.writeLinger(Duration.ofMillis(50))),
             row("immediateSends", node -> node.immediateSends(false)));
 
-    /** These need sockets or files, and {@code RealRolloutTest} rolls them. It also shows why the option {@code maxPacketLength} cannot be rolled. */
+    /** These need sockets or files, and {@code RealRolloutIT} rolls them. It also shows why the option {@code maxPacketLength} cannot be rolled. */
     static final Set<String> ROLLED_ON_REAL_NODES =
             Set.of("bind", "advertise", "seeds", "keyFile", "allowedNetworks", "generation", "transportOption");
 
-    /** These cannot be rolled. {@code ProcedureSimulation} and {@code RealRolloutTest} stop all nodes for them, or replace the member. */
+    /** These cannot be rolled. {@code ProcedureSimulation} and {@code RealRolloutIT} stop all nodes for them, or replace the member. */
     static final Set<String> NOT_ROLLED = Set.of(
             "clusterId", "formerClusterId", "gossipVersion", "transport", "transportProvider", "nodeId", "onlooker");
 

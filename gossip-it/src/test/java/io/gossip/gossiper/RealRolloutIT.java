@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes the settings that need sockets or files, on nodes with journals. {@code RolloutSimulation} has the other settings. */
 @Tag("long")
-class RealRolloutTest {
+class RealRolloutIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final List<String> IDS = List.of("a", "b", "c");
     private static final StoreKey<String> STEP = StoreKey.utf8("step");
