@@ -22,6 +22,7 @@ import java.util.random.RandomGenerator;
  * @param ports knows whose ports accept connections
  * @param relays reaches members through others when the direct path is cut
  * @param confirmer checks unconfirmed failures again
+ * @param reachability tests whether this node reaches a majority while remote members are suspected
  */
 public record FailureDetector(
         Prober prober,
@@ -30,7 +31,8 @@ public record FailureDetector(
         ConnectionMonitor connections,
         PortTracker ports,
         RelayTracker relays,
-        FailureConfirmer confirmer) {
+        FailureConfirmer confirmer,
+        RemoteReachability reachability) {
     /** Successors on the hash ring that each node monitors. Of three, one may fail with the node and another be slow. */
     private static final int SUCCESSORS = 3;
 
@@ -69,6 +71,8 @@ public record FailureDetector(
                 new FailureConfirmer(parts, intervals.probeIntervalNs(), MemberCheck.stepNs(intervals));
         final ConnectionMonitor connections =
                 new ConnectionMonitor(intervals, parts, successors, checks, ports, confirmer, hasChecks);
-        return new FailureDetector(prober, verifier, pinger, connections, ports, relays, confirmer);
+        final RemoteReachability reachability =
+                new RemoteReachability(parts, pinger, MemberCheck.stepNs(intervals), hasChecks);
+        return new FailureDetector(prober, verifier, pinger, connections, ports, relays, confirmer, reachability);
     }
 }

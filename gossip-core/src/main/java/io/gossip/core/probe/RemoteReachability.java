@@ -14,10 +14,9 @@ import java.util.function.IntSupplier;
  * declared dead while most still seem alive, and a minority would then take that failure for confirmed.
  *
  * <p>The test lasts while a remote member is suspected, and pings the other remote members until enough have answered. Unlike a {@link
- * MassFailureSweep} it accuses no member, because the cause may be congestion or a brief outage. Run by the {@link SuspicionVerifier}, on
- * the protocol thread only.
+ * MassFailureSweep} it accuses no member, because the cause may be congestion or a brief outage. Protocol thread only.
  */
-final class RemoteReachability implements TimedTask, IntSupplier {
+public final class RemoteReachability implements TimedTask, IntSupplier {
     /** With more remote members, the result is extrapolated from this many. */
     private static final int MAX_SAMPLE_SIZE = 64;
 
@@ -26,6 +25,7 @@ final class RemoteReachability implements TimedTask, IntSupplier {
     private final ProbeParts parts;
     private final CheckPinger pinger;
     private final long stepNs;
+    private final boolean isEnabled;
     private final List<Member> remote = new ArrayList<>();
     private final List<Member> unanswered = new ArrayList<>();
     private boolean isRunning;
@@ -33,14 +33,16 @@ final class RemoteReachability implements TimedTask, IntSupplier {
     private long roundNs;
     private long nextNs = NEVER;
 
-    RemoteReachability(final ProbeParts parts, final CheckPinger pinger, final long stepNs) {
+    RemoteReachability(final ProbeParts parts, final CheckPinger pinger, final long stepNs, final boolean isEnabled) {
         this.parts = parts;
         this.pinger = pinger;
         this.stepNs = stepNs;
+        this.isEnabled = isEnabled;
     }
 
-    void onAccused(final Member suspect) {
-        if (!isRunning && mayBeRemote(suspect)) {
+    /** Schedules a test if the suspect may be remote. */
+    public void onAccused(final Member suspect) {
+        if (isEnabled && !isRunning && mayBeRemote(suspect)) {
             nextNs = Math.min(nextNs, startNs(suspect));
         }
     }
@@ -50,9 +52,9 @@ final class RemoteReachability implements TimedTask, IntSupplier {
         return suspect.suspicion().beganNs() + parts.membership().timeouts().silenceNs() / 3;
     }
 
-    /** Handles the ack of a check ping, whose sender is null if it is unknown. */
-    void onAck(final Member sender) {
-        unanswered.remove(sender);
+    /** Handles the ack of a check ping. */
+    public void onAck(final long senderHash) {
+        unanswered.remove(parts.table().find(senderHash));
     }
 
     @Override
