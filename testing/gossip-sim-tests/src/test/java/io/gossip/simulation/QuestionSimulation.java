@@ -360,7 +360,7 @@ class QuestionSimulation {
         cluster.run(Duration.ofSeconds(1));
         assertEquals(512, kept.size());
         assertEquals(2_488, flood.stream().filter(CompletableFuture::isDone).count());
-        assertEquals(NoAnswer.BUSY, reasonOf(flood.get(2_999)));
+        flood.stream().filter(CompletableFuture::isDone).forEach(done -> assertEquals(NoAnswer.BUSY, reasonOf(done)));
         final CompletableFuture<String> other = cluster.node("n2").messenger().ask(id("n1"), ECHO, "other", LIMIT);
         cluster.run(Duration.ofMillis(10));
         assertEquals(513, kept.size());
