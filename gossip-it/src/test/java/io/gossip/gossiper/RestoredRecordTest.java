@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a journal restores of the modules' records. */
+/** Tests what a journal restores of the modules' records. */
 class RestoredRecordTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration HOUR = Duration.ofHours(1);

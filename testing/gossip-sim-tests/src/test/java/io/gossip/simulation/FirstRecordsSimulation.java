@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a joiner reads after {@code awaitRecords}, when its seed has an outdated copy of a record. */
+/** Tests what a joiner reads after {@code awaitRecords}, when its seed has an outdated copy of a record. */
 class FirstRecordsSimulation {
     private static final StoreKey<String> FLAG = StoreKey.utf8("flag");
     private static final Duration LIMIT = Duration.ofSeconds(30);
