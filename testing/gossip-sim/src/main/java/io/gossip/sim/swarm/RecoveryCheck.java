@@ -70,7 +70,7 @@ final class RecoveryCheck {
                 && usual.problems.containsAll(figures.problems);
     }
 
-    /** A write may take another route through the tree, or wait for another round. */
+    /** A write may take another route through the tree, linger for longer, or wait for another round. */
     private long delayMarginMillis() {
         final VirtualNode first = run.members().get(0);
         final long hopMillis = run.members().stream()
@@ -79,6 +79,7 @@ final class RecoveryCheck {
                 .orElseThrow();
         return SwarmRun.STEP.toMillis()
                 + 2 * hopMillis
+                + run.settings.writeLinger().toMillis()
                 + (run.settings.immediateSends()
                         ? 0
                         : 2 * run.timing.intervals().tick().toMillis());
