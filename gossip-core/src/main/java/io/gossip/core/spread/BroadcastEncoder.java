@@ -71,10 +71,11 @@ final class BroadcastEncoder {
         if (!recent.writesOften(owner)) {
             return false;
         }
-        final int length = lengthAfter(owner, recent.before(owner));
         final int minLength = isConstrained ? 0 : SERIES_LENGTH;
-        return length > minLength
-                && (length == NO_ROOM || length - lengthAfter(owner, recent.last(owner)) > minLength / 2);
+        final int maxLength = outbox.maxPacketLength();
+        final int newestLength = Math.min(maxLength, lengthAfter(owner, recent.last(owner), maxLength));
+        final int limit = Math.min(maxLength, Math.max(minLength, newestLength + minLength / 2));
+        return lengthAfter(owner, recent.before(owner), limit) == NO_ROOM;
     }
 
     /** Returns whether later writes of the owner have been broadcast since, whose receivers pull what they have missed. */
@@ -84,12 +85,13 @@ final class BroadcastEncoder {
 
     /** Returns whether the newest writes of the owner fill at most half of a packet. */
     boolean hasRoomForMore(final long owner) {
-        return lengthAfter(owner, recent.last(owner)) <= outbox.maxPacketLength() / 2;
+        return lengthAfter(owner, recent.last(owner), outbox.maxPacketLength() / 2) != NO_ROOM;
     }
 
-    /** Returns the length of a packet with the writes after that version, or {@link #NO_ROOM}. */
-    private int lengthAfter(final long owner, final long fromVersionExclusive) {
+    /** Returns the length of a packet with the writes after that version, or {@link #NO_ROOM} as soon as it exceeds the limit. */
+    private int lengthAfter(final long owner, final long fromVersionExclusive, final int limit) {
         final PacketEncoder packet = outbox.packet();
+        packet.limit(limit);
         final CutOutcome outcome = replica.cutRumor(owner, fromVersionExclusive, packet.chunkSink());
         return outcome == CutOutcome.NO_ROOM ? NO_ROOM : packet.position();
     }
