@@ -82,11 +82,14 @@ final class PathQueues {
 
     /**
      * Notes a timeout. Behind a full queue, most acknowledgements are missing instead of late. One silent relay may have failed, so a
-     * first attempt counts only if that relay is known to be late.
+     * first attempt counts only if that relay is known to be late. A detour does not count at all, because its range is silent on
+     * another path too.
      */
     void onTimeout(final UnackedBroadcast broadcast, final Member member, final long nowNs) {
         final SendWindow shared = sharedOrNull(member, nowNs);
-        if (shared != null && (broadcast.tries > 1 || peers.isThrottled(member.link(), nowNs))) {
+        if (shared != null
+                && !broadcast.wasUnanswered
+                && (broadcast.tries > 1 || peers.isThrottled(member.link(), nowNs))) {
             shared.onLate(member.link(), broadcast.sentNs, nowNs);
         }
     }
