@@ -121,6 +121,10 @@ final class Links {
         }
     }
 
+    boolean isNarrowed(final VirtualNode node) {
+        return current(node).kilobits() < healthy(node).kilobits();
+    }
+
     private Link current(final VirtualNode node) {
         return degraded.getOrDefault(node.id(), healthy(node));
     }
