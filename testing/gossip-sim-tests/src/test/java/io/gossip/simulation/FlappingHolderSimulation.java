@@ -112,6 +112,26 @@ class FlappingHolderSimulation {
         }
     }
 
+    /** Such a round is slow. The member gets no shard back, so it has no reason of its own for a second round. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 100, 200, 300, 400, 500, 600, 700, 800, 900})
+    void shouldNotCountAPartitionThatEndsDuringARound(final int extraMs) {
+        WORKERS.forEach(id -> leases.duties(id).withdraw("orders"));
+        leases.duties("n5").offer("single", terms);
+        for (int i = 0; i < 2; i++) {
+            leases.duties("n3").withdraw("single");
+            leases.run(5);
+            leases.duties("n3").offer("single", terms);
+            leases.cluster.partition("n5");
+            leases.cluster.run(Duration.ofMillis(7_000 + extraMs));
+            leases.cluster.heal();
+            for (int second = 0; second < 5; second++) {
+                leases.run(1);
+                assertFalse(leases.problems("n5").contains(SUSPENDED));
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"restart", "pause", "delay", "close"})
     void shouldNotCountOutagesOfTheVoters(final String outage) {

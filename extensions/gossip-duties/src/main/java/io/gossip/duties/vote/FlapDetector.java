@@ -29,6 +29,7 @@ final class FlapDetector {
     private static final int WINDOW_LEASES = 20;
 
     private final long leaseNs;
+    private final long replyLimitNs;
     private final List<Integer> voters;
     private final VoterHealth health;
 
@@ -37,13 +38,14 @@ final class FlapDetector {
 
     private long witnessedNs;
     private long lossNs = Holder.NEVER;
-    private long judgementNs = Holder.NEVER;
+    private long reachedNs = Holder.NEVER;
     private long previousLossNs = Long.MIN_VALUE;
     private long outageNs = Long.MIN_VALUE;
     private long flappingUntilNs;
 
     FlapDetector(final BallotFactory ballots, final VoterHealth health) {
         this.leaseNs = ballots.times().grantNs();
+        this.replyLimitNs = ballots.times().timeoutNs();
         this.voters = ballots.voters();
         this.health = health;
     }
@@ -51,6 +53,14 @@ final class FlapDetector {
     /** Notes that a shard could not be renewed or acquired in time. Further losses before the judgement count as the same one. */
     void onLoss(final long nowNs) {
         lossNs = Math.min(lossNs, nowNs);
+    }
+
+    /** Returns whether a judgement waits for a further round. The first one after a partition is slow if only a repeated request has arrived. */
+    boolean needsRound() {
+        return reachedNs != Holder.NEVER
+                && health.promptRounds() == 0
+                && !health.hasAnsweredSince(reachedNs)
+                && health.missedNs() <= reachedNs + replyLimitNs;
     }
 
     boolean isFlapping(final long nowNs) {
@@ -81,9 +91,9 @@ final class FlapDetector {
                 witnessedNs = nowNs;
             }
         } else if (health.hasAnsweredSince(lossNs)) {
-            judgementNs = Math.min(judgementNs, nowNs + RECORD_DELAY_NS);
+            reachedNs = Math.min(reachedNs, nowNs);
         }
-        return nowNs >= judgementNs && judge(others, nowNs);
+        return nowNs - RECORD_DELAY_NS >= reachedNs && !needsRound() && judge(others, nowNs);
     }
 
     private boolean judge(final Map<NodeId, DutyRecord> others, final long nowNs) {
@@ -94,7 +104,7 @@ final class FlapDetector {
         previousLossNs = isOutage ? previousLossNs : nowNs;
         flappingUntilNs = isRepeated ? nowNs + RECOVERY_NS : flappingUntilNs;
         lossNs = Holder.NEVER;
-        judgementNs = Holder.NEVER;
+        reachedNs = Holder.NEVER;
         return isRepeated;
     }
 

@@ -203,7 +203,7 @@ public final class Holder {
 
     /** Returns whether this member needs to know when the voters reply in time again, even if it has nothing to renew. */
     private boolean isProbing() {
-        return rounds.health.isUnreachable() || shards.offers().hasSuspended();
+        return rounds.health.isUnreachable() || shards.needsProbes();
     }
 
     /** Returns when {@link #run} is due at the latest, or {@link Long#MAX_VALUE} for never. */

@@ -192,6 +192,11 @@ public final class ShardTracker {
         return offers.hasSuspended();
     }
 
+    /** Returns whether this member's offers depend on how promptly the voters reply. */
+    boolean needsProbes() {
+        return offers.hasSuspended() || flaps.needsRound();
+    }
+
     /** Returns when {@link #review} is due even if no record changes, or {@link Long#MAX_VALUE} for never. */
     public long nextReviewNs() {
         return nextReviewNs;
