@@ -85,7 +85,9 @@ class SwarmSimulation {
         final String message =
                 assertThrows(AssertionError.class, () -> failing.run(7)).getMessage();
 
-        assertTrue(message.endsWith("Replay with: ./gossip sim --scenario swarm --nodes 3 --seed 7"), message);
+        assertTrue(
+                message.endsWith("Replay with: ./gossip sim --scenario swarm --nodes 3 --seed " + (7 + Seeds.SHIFT)),
+                message);
     }
 
     @Test
@@ -140,7 +142,7 @@ class SwarmSimulation {
 
         assertTrue(message.contains("in phase DRAIN: the job waits after"), message);
         assertTrue(message.contains("0 ms: start n0"), message);
-        assertTrue(message.endsWith("Replay with: replay 7"), message);
+        assertTrue(message.endsWith("Replay with: replay " + (7 + Seeds.SHIFT)), message);
     }
 
     /** A storm of 0.3 s recurs every 5 s, because a fault may prevent one. The last case would be within the limit if the members had a reason to retransmit. */

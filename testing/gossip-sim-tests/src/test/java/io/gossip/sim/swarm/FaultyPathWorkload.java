@@ -55,7 +55,7 @@ public final class FaultyPathWorkload implements Workload {
         if (phase == Phase.PROGRESS) {
             client = run.repaired().get(1);
             // Consecutive seeds take the faults in turn. A cut needs a third member as its relay.
-            final Fault fault = Fault.values()[Math.floorMod(run.seed, Fault.values().length)];
+            final Fault fault = Fault.values()[Math.floorMod(run.streams.seed(), Fault.values().length)];
             inject(
                     run.repaired().size() > 2 ? fault : Fault.NARROW_LINK,
                     client.id().value());

@@ -45,13 +45,21 @@ final class DetectionCheck implements Workload {
             return;
         }
         run.isMeasuringDetection = true;
+        final long stallsBefore = stalls();
         advance.accept(WARM_UP);
         final VirtualNode frozen = Draw.oneOf(random, run.members());
-        // A user's workload may inject faults of its own.
-        if (run.isUsable(frozen)) {
+        // A user's workload may inject faults of its own. A pause lengthens the timeouts of its node.
+        if (run.isUsable(frozen) && stalls() == stallsBefore) {
             freezeUntilDown(frozen, advance);
         }
         run.isMeasuringDetection = false;
+    }
+
+    private long stalls() {
+        return run.members().stream()
+                .filter(VirtualNode::isRunning)
+                .mapToLong(node -> node.node().counters().value(NodeCounter.STALLS))
+                .sum();
     }
 
     /** Returns how much longer the check of a remote member takes because of the suspicions that it has refuted in the incidents. */
