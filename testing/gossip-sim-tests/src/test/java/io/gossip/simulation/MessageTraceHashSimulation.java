@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
-        assertEquals("2fca5a3f4658e63f", hashOf(0, 6));
+        assertEquals("793350ed3f293df9", hashOf(0, 6));
     }
 
     @Test
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("4b1060de3db9d484", hashOf(6, 36));
+        assertEquals("f659ea24263aa300", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {

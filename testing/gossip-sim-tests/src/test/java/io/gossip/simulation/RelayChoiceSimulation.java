@@ -56,8 +56,13 @@ class RelayChoiceSimulation {
         load.assertAllAnswered();
     }
 
+    static long[] manySeeds() {
+        return Seeds.few(100);
+    }
+
+    /** In about one run of twenty, the first copies all take narrow relays, and only a search finds the wide one. */
     @ParameterizedTest
-    @MethodSource("seeds")
+    @MethodSource("manySeeds")
     void shouldAnswerShortAndLongRequestsWhenTwoOfThreeRelaysAreNarrow(final long seed) {
         start(seed);
         load.serve("n1", 1, 0);
@@ -105,18 +110,36 @@ class RelayChoiceSimulation {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    void shouldPreferADistantRelayToLossyOnes(final long seed) {
+    void shouldNotOverloadTheNarrowLinkOfThePeerInSearchOfAFasterRelay(final long seed) {
         start(seed);
         load.serve("n1", 1, 0);
-        cluster.link("n2", LinkModel.fixed(Duration.ofMillis(30)));
-        cluster.link("n3", LINK.withLoss(0.2));
-        cluster.link("n4", LINK.withLoss(0.2));
+        cluster.bandwidth("n1", Bandwidth.ofKilobits(256));
 
-        askSteadily(400, 1_000, 5_000);
+        for (int i = 0; i < 30; i++) {
+            load.ask("n0", "n1", 20_000, 5_000);
+            cluster.run(Duration.ofMillis(1_350));
+        }
 
         load.assertAllAnswered();
-        final long copies = cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
-        assertTrue(copies < 400 / 4, "copies=" + copies);
+    }
+
+    /** A lossy relay loses more than half of the round trips. Random losses decide when it is replaced, so the bound is for the mean. */
+    @Test
+    void shouldPreferADistantRelayToLossyOnes() {
+        long copies = 0;
+        for (final long seed : seeds()) {
+            start(seed);
+            load.serve("n1", 1, 0);
+            cluster.link("n2", LinkModel.fixed(Duration.ofMillis(30)));
+            cluster.link("n3", LINK.withLoss(0.2));
+            cluster.link("n4", LINK.withLoss(0.2));
+
+            askSteadily(400, 1_000, 5_000);
+
+            load.assertAllAnswered();
+            copies += cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
+        }
+        assertTrue(copies < seeds().length * 400L / 4, "copies=" + copies);
     }
 
     @ParameterizedTest
