@@ -325,33 +325,42 @@ class EventVolumeSimulation {
         return false;
     }
 
-    /** Release 7 falls behind in one of twenty such runs. If all queries are answered early, a quarter of them do. */
+    /** The events and their acknowledgements need about 365 kbit/s. On a link without room to spare, chance decides whether a backlog forms. */
     @Test
     @Tag("long")
-    void shouldRarelyFallBehindWhenThreePublishersFillANarrowLink() {
-        final long behind = LongStream.rangeClosed(1, 60)
-                .filter(EventVolumeSimulation::fallsBehind)
-                .count();
-        assertTrue(behind <= 60 / 6, "runs that end with a backlog: " + behind);
+    void shouldNotFallBehindWhenThreePublishersFillThreeQuartersOfANarrowLink() {
+        for (final long seed : Seeds.range(1, 20)) {
+            assertEquals(0, backlog(seed, 365 * 4 / 3, 0), "seed=" + seed);
+        }
     }
 
-    private static boolean fallsBehind(final long seed) {
+    /** The publishers get the 15 ticks for which an event may occupy its slot. */
+    @Test
+    @Tag("long")
+    void shouldCatchUpWhenThreePublishersHaveFilledANarrowLink() {
+        for (final long seed : Seeds.range(1, 20)) {
+            assertEquals(0, backlog(seed, 365, 3_000), "seed=" + seed);
+        }
+    }
+
+    /** Offers events for 12 s, and returns how many are unpublished after a further time. */
+    private static int backlog(final long seed, final int kilobits, final int drainMillis) {
         final VirtualCluster cluster =
                 VirtualCluster.builder().nodes(3).seed(seed).keepsEvents(false).start();
         cluster.link(LinkModel.lan().withLatency(Duration.ofNanos(200_000), Duration.ofNanos(220_000)));
-        cluster.bandwidth("n0", Bandwidth.ofKilobits(365));
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(kilobits));
         cluster.run(Duration.ofSeconds(20));
         final int[] backlogs = new int[3];
-        for (int millis = 0; millis < 12_000; millis += 2) {
+        for (int millis = 0; millis < 12_000 + drainMillis; millis += 2) {
             for (int i = 0; i < backlogs.length; i++) {
-                backlogs[i] += millis % 20 == 0 ? 1 : 0;
+                backlogs[i] += millis < 12_000 && millis % 20 == 0 ? 1 : 0;
                 while (backlogs[i] > 0 && tryPublish(cluster.node("n" + i))) {
                     backlogs[i]--;
                 }
             }
             cluster.run(Duration.ofMillis(2));
         }
-        return Arrays.stream(backlogs).sum() > 0;
+        return Arrays.stream(backlogs).sum();
     }
 
     private static boolean tryPublish(final VirtualNode node) {

@@ -117,6 +117,10 @@ class ForgerySimulation {
         DetectionSimulation.rejectAllTo(cluster, VICTIM.value());
         cluster.restart(VICTIM.value());
         Clusters.awaitEqual(cluster, 150);
+        // A node recognizes the firewall of a new member once they have exchanged packets after the first refusal.
+        cluster.run(Duration.ofMillis(500));
+        cluster.node(VICTIM.value()).messenger().spread(Duration.ofSeconds(1));
+        cluster.run(Duration.ofMillis(100));
         final long failures = failures(cluster);
         for (int i = 0; i < 10; i++) {
             cluster.pause(VICTIM.value());

@@ -102,7 +102,10 @@ class RequestTimingSimulation {
         assertTrue(copies(cluster) <= 1, "copies=" + copies(cluster));
     }
 
-    /** The fault begins after one of six seconds. */
+    /**
+     * The fault begins after one of six seconds. On the first row's detour, one attempt in seven is lost, and at least five fit into the
+     * timeout. Fewer than one request in 10,000 therefore lose them all.
+     */
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         // name, fault, latency, loss, request, answer, handler, requests a second, timeout
@@ -117,7 +120,8 @@ class RequestTimingSimulation {
         final int rate = row.getInteger(7);
         final LinkModel link =
                 row.getInteger(2) == 0 ? LinkModel.lan() : LinkModel.fixed(Duration.ofMillis(row.getInteger(2)));
-        seeds().forEach(seed -> {
+        int silent = 0;
+        for (final long seed : seeds().toArray()) {
             final VirtualCluster cluster = RequestLoad.start(
                     VirtualCluster.builder().nodes(3).seed(seed).link(link));
             final RequestLoad load = new RequestLoad(cluster).serve("n1", row.getInteger(5), row.getInteger(6));
@@ -129,8 +133,12 @@ class RequestTimingSimulation {
                 load.ask("n0", "n1", row.getInteger(4), row.getInteger(8));
                 cluster.run(Duration.ofSeconds(1).dividedBy(rate));
             }
-            load.assertAllAnswered();
-        });
+            load.awaitEnd();
+            assertEquals(0, load.count("handled twice"));
+            assertEquals(6 * rate, load.count(RequestLoad.ANSWERED) + load.count("SILENT"));
+            silent += load.count("SILENT");
+        }
+        assertTrue(silent <= seeds().count() * 6 * rate / 10_000, "silent=" + silent);
     }
 
     private static void inject(final VirtualCluster cluster, final String fault) {

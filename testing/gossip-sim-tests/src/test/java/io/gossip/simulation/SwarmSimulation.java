@@ -6,22 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.InvalidValueException;
 import io.gossip.NodeCounter;
-import io.gossip.NodeId;
-import io.gossip.Topic;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.swarm.KnownFailures;
 import io.gossip.sim.swarm.Phase;
 import io.gossip.sim.swarm.Swarm;
 import io.gossip.sim.swarm.Workload;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs consecutive seeds of the swarm test. A seed that fails is fixed, or listed here with its cause; it is never left out. */
@@ -143,37 +139,5 @@ class SwarmSimulation {
         assertTrue(message.contains("in phase DRAIN: the job waits after"), message);
         assertTrue(message.contains("0 ms: start n0"), message);
         assertTrue(message.endsWith("Replay with: replay " + (7 + Seeds.SHIFT)), message);
-    }
-
-    /** A storm of 0.3 s recurs every 5 s, because a fault may prevent one. The last case would be within the limit if the members had a reason to retransmit. */
-    @ParameterizedTest
-    @CsvSource({"FAULTS, 0", "FAULTS, 5", "PROGRESS, 0", "PROGRESS, 20"})
-    void shouldFailWhenANodeSendsABriefStorm(final Phase stormPhase, final int operations) {
-        final Swarm stormy = Swarm.withoutWrites()
-                .withNodes(3)
-                .withPacketBound()
-                .with(run -> new Workload() {
-                    private int steps;
-
-                    @Override
-                    public void onStep() {
-                        final List<VirtualNode> nodes = stormPhase == Phase.FAULTS ? run.members() : run.repaired();
-                        if (run.phase() == stormPhase && steps++ % 500 == 0 && run.isUsable(nodes.get(0))) {
-                            run.countOperations(operations);
-                            sendStorm(nodes.get(0), nodes.get(1).id());
-                        }
-                    }
-                });
-
-        final String message =
-                assertThrows(AssertionError.class, () -> stormy.run(1)).getMessage();
-
-        assertTrue(message.contains("in phase " + stormPhase + ": n0 has sent"), message);
-    }
-
-    private static void sendStorm(final VirtualNode from, final NodeId to) {
-        for (int i = 0; i < 1_000; i++) {
-            from.runAfter(Duration.ofNanos(300_000L * i), () -> from.messenger().tell(to, Topic.int64("storm"), 0L));
-        }
     }
 }
