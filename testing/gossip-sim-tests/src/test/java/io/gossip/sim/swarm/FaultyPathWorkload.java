@@ -92,7 +92,9 @@ public final class FaultyPathWorkload implements Workload {
 
     private long narrowlyRelayed() {
         return run.members().stream()
-                .filter(node -> node.isRunning() && run.links.isNarrowed(node))
+                .filter(node -> node.isRunning()
+                        && run.links.current(node).kilobits()
+                                < run.links.healthy(node).kilobits())
                 .mapToLong(node -> node.node().counters().value(NodeCounter.MESSAGES_FORWARDED))
                 .sum();
     }

@@ -121,11 +121,8 @@ final class Links {
         }
     }
 
-    boolean isNarrowed(final VirtualNode node) {
-        return current(node).kilobits() < healthy(node).kilobits();
-    }
-
-    private Link current(final VirtualNode node) {
+    /** Returns the link that the member has now, including its faults. */
+    Link current(final VirtualNode node) {
         return degraded.getOrDefault(node.id(), healthy(node));
     }
 
