@@ -56,23 +56,41 @@ class RelayChoiceSimulation {
         load.assertAllAnswered();
     }
 
-    static long[] manySeeds() {
-        return Seeds.few(100);
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldAnswerShortAndLongRequestsWhenTwoOfThreeRelaysAreNarrow(final long seed) {
+        startWithTwoNarrowRelays(seed);
+
+        askLongAndShort(60, 5_000);
+
+        load.assertAllAnswered();
     }
 
-    /** In about one run of twenty, the first copies all take narrow relays, and only a search finds the wide one. */
-    @ParameterizedTest
-    @MethodSource("manySeeds")
-    void shouldAnswerShortAndLongRequestsWhenTwoOfThreeRelaysAreNarrow(final long seed) {
+    /**
+     * Without a search, about one run in twenty stays with the narrow relays for so long that requests fail. The search draws at random, so it
+     * can still come too late, but in less than one run of a hundred.
+     */
+    @Test
+    void shouldAlmostAlwaysFindTheWideRelayInTime() {
+        final long[] seeds = Seeds.few(200);
+        int late = 0;
+        for (final long seed : seeds) {
+            startWithTwoNarrowRelays(seed);
+
+            askLongAndShort(30, 5_000);
+
+            load.awaitEnd();
+            late += load.count(RequestLoad.ANSWERED) < 6 * 30 ? 1 : 0;
+        }
+        assertTrue(late <= seeds.length / 100, "late=" + late);
+    }
+
+    private void startWithTwoNarrowRelays(final long seed) {
         start(seed);
         load.serve("n1", 1, 0);
         cluster.link(LinkModel.fixed(Duration.ofMillis(1)).withLoss(0.03));
         cluster.bandwidth("n3", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
         cluster.bandwidth("n4", Bandwidth.ofKilobits(256).withQueue(Duration.ofMillis(500)));
-
-        askLongAndShort(60, 5_000);
-
-        load.assertAllAnswered();
     }
 
     /**
