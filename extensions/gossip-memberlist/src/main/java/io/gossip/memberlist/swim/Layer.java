@@ -48,7 +48,7 @@ public interface Layer {
         return Bytes.EMPTY;
     }
 
-    /** Called before {@link #onRemoteState} with the state of each seed of the first join that reaches another member. */
+    /** Called before {@link #onRemoteState} with the state of each unknown seed of a join that began while this member was alone. */
     default void onFirstJoin(final PushPull state) {}
 
     /** Called with a peer's state, after its members have been merged. */

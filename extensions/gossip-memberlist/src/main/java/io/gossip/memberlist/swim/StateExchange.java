@@ -32,7 +32,7 @@ final class StateExchange {
     private final Queue<JoinCheck> joinChecks = new ArrayDeque<>();
     private long nextNs;
 
-    /** Whether a seed other than this member has accepted a join. */
+    /** Whether this member has exchanged its state with another, whichever of them began. */
     private boolean hasJoined;
 
     StateExchange(
@@ -77,7 +77,6 @@ final class StateExchange {
 
     void join(final SwimEndpoint seed, final long nowNs, final Consumer<JoinAnswer> onEnd, final Runnable onUnlisted) {
         begin(seed, true, nowNs, (answer, answeredNs) -> {
-            hasJoined |= answer.isAccepted() && !answer.isFromSelf();
             if (answer.isAccepted()
                     && joinChecks.stream().noneMatch(check -> check.seed().equals(seed))) {
                 joinChecks.add(new JoinCheck(seed, answeredNs + JOIN_CHECK_DELAY_NS, false, onUnlisted));
@@ -125,7 +124,8 @@ final class StateExchange {
                 onEnd.accept(JoinAnswer.SILENCE, answeredNs);
                 return;
             }
-            final String otherCluster = merge(state, isFirstJoin, answeredNs);
+            // If a faster seed has listed this one, their cluster has been joined already.
+            final String otherCluster = merge(state, isFirstJoin && !isKnown(other), answeredNs);
             final String refusal = otherCluster == null ? nameTakenOrNull(state) : otherCluster;
             if (refusal == null) {
                 onEnd.accept(isSelf(other, state) ? JoinAnswer.SELF : JoinAnswer.ACCEPTED, answeredNs);
@@ -133,6 +133,10 @@ final class StateExchange {
                 onEnd.accept(new JoinAnswer(false, false, refusal), answeredNs);
             }
         });
+    }
+
+    private boolean isKnown(final SwimEndpoint seed) {
+        return table.all().stream().anyMatch(member -> seed.equals(member.endpoint()));
     }
 
     /** The member list is checked too, because a seed can name this member by an address that it does not advertise. */
@@ -172,6 +176,7 @@ final class StateExchange {
             }
         }
         membership.merge(state.members(), nowNs);
+        hasJoined |= table.size() > 1;
         if (!state.userState().isEmpty()) {
             if (isFirstJoin) {
                 layer.onFirstJoin(state);

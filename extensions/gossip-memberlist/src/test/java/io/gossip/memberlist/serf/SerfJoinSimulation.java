@@ -91,7 +91,6 @@ class SerfJoinSimulation {
 
     @Test
     void shouldSkipHistoryWhenEarlierJoinsReachedOnlyTheMemberItself() {
-        new Member("fresh").node.join(late.node);
         late.node.join(late.node);
         late.node.join(a.node);
         assertReceivesOnlyNewEvents();
@@ -111,6 +110,36 @@ class SerfJoinSimulation {
         cluster.setWay((from, to, connection) -> true);
         b.node.join(a.node);
         assertEquals(List.of("old", "missed"), b.events);
+    }
+
+    @Test
+    void shouldDeliverMissedEventsWhenTheFounderJoinsForTheFirstTime() {
+        partition();
+        b.layer.sendEvent("missed", Bytes.EMPTY, false);
+        cluster.runFor(Duration.ofMinutes(1));
+        cluster.setWay((from, to, connection) -> true);
+        a.node.join(b.node);
+        assertEquals(List.of("old", "missed"), a.events);
+    }
+
+    @Test
+    void shouldDeliverTheEventsOfItsPeersWhenTheFounderHasJoinedAnotherCluster() {
+        final Member peer = new Member("peer");
+        peer.node.join(late.node);
+        late.node.join(a.node);
+        peer.layer.sendEvent("new", Bytes.EMPTY, false);
+        cluster.runFor(Duration.ofMinutes(1));
+        assertEquals(List.of("old", "new"), late.events);
+    }
+
+    @Test
+    void shouldDeliverAnEventWhenASlowSeedSentItAfterTheJoin() {
+        a.node.standStill();
+        late.node.join(b.node, a.node);
+        a.layer.sendEvent("new", Bytes.EMPTY, false);
+        a.node.goOn();
+        cluster.runFor(Duration.ofMinutes(1));
+        assertEquals(List.of("new"), late.events);
     }
 
     private void partition() {
