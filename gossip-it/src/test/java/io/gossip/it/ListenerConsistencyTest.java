@@ -2,19 +2,23 @@ package io.gossip.it;
 
 import static io.gossip.it.NodeMirror.members;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.gossip.AgentMode;
 import io.gossip.ClusterDomainState;
 import io.gossip.GossipEvent;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.NodeId;
+import io.gossip.NodeStatus;
 import io.gossip.QuorumMembership;
 import io.gossip.QuorumProvider;
 import io.gossip.QuorumStatus;
 import io.gossip.StoreKey;
 import io.gossip.services.Services;
 import io.gossip.spi.MemberStateListener;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -87,6 +91,30 @@ class ListenerConsistencyTest {
                     nodes.forEach(Gossiper::doWork);
                     return condition.getAsBoolean();
                 });
+    }
+
+    @Test
+    void shouldLeaveNoGarbageWhenSubscribedWhileTheApplicationOverridesTheStatus() {
+        final int cycles = 2_000;
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final Gossiper node = build(builder("a"), "a");
+        node.start();
+        work();
+        node.updateSelfStatus(NodeStatus.DOWN);
+        work();
+        for (int i = 0; i < 20; i++) {
+            node.subscribe(event -> {});
+        }
+        work();
+
+        final long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < cycles; i++) {
+            node.doWork();
+        }
+
+        // The limit leaves room for timers that load their classes.
+        final long perCycle = (threads.getCurrentThreadAllocatedBytes() - before) / cycles;
+        assertTrue(perCycle < 1_000, "perCycle=" + perCycle);
     }
 
     @ParameterizedTest

@@ -157,8 +157,11 @@ final class EventQueue extends SerialSubscription {
         if (view == null) {
             return;
         }
-        // The verdict on a declaration can come a duty cycle after its statuses.
+        // The verdict on a declaration can come a duty cycle after its statuses, and none follows updateSelfStatus.
         final boolean includesQuorum = view.quorum().inQuorum() == inQuorum;
+        if (!includesQuorum && pending.areStatusesChecked) {
+            return;
+        }
         final List<GossipEvent> corrections;
         synchronized (lock) {
             if (pending != check) {
@@ -168,6 +171,7 @@ final class EventQueue extends SerialSubscription {
             for (final GossipEvent event : corrections) {
                 add(new Item(event, null, true, 0));
             }
+            pending.areStatusesChecked = true;
             check = includesQuorum ? null : pending;
         }
         if (!corrections.isEmpty()) {

@@ -14,11 +14,14 @@ import java.util.TreeSet;
  * Finds the parts of a subscription's snapshot that no event would correct. The protocol reports differences from its own last report,
  * whereas a subscription reads the view at any time. That view may show a declaration that is replaced before the protocol sees it.
  *
- * <p>Guarded by the lock of the {@link EventQueue}, except for {@link #snapshot}.
+ * <p>Guarded by the lock of the {@link EventQueue}, except for {@link #snapshot} and {@link #areStatusesChecked}.
  */
 final class SnapshotCheck {
     /** The view that the subscription has read, or null until then. */
     volatile ClusterView snapshot;
+
+    /** Whether only the quorum remains to be checked. Protocol thread only. */
+    boolean areStatusesChecked;
 
     private final Set<NodeId> reportedNodes = new HashSet<>();
     private boolean isQuorumReported;
