@@ -26,6 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -209,6 +210,33 @@ class AwaitRecordsTest {
 
         assertTrue(joiner.health().ready(), joiner.health().summary());
         assertEquals(timesOut ? "old" : "new", joiner.values(ENDPOINT).get(owner.nodeId()));
+    }
+
+    /** The owner cannot answer while its thread waits, and would be declared DOWN if that lasted. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("long")
+    void shouldAcceptACopyWhenTheWaitingThreadAlsoDrivesItsOwner(final boolean waitsInStart) {
+        final Duration endless = Duration.ofMinutes(5);
+        final Gossiper seed = build(node("seed").toleratedPause(endless));
+        final Gossiper owner = build(node("owner").agentMode(AgentMode.INVOKER));
+        final Gossiper joiner = build(node("joiner")
+                .agentMode(AgentMode.INVOKER)
+                .intervals(GossipIntervals.lan().withProbeInterval(endless))
+                .toleratedPause(endless)
+                .joinTime(LIMIT)
+                .awaitRecords(waitsInStart ? endless : Duration.ZERO));
+        owner.updateSelf(ENDPOINT, "http://owner");
+        seed.start();
+        owner.start(seed.address());
+        assertTrue(owner.await(store -> !seed.values(ENDPOINT).isEmpty(), LIMIT));
+
+        joiner.start(seed.address());
+
+        assertTrue(joiner.awaitRecords(waitsInStart ? Duration.ZERO : endless));
+        assertTrue(joiner.health().ready(), joiner.health().summary());
+        assertEquals("http://owner", joiner.values(ENDPOINT).get(owner.nodeId()));
     }
 
     @Test

@@ -108,6 +108,26 @@ class ConcurrentStopTest {
         await(() -> !first.isAlive());
     }
 
+    /** The JVM may exit as soon as the stop returns, which would cut the task short. */
+    @Test
+    void shouldAwaitTheApplicationsTaskWhenClosedDuringAStop() throws InterruptedException {
+        final Gossiper node = start(builder("node"));
+        final CompletableFuture<Void> begun = new CompletableFuture<>();
+        node.moduleSupport().beforeLeaving(() -> {
+            begun.complete(null);
+            release.join();
+        });
+        final Thread stopping = spawn(() -> node.stop(Duration.ofHours(1)));
+        begun.join();
+
+        node.close();
+
+        stopping.join(500);
+        assertTrue(stopping.isAlive());
+        release.complete(null);
+        await(() -> !stopping.isAlive());
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldNotDelayOtherTimeoutsWhenAnActionAfterADrainBlocks(final boolean isClosed) {

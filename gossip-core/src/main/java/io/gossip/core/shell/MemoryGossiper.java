@@ -50,7 +50,7 @@ abstract class MemoryGossiper extends DirectStore implements Gossiper {
 
     @Override
     public boolean awaitRecords(final Duration timeout) {
-        return FirstRecords.await(this, memory, () -> FirstRecords.haveArrived(memory), timeout);
+        return FirstRecords.await(this, memory, () -> FirstRecords.haveArrived(memory), () -> false, timeout);
     }
 
     @Override

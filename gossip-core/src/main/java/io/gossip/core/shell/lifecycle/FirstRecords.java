@@ -45,9 +45,15 @@ public final class FirstRecords implements Supplier<NodeHealth> {
     /**
      * Implements {@link Gossiper#awaitRecords}. The owners are asked for their versions only when all records have arrived, so that their
      * answers neither queue behind the download nor start a second one.
+     *
+     * @param sharesThread whether the waiting thread may also have to drive a peer, in which case copies suffice
      */
     public static boolean await(
-            final Gossiper node, final NodeMemory memory, final BooleanSupplier haveArrived, final Duration timeout) {
+            final Gossiper node,
+            final NodeMemory memory,
+            final BooleanSupplier haveArrived,
+            final BooleanSupplier sharesThread,
+            final Duration timeout) {
         final AtomicBoolean hadRecords = new AtomicBoolean();
         try {
             node.await(
@@ -57,6 +63,7 @@ public final class FirstRecords implements Supplier<NodeHealth> {
                         }
                         hadRecords.set(true);
                         return timeout.isZero()
+                                || sharesThread.getAsBoolean()
                                 || memory.membersWithoutConfirmedRecord().isEmpty();
                     },
                     timeout);
@@ -122,7 +129,7 @@ public final class FirstRecords implements Supplier<NodeHealth> {
 
     private List<NodeId> missing() {
         final List<NodeId> missing = memory.membersWithoutRecord();
-        return missing.isEmpty() && System.nanoTime() - waitStartNs < timeoutNs
+        return missing.isEmpty() && System.nanoTime() - waitStartNs < timeoutNs && !lifecycle.mayShareThreadWithPeer()
                 ? memory.membersWithoutConfirmedRecord()
                 : missing;
     }
