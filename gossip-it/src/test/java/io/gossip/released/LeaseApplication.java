@@ -8,7 +8,12 @@ import java.util.concurrent.CompletableFuture;
 /** An application of gossip-duties, seen through types that the present build shares with a release. */
 public interface LeaseApplication {
     /** Starts to take part, with {@code n0} to {@code n2} as the voters. */
-    void start(ModuleNode node);
+    default void start(final ModuleNode node) {
+        start(node, "n[0-2]");
+    }
+
+    /** Starts to take part with the given voters. */
+    void start(ModuleNode node, String voters);
 
     /** Offers a share of the shards of the duty {@code work}. */
     void offer(int shards);

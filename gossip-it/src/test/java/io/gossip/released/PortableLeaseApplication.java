@@ -20,8 +20,8 @@ public final class PortableLeaseApplication implements LeaseApplication, Duty {
     }
 
     @Override
-    public void start(final ModuleNode node) {
-        duties = Duties.of(node, Duration.ofSeconds(3), "n[0-2]");
+    public void start(final ModuleNode node, final String voters) {
+        duties = Duties.of(node, Duration.ofSeconds(3), voters);
     }
 
     @Override

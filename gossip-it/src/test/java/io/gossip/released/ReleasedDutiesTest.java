@@ -310,6 +310,40 @@ class ReleasedDutiesTest {
         playFaults(builds, seed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"THIRD, rprp", "TENTH, rprp", "TENTH, prpr"})
+    void shouldGrantLocksWhenAVoterIsReplacedInTwoRollouts(final Release release, final String builds)
+            throws IOException {
+        load(release);
+        start(builds, 1);
+        for (final String voters : List.of("n[0-3]", "n[1-3]")) {
+            for (int i = 3; i >= 0; i--) {
+                restartWith(voters, "n" + i, builds.charAt(i) == 'r');
+                run(8_000);
+                assertTrue(tryLock("n" + i, Duration.ZERO), voters + " n" + i);
+                members.get("n" + i).unlock();
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n[3-5], true", "n[2-4], false"})
+    void shouldVoteBesideReleasedVotersOnlyAsASeparateGroup(final String voters, final boolean isGranted)
+            throws IOException {
+        load(Release.TENTH);
+        start("rrrpp", 1);
+        List.of("n3", "n4").forEach(id -> restartWith(voters, id, false));
+        run(8_000);
+        assertEquals(isGranted, tryLock("n3", Duration.ZERO));
+    }
+
+    private void restartWith(final String voters, final String id, final boolean isReleased) {
+        cluster.crash(id);
+        cluster.restart(id);
+        members.put(id, isReleased ? releasedApplication() : new PortableLeaseApplication());
+        members.get(id).start(cluster.node(id), voters);
+    }
+
     private void playFaults(final String builds, final long seed) {
         final SeededRandom random = new SeededRandom(seed);
         start(builds, seed);

@@ -114,7 +114,10 @@ final class VoterClient {
             refusals.onReply(index, ballot, reply.get());
             holder.onReply(round, index, ballot, reply.get(), nowNs, node.epochMs());
         } else {
-            problems.onNoReply(voters.get(index), failure);
+            // A lost settings check need not be followed by another request, so the problem could stay forever.
+            if (!ballot.isSettingsCheck()) {
+                problems.onNoReply(voters.get(index), failure);
+            }
             refusals.onNoReply(index);
             holder.onNoReply(round, nowNs);
         }
