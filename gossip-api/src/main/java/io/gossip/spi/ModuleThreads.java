@@ -3,7 +3,6 @@ package io.gossip.spi;
 import io.gossip.Batch;
 import io.gossip.spi.annotation.Internal;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -24,9 +23,6 @@ public interface ModuleThreads {
 
     /** Runs a check on the protocol thread at intervals of at least a second while the node runs, until it returns false. It must not block. */
     default void checkEverySecond(final BooleanSupplier check) {}
-
-    /** Returns the pool that completes the application's futures. It rejects tasks once the node is closed. */
-    Executor futures();
 
     /**
      * Does the same as {@link io.gossip.GossipStore#updateSelf(Consumer)}, for one caller at a time, so that a batch can depend on what it

@@ -143,7 +143,7 @@ class ConcurrentStopTest {
             node.close();
         }
 
-        assertTrue(thread.join().startsWith("gossip-node-callback") || isClosed, thread::join);
+        assertEquals("gossip-node-drain", thread.join());
         await(new CompletableFuture<Void>().orTimeout(1, TimeUnit.MILLISECONDS)::isDone);
         assertFalse(stopped.isDone());
     }

@@ -75,6 +75,19 @@ class ShutdownIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"stop, DOWN", "busy-pool, drained"})
+    void shouldCompleteTheActionAfterADrainWhenTheNodeEnds(final String situation, final String outcome)
+            throws IOException {
+        final PrintingProcess process = launch(DrainingProcess.class, List.of(situation));
+        try {
+            process.await("outcome: ");
+            assertEquals(List.of("outcome: " + outcome), process.printed("outcome: "));
+        } finally {
+            process.kill();
+        }
+    }
+
     private static PrintingProcess launch(final Class<?> main, final List<String> arguments) throws IOException {
         final List<String> command =
                 new ArrayList<>(List.of(JavaInstallation.current().launcher()));
