@@ -304,4 +304,12 @@ class CommandIT {
             assertEquals("0\n", inShell(cli, script).result().err());
         }
     }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldSucceedWhenTheCallerHasClosedTheOutput() throws IOException, InterruptedException {
+        try (Cli cli = new Cli(folder)) {
+            assertEquals(0, inShell(cli, "exec \"$@\" --version >&-").result().exitCode());
+        }
+    }
 }
