@@ -240,6 +240,26 @@ class AwaitRecordsTest {
     }
 
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    @Tag("long")
+    void shouldAcceptACopyWhenTheOwnersLaterWritesExceedALimit() {
+        final StoreLimits limits = StoreLimits.defaults().withMaxValueLength(1_000);
+        final Gossiper seed = build(node("seed").limits(limits).toleratedPause(LIMIT));
+        final Gossiper owner = build(node("owner").toleratedPause(LIMIT));
+        final Gossiper joiner = build(node("joiner").limits(limits).toleratedPause(LIMIT));
+        owner.updateSelf(ENDPOINT, "old");
+        seed.start();
+        owner.start(seed.address());
+        assertTrue(seed.await(store -> !store.values(ENDPOINT).isEmpty(), LIMIT));
+        owner.updateSelf(ENDPOINT, "x".repeat(5_000));
+
+        joiner.start(seed.address());
+
+        assertTrue(joiner.awaitRecords(Duration.ofDays(1)));
+        assertEquals("old", joiner.values(ENDPOINT).get(owner.nodeId()));
+    }
+
+    @Test
     void shouldRefuseANegativeTimeout() {
         final String message = assertThrows(
                         InvalidValueException.class, () -> node("a").awaitRecords(Duration.ofSeconds(-1)))

@@ -5,6 +5,7 @@ import io.gossip.NodeId;
 import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.join.JoinProgress;
 import io.gossip.core.membership.Member;
+import io.gossip.core.monitoring.health.CapacityCheck;
 import io.gossip.core.probe.CheckPinger;
 import io.gossip.core.send.ProtocolContext;
 import io.gossip.core.task.TimedTask;
@@ -44,6 +45,7 @@ final class KeptRecords implements TimedTask {
     private final NodeMemory memory;
     private final ProtocolContext context;
     private final CheckPinger pinger;
+    private final CapacityCheck capacity;
     private final long tickNs;
     private final long probeIntervalNs;
     private final Map<NodeId, Kept> stale = new ConcurrentHashMap<>();
@@ -52,10 +54,15 @@ final class KeptRecords implements TimedTask {
     private volatile boolean areCopiesAwaited;
     private long nextNs = Long.MIN_VALUE;
 
-    KeptRecords(final NodeMemory memory, final ProtocolContext context, final CheckPinger pinger) {
+    KeptRecords(
+            final NodeMemory memory,
+            final ProtocolContext context,
+            final CheckPinger pinger,
+            final CapacityCheck capacity) {
         this.memory = memory;
         this.context = context;
         this.pinger = pinger;
+        this.capacity = capacity;
         this.tickNs = memory.config.intervals().tickNs();
         this.probeIntervalNs = memory.config.intervals().probeIntervalNs();
         memory.reader().forEachOwner(owner -> stale.put(owner, new Kept(false)));
@@ -128,8 +135,7 @@ final class KeptRecords implements TimedTask {
     public void run(final long nowNs) {
         isAwaited = false;
         nextNs = nowNs + tickNs;
-        // The view can show a member as up for a while after it has gone.
-        stale.entrySet().removeIf(entry -> entry.getValue().isCopy && !isPresent(entry.getKey()));
+        stale.entrySet().removeIf(entry -> entry.getValue().isCopy && !canCatchUp(entry.getKey()));
         int left = MAX_PINGS_PER_TICK;
         for (final Member member : context.table().peers()) {
             final Kept kept = stale.get(member.id());
@@ -147,8 +153,9 @@ final class KeptRecords implements TimedTask {
         }
     }
 
-    private boolean isPresent(final NodeId id) {
+    /** The view can still show a member as up when it has gone, or when its latest writes exceed a limit of this node. */
+    private boolean canCatchUp(final NodeId id) {
         final Member member = context.table().find(id);
-        return member != null && member.isPresent();
+        return member != null && member.isPresent() && !capacity.isRefused(member.hash());
     }
 }
