@@ -72,7 +72,7 @@ public record FailureDetector(
         final ConnectionMonitor connections =
                 new ConnectionMonitor(intervals, parts, successors, checks, ports, confirmer, hasChecks);
         final RemoteReachability reachability =
-                new RemoteReachability(parts, pinger, MemberCheck.stepNs(intervals), hasChecks);
+                new RemoteReachability(parts, pinger, relays, MemberCheck.stepNs(intervals), hasChecks);
         return new FailureDetector(prober, verifier, pinger, connections, ports, relays, confirmer, reachability);
     }
 }

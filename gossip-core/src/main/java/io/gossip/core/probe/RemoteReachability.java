@@ -20,10 +20,12 @@ public final class RemoteReachability implements TimedTask, IntSupplier {
     /** With more remote members, the result is extrapolated from this many. */
     private static final int MAX_SAMPLE_SIZE = 64;
 
+    /** After this many rounds only one member is pinged in each, until an answer shows that the outage has ended. */
     private static final int MAX_ROUNDS = 4;
 
     private final ProbeParts parts;
     private final CheckPinger pinger;
+    private final RelayTracker relays;
     private final long stepNs;
     private final boolean isEnabled;
     private final List<Member> remote = new ArrayList<>();
@@ -33,9 +35,15 @@ public final class RemoteReachability implements TimedTask, IntSupplier {
     private long roundNs;
     private long nextNs = NEVER;
 
-    RemoteReachability(final ProbeParts parts, final CheckPinger pinger, final long stepNs, final boolean isEnabled) {
+    RemoteReachability(
+            final ProbeParts parts,
+            final CheckPinger pinger,
+            final RelayTracker relays,
+            final long stepNs,
+            final boolean isEnabled) {
         this.parts = parts;
         this.pinger = pinger;
+        this.relays = relays;
         this.stepNs = stepNs;
         this.isEnabled = isEnabled;
     }
@@ -52,9 +60,16 @@ public final class RemoteReachability implements TimedTask, IntSupplier {
         return suspect.suspicion().beganNs() + parts.membership().timeouts().silenceNs() / 3;
     }
 
-    /** Handles the ack of a check ping. */
-    public void onAck(final long senderHash) {
-        unanswered.remove(parts.table().find(senderHash));
+    /** Handles the ack of a check ping, before the verifier does. */
+    public void onAck(final long senderHash, final int sequence) {
+        onAnswer(parts.table().find(senderHash));
+        onAnswer(pinger.relayedOrNull(sequence));
+    }
+
+    private void onAnswer(final Member memberOrNull) {
+        if (unanswered.remove(memberOrNull) && rounds > MAX_ROUNDS) {
+            rounds = 0;
+        }
     }
 
     @Override
@@ -84,11 +99,14 @@ public final class RemoteReachability implements TimedTask, IntSupplier {
 
     private void pingUnanswered(final long nowNs) {
         nextNs = nowNs + roundNs;
-        if (rounds < MAX_ROUNDS && !parts.membership().isMajorityWithout(getAsInt())) {
+        if (!parts.membership().isMajorityWithout(getAsInt())) {
             rounds++;
-            for (final Member member : unanswered) {
-                if (isUnsuspected(member) && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
+            for (int i = 0; i < unanswered.size(); i++) {
+                final Member member = unanswered.get(i);
+                final boolean isDue = rounds <= MAX_ROUNDS || i == rounds % unanswered.size();
+                if (isDue && isUnsuspected(member) && parts.outbox().flow().allows(TrafficClass.FAILURE_CHECK)) {
                     pinger.ping(member);
+                    relays.ask(member);
                 }
             }
         }

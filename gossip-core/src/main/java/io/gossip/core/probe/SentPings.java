@@ -18,10 +18,15 @@ final class SentPings {
         sentNs[slot] = nowNs;
     }
 
+    /** Returns the target of a ping, or {@link Probe#NOBODY} if it is not in the table. */
+    long target(final int number) {
+        final int slot = number & CAPACITY - 1;
+        return numbers[slot] == number ? targets[slot] : Probe.NOBODY;
+    }
+
     /** Removes a ping and returns its target, or {@link Probe#NOBODY} if it is not in the table. */
     long takeTarget(final int number) {
-        final int slot = number & CAPACITY - 1;
-        final long target = numbers[slot] == number ? targets[slot] : Probe.NOBODY;
+        final long target = target(number);
         takeRoundTripNs(number, target, 0);
         return target;
     }

@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -91,6 +92,53 @@ class DistantMinoritySimulation {
                             .filter(seen -> seen.event() instanceof GossipEvent.MemberFailed)
                             .count(),
                     "seed=" + seed);
+        }
+    }
+
+    @Test
+    void shouldConfirmAFailureWhenTheMajorityIsReachedOnlyThroughRelays() {
+        for (final long seed : Seeds.few(3)) {
+            final List<String> remote = ids("main/", 8);
+            final VirtualCluster cluster = start(List.of(remote, ids("edge/", 4)), seed);
+            cluster.run(ofSeconds(20));
+            for (final String id : remote) {
+                cluster.cut("edge/0", id);
+                cluster.cut(id, "edge/0");
+            }
+            cluster.run(ofSeconds(20));
+
+            cluster.interfaceDown("main/1");
+            final CompletableFuture<Boolean> spread =
+                    write(cluster.node("edge/0").gossiper(), 1);
+            cluster.run(ofSeconds(20));
+
+            assertEquals(true, spread.getNow(false), "seed=" + seed);
+        }
+    }
+
+    @Test
+    void shouldConfirmAFailureWhenAnOutageHasEndedDuringItsSuspicion() {
+        for (final long seed : Seeds.few(3)) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(Regions.ids(12, 3))
+                    .seed(seed)
+                    .toleratedPause(ofSeconds(9))
+                    .checkInterval(ofSeconds(1))
+                    .start();
+            final Regions regions = Regions.connect(cluster, DISTANT);
+            cluster.run(ofSeconds(20));
+
+            cluster.interfaceDown("r1/n1");
+            final List<CompletableFuture<Boolean>> spreads = ids("r0/n", 4).stream()
+                    .map(id -> write(cluster.node(id).gossiper(), 1))
+                    .toList();
+            cluster.run(ofSeconds(3));
+            regions.link(DISTANT.withLoss(1));
+            cluster.run(ofMillis(4_500));
+            regions.link(DISTANT);
+            cluster.run(ofSeconds(15));
+
+            spreads.forEach(spread -> assertEquals(true, spread.getNow(false), "seed=" + seed));
         }
     }
 
