@@ -46,6 +46,29 @@ class RequestOverflowSimulation {
         assertTrue(copies < load.count(RequestLoad.ANSWERED) / 4, "copies=" + copies);
     }
 
+    @Test
+    void shouldAnswerAllRequestsOverALongLossyPathThatNoProbeHasMeasured() {
+        final LinkModel distant = LinkModel.fixed(Duration.ofMillis(40));
+        for (final long seed : Seeds.few(3)) {
+            final VirtualCluster relayed = VirtualCluster.builder()
+                    .nodes(MEMBERS)
+                    .seed(seed)
+                    .link(distant)
+                    .start();
+            relayed.cut("n1", "n2");
+            relayed.cut("n2", "n1");
+            relayed.run(Duration.ofSeconds(15));
+            final RequestLoad steady = new RequestLoad(relayed).serve("n1", 1, 0);
+            relayed.link(distant.withLoss(0.1));
+            for (int i = 0; i < 3_000; i++) {
+                steady.ask("n2", "n1", 1_000, 5_000);
+                relayed.run(Duration.ofMillis(5));
+            }
+
+            steady.assertAllAnswered();
+        }
+    }
+
     private long copies() {
         return cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
     }
