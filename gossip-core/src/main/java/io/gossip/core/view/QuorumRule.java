@@ -37,7 +37,8 @@ import java.util.TreeSet;
  *
  * <p>In OPEN membership the size is at least {@code expectedMembers}, less the standby members that are up or have failed and are still
  * in the member table. The other standby members are <em>absent</em>. They are deducted from {@code expectedMembers} only if the declared
- * domains name exactly that many members, because it could otherwise be the size of the active domains alone.
+ * domains name exactly that many members, because it could otherwise be the size of the active domains alone. If undeclared members
+ * count too, most of the declared active members must also be up, because those have a quorum by themselves after a restart.
  *
  * <p>A provider receives the standby members that are not absent, and deducts them itself. Absent ones are deducted only for {@link
  * QuorumProvider#failureDomains()}, because another provider may mean to count them.
@@ -174,7 +175,18 @@ public final class QuorumRule {
             listedStandby += isStandby(declaration, voter.id()) ? 1 : 0;
         }
         final int active = withoutStandby(declaration, known).size();
-        return Math.max(active, expected.isEmpty() ? expectedMembers : 0) + listedStandby;
+        final Set<NodeId> declaredActive = new HashSet<>(withoutStandby(declaration, expected));
+        final boolean mayDeduct =
+                !expected.isEmpty() && (active == declaredActive.size() || isMajorityUp(declaredActive, voters));
+        return Math.max(active, mayDeduct ? 0 : expectedMembers) + listedStandby;
+    }
+
+    private static boolean isMajorityUp(final Set<NodeId> ids, final List<ClusterView.Member> voters) {
+        int up = 0;
+        for (final ClusterView.Member voter : voters) {
+            up += ids.contains(voter.id()) && voter.status().countsAsUp() ? 1 : 0;
+        }
+        return 2 * up > ids.size();
     }
 
     /** Returns the members that {@code expectedMembers} stands for, or an empty set if the declared domains do not name exactly those. */

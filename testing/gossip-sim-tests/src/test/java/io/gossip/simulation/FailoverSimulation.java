@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -279,5 +280,28 @@ class FailoverSimulation {
             SITE_B.forEach(id -> assertEquals(
                     0, cluster.node(id).node().counters().value(NodeCounter.STALLS), "an activation is no stall"));
         }
+    }
+
+    /** The restarted nodes cannot know that the declaration is outdated, so the node that does know must not rely on it. */
+    @Test
+    void shouldHaveOneQuorumWhenUndeclaredMembersHaveReplacedStandbyMembers() {
+        final Map<NodeId, NodeUpdate> outdated = Stream.concat(SITE_A.stream(), SITE_B.stream())
+                .map(NodeId::of)
+                .collect(Collectors.toMap(id -> id, id -> new NodeUpdate(Optional.empty(), true, domainOf(id))));
+        start(sites((all, node) -> node.updateCluster(outdated)).expectedMembers(6));
+        List.of("a2", "a3").forEach(cluster::leave);
+        List.of("b4", "b5").forEach(cluster::add);
+        cluster.run(SETTLE);
+        activate("b");
+        assertServesFor(UNTIL_REMOVED);
+        cluster.partition("b1", "b2");
+        List.of("b1", "b2").forEach(cluster::crash);
+        List.of("b1", "b2").forEach(cluster::restart);
+        cluster.run(ofMinutes(1));
+        assertFalse(isUp("b1") && isUp("b3"));
+        cluster.heal();
+        cluster.run(ofMinutes(1));
+        List.of("b4", "b5").forEach(cluster::crash);
+        assertServesFor(SETTLE);
     }
 }
