@@ -327,14 +327,13 @@ class ReleasedDutiesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"n[3-5], true", "n[2-4], false"})
-    void shouldVoteBesideReleasedVotersOnlyAsASeparateGroup(final String voters, final boolean isGranted)
-            throws IOException {
+    @CsvSource({"n[3-5]", "n[2-4]"})
+    void shouldFormNoSecondMajorityBesideReleasedVoters(final String voters) throws IOException {
         load(Release.TENTH);
         start("rrrpp", 1);
         List.of("n3", "n4").forEach(id -> restartWith(voters, id, false));
         run(8_000);
-        assertEquals(isGranted, tryLock("n3", Duration.ZERO));
+        assertFalse(tryLock("n3", Duration.ZERO));
     }
 
     private void restartWith(final String voters, final String id, final boolean isReleased) {

@@ -56,7 +56,7 @@ class LeaseSettingsSimulation {
     @CsvSource({
         "n[0-4], n2 n3 n4, n[0-2], n0 n1",
         "n[0-4], n3 n4, n[0-2], n0 n1",
-        "n[2-4], n3 n4, n[0-2], n0 n1 n2",
+        "n[3-5], n3 n4, n[0-2], n0 n1 n2",
         "n[0-2], n1 n2, n0, n0"
     })
     void shouldNotVoteWhenVotersReturnWithAnOldList(
@@ -98,7 +98,7 @@ class LeaseSettingsSimulation {
     void shouldWaitForTheLeasesOfTheOtherListWhenItsVotersHaveStopped() {
         start(THREE, "n0", "n1", "n2", "n5");
         final FencedLock old = tryLock("n5").orElseThrow();
-        start("n[2-4]", "n3", "n4");
+        start("n[3-4]", "n3", "n4");
         final CompletableFuture<LockAttempt> next =
                 duties.get("n3").lock("job", HOUR).acquireAsync(HOUR);
         for (final String id : List.of("n0", "n1", "n2")) {
@@ -147,17 +147,6 @@ class LeaseSettingsSimulation {
         run(90);
         assertEquals(SHARDS, before.stream().filter(Term::holds).count());
         assertEquals(List.of(code), codes("n5"));
-    }
-
-    @Test
-    void shouldVoteInBothGroupsWhenTwoApplicationsHaveSeparateVoters() {
-        LeaseCluster.VOTERS.forEach(id -> open(id, THREE, 3));
-        start("n[3-5]", "n3", "n4", "n5");
-        duties.put("n0", duties.get("n0").application("shop"));
-        duties.put("n3", duties.get("n3").application("billing"));
-        assertReady("n0", "n1", "n2", "n3", "n4", "n5");
-        assertTrue(tryLock("n0").isPresent());
-        assertTrue(tryLock("n3").isPresent());
     }
 
     @Test

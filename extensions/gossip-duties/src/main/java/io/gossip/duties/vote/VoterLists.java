@@ -13,9 +13,7 @@ import java.util.TreeMap;
  *
  * <p>The voter may start if a majority already votes for its list. Otherwise its list must rank above each conflicting one. A list with a voting
  * majority ranks first, then the one with more supporters, and then the one with more supporters that vote. All voters use this order, so at
- * most one side proceeds even if both start together.
- *
- * <p>A list that shares no name with this voter's never blocks it, because it may serve another application. Not thread-safe.
+ * most one side proceeds even if both start together. Not thread-safe.
  */
 public final class VoterLists {
     /** Stands for the conflicting list of a voter whose release does not send it. */
@@ -78,16 +76,10 @@ public final class VoterLists {
             return List.of();
         }
         return voters.entrySet().stream()
-                .filter(voter -> sharesName(voter.getKey(), voter.getValue().list))
                 .filter(voter -> !areCompatible(own, voter.getValue().list))
                 .filter(voter -> RANK.compare(supportOf(voter.getValue().list), ownSupport) >= 0)
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    /** An unknown list names at least its own voter. */
-    private boolean sharesName(final NodeId voter, final List<Integer> list) {
-        return own.contains(Ballot.shortHash(voter.value())) || list.stream().anyMatch(own::contains);
     }
 
     private static boolean areCompatible(final List<Integer> first, final List<Integer> second) {

@@ -17,17 +17,12 @@ class VoterListsTest {
         "abc, b:OTHER_VOTERS:abcde, b",
         "abc, b:STARTING:abcde, b",
         "abc, b:STARTING:abc c:OTHER_VOTERS:abcde, ''",
-        "abc, b:YES:abc c:YES:abc d:OTHER_VOTERS:cdef e:OTHER_VOTERS:cdef f:OTHER_VOTERS:cdef, ''",
-        "abc, d:OTHER_VOTERS:cde e:OTHER_VOTERS:cde, de",
-        "abc, d:OTHER_VOTERS:def e:OTHER_VOTERS:def, ''",
-        "abc, d:OTHER_VOTERS: e:OTHER_VOTERS:, ''",
-        "abc, b:STARTING:abc c:OTHER_VOTERS: d:OTHER_VOTERS:, c",
+        "abc, b:YES:abc c:YES:abc d:OTHER_VOTERS:defg e:OTHER_VOTERS:defg f:OTHER_VOTERS:defg, ''",
         "abcde, b:YES:abcde c:YES:abcde d:OTHER_VOTERS:ade e:OTHER_VOTERS:ade, de",
         "abcde, b:YES: c:YES: d:OTHER_VOTERS: e:OTHER_VOTERS:, de",
         "abc, b:OTHER_TIME: c:OTHER_VOTERS:, ''",
         "abc, b:STARTING: c:STARTING:, ''",
-        "ab, b:OTHER_VOTERS:, b",
-        "a, b:OTHER_VOTERS:abc, b"
+        "a, b:OTHER_VOTERS:, b"
     })
     void shouldBeBlockedByTheConflictingListsThatRankAtLeastAsHigh(
             final String own, final String replies, final String blockers) {
