@@ -9,15 +9,18 @@ import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
+import io.gossip.sim.Regions;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
+import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -207,5 +210,62 @@ class PathSimulation {
         cluster.write("n0", LONG, "x".repeat(5_000));
 
         assertEquals(Optional.empty(), cluster.runUntil(() -> !allFindNothing(cluster), Duration.ofMinutes(3)));
+    }
+
+    /** Long packets that are sent along with the short ping delay its ack on a slow machine, which would look like congestion. */
+    @Test
+    void shouldSendNoLongPingUntilTheShortOneIsAnswered() {
+        final VirtualCluster cluster = settled(VirtualCluster.builder().nodes(2));
+        cluster.write("n0", LONG, "x".repeat(5_000));
+        cluster.run(Duration.ofMillis(4_900));
+        final long before = cluster.traffic("n0", Lane.RELIABLE).bytesSent();
+
+        cluster.pause("n1");
+        cluster.run(Duration.ofMillis(300));
+        assertTrue(cluster.traffic("n0", Lane.RELIABLE).bytesSent() - before < 1_000);
+
+        cluster.resume("n1");
+        cluster.run(Duration.ofMillis(300));
+        assertTrue(cluster.traffic("n0", Lane.RELIABLE).bytesSent() - before > 9_000);
+    }
+
+    @Test
+    void shouldCheckThePathLaterWhenItIsCongestedAtFirst() {
+        final VirtualCluster cluster =
+                settled(VirtualCluster.builder().nodes(Regions.ids(2, 2)).link(LinkModel.fixed(Duration.ofMillis(40))));
+        final Regions regions = Regions.connect(cluster, LinkModel.fixed(Duration.ofMillis(40)));
+        cluster.run(Duration.ofSeconds(10));
+        forEachPair(cluster, (from, to) -> cluster.narrow(from, to, 1_232));
+        cluster.write("r0/n0", LONG, "x".repeat(5_000));
+        awaitAgreement(cluster, Duration.ofSeconds(2));
+
+        regions.fill();
+        cluster.run(Duration.ofSeconds(20));
+        assertTrue(allFindNothing(cluster));
+        regions.relieve();
+
+        cluster.await("both report the fault", () -> allFind(cluster, FindingCode.LONG_PACKETS_LOST), NEWS);
+    }
+
+    @Test
+    void shouldCheckAnotherPathWhileTheFirstStaysCongested() {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().nodes("r0/n0", "r0/n1", "r1/n0").start();
+        final Regions regions = Regions.connect(cluster, LinkModel.fixed(Duration.ofMillis(40)));
+        cluster.run(Duration.ofSeconds(20));
+        cluster.write("r1/n0", LONG, "x".repeat(5_000));
+        awaitAgreement(cluster, Duration.ofSeconds(2));
+        regions.fill();
+        cluster.run(Duration.ofSeconds(90));
+
+        cluster.narrow("r0/n0", "r0/n1", 1_232);
+        cluster.narrow("r0/n1", "r0/n0", 1_232);
+        cluster.write("r0/n0", LONG, "x".repeat(5_000));
+
+        cluster.await(
+                "both report the fault",
+                () -> Stream.of("r0/n0", "r0/n1")
+                        .noneMatch(id -> findings(cluster.node(id)).isEmpty()),
+                NEWS);
     }
 }
