@@ -8,13 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.GossipEvent;
 import io.gossip.NodeId;
 import io.gossip.PeerLink;
+import io.gossip.sim.Regions;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Datagrams get lost, as behind a filter that knows TCP only: the member is there, and everybody knows how to reach it. */
 @Tag("long")
@@ -72,6 +77,33 @@ class DatagramLossSimulation {
                     () -> allReach(cluster, DatagramLossSimulation::isByDatagrams),
                     Duration.ofMinutes(1));
             assertEquals(0, gone(cluster), "seed " + seed);
+        }
+    }
+
+    /** The members of the same zone answer the control pings, so the silence of the others would count as evidence. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40, 150})
+    void shouldDeclareNoMemberDownWhenAFirewallBetweenZonesBlocksDatagrams(final int oneWayMillis) {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            final String[] ids = Regions.ids(12, 3);
+            final VirtualCluster cluster =
+                    VirtualCluster.builder().nodes(ids).seed(seed).start();
+            Regions.connect(cluster, LinkModel.fixed(Duration.ofMillis(oneWayMillis)));
+            cluster.run(Duration.ofMinutes(1));
+
+            for (final String from : ids) {
+                Stream.of(ids)
+                        .filter(to -> to.charAt(1) != from.charAt(1))
+                        .forEach(to -> cluster.cutDatagrams(from, to));
+            }
+            cluster.run(Duration.ofMinutes(1));
+            cluster.write(ids[0], Clusters.KEY, "over TCP");
+
+            cluster.await("all have the value", cluster.views()::allHoldTheSame, Duration.ofSeconds(30));
+            assertEquals(0, gone(cluster), "seed " + seed);
+            cluster.pause(ids[1]);
+            cluster.await(
+                    "a frozen member is still detected", () -> gone(cluster) >= ids.length - 1, Duration.ofSeconds(30));
         }
     }
 

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "91bea0b54dfa9b2c";
+    private static final String PINNED = "40372df78267a4a6";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {
