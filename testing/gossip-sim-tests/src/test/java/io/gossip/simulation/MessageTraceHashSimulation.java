@@ -25,7 +25,7 @@ class MessageTraceHashSimulation {
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("9bc694ac08ca08ff", hashOf(6, 36));
+        assertEquals("550e44b3e329abc7", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {

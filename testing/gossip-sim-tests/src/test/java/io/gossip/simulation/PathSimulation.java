@@ -268,4 +268,20 @@ class PathSimulation {
                         .noneMatch(id -> findings(cluster.node(id)).isEmpty()),
                 NEWS);
     }
+
+    @Test
+    void shouldFindNoFaultWhenAnOutageBeginsDuringTheCheck() {
+        for (int millis = 5_000; millis < 5_500; millis += 50) {
+            final VirtualCluster cluster =
+                    settled(VirtualCluster.builder().nodes(2).link(LinkModel.fixed(Duration.ofMillis(40))));
+            cluster.run(Duration.ofSeconds(10));
+            cluster.write("n0", LONG, "x".repeat(5_000));
+            cluster.run(Duration.ofMillis(millis));
+            cluster.partition("n1");
+            cluster.run(Duration.ofMillis(2_500));
+            cluster.heal();
+            cluster.run(Duration.ofSeconds(10));
+            assertTrue(allFindNothing(cluster), "millis=" + millis);
+        }
+    }
 }
