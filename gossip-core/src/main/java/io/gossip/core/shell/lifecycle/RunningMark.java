@@ -18,10 +18,6 @@ final class RunningMark {
     private final String value;
     private final AtomicBoolean isOurs = new AtomicBoolean();
 
-    RunningMark(final NodeConfig node) {
-        this(node, AgentMode.OWN_THREAD);
-    }
-
     RunningMark(final NodeConfig node, final AgentMode mode) {
         this.prefix = "io.gossip.running." + node.clusterId() + '.';
         this.property = prefix + node.nodeId();

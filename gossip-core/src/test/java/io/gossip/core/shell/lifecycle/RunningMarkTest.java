@@ -3,13 +3,14 @@ package io.gossip.core.shell.lifecycle;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.AgentMode;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import org.junit.jupiter.api.Test;
 
 class RunningMarkTest {
     private static RunningMark deployment() {
-        return new RunningMark(NodeConfig.builder(NodeId.of("deployed-again")).build());
+        return new RunningMark(NodeConfig.builder(NodeId.of("deployed-again")).build(), AgentMode.OWN_THREAD);
     }
 
     @Test
