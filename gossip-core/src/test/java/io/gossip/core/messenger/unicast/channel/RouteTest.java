@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gossip.MessageLimits;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.fixture.Parts;
-import io.gossip.core.wire.Letter;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -22,26 +22,6 @@ class RouteTest {
     private final long current = parts.member(2).hash();
     private final long other = parts.member(3).hash();
     private long nowNs;
-
-    private static final class SentLetter extends Delivery {
-        SentLetter(final Peer to, final long via, final long atNs) {
-            super(to, TrafficClass.APPLICATION, new byte[0], Long.MAX_VALUE);
-            relay = via;
-            firstSentNs = atNs;
-            sentNs = atNs;
-        }
-
-        @Override
-        protected Letter toLetter(final long nowNs) {
-            return Letter.cancelling(new Letter.Way(1, 0, peer.hash, 0));
-        }
-
-        @Override
-        protected void send(final long nowNs) {}
-
-        @Override
-        protected void onTimer(final long nowNs) {}
-    }
 
     private void acknowledge(final long via, final long afterMs, final long roundTripMs) {
         nowNs += afterMs * MS;
@@ -74,5 +54,12 @@ class RouteTest {
     void shouldAcceptAnyRelayAfterASecondOfSilence(final long silenceMs, final boolean isReplaced) {
         acknowledge(other, silenceMs, 900);
         assertEquals(isReplaced ? other : current, route.relay());
+    }
+
+    @Test
+    void shouldOfferItsOwnRelayWhenALetterWaitsAtASlowerOne() {
+        context.link(current).onAnswered(MS, nowNs);
+        context.link(other).onAnswered(900 * MS, nowNs);
+        assertEquals(current, route.fasterRelay(other, nowNs));
     }
 }
