@@ -2,6 +2,7 @@ package io.gossip.core.view;
 
 import io.gossip.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -12,9 +13,11 @@ import java.util.function.Predicate;
  * @param undeclared the members that were declared by id alone, and this node if a start configuration has only implied it
  * @param configured the domains of the setting {@code memberDomains}
  * @param learned the domains that peers have reported for themselves
+ * @param failed the peers without a declared domain that have failed and not returned, even if they have been forgotten
  */
-public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> configured, Map<NodeId, String> learned) {
-    static final PeerDomains NONE = new PeerDomains(Set.of(), Map.of(), Map.of());
+public record PeerDomains(
+        Set<NodeId> undeclared, Map<NodeId, String> configured, Map<NodeId, String> learned, Set<NodeId> failed) {
+    static final PeerDomains NONE = new PeerDomains(Set.of(), Map.of(), Map.of(), Set.of());
 
     /** Returns this with a peer's domain, or the same object if that is known already. */
     PeerDomains withLearned(final NodeId peer, final String domain) {
@@ -23,7 +26,7 @@ public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> configured
         }
         final Map<NodeId, String> next = new HashMap<>(learned);
         next.put(peer, domain);
-        return new PeerDomains(undeclared, configured, next);
+        return new PeerDomains(undeclared, configured, next, failed);
     }
 
     /** Returns this without the learned domains of some peers, or the same object if none of them has one. */
@@ -33,11 +36,18 @@ public record PeerDomains(Set<NodeId> undeclared, Map<NodeId, String> configured
         }
         final Map<NodeId, String> next = new HashMap<>(learned);
         next.keySet().removeIf(peers);
-        return new PeerDomains(undeclared, configured, next);
+        return new PeerDomains(undeclared, configured, next, failed);
     }
 
     /** Returns this without any learned domain, or the same object if it has none. */
     PeerDomains withNothingLearned() {
-        return learned.isEmpty() ? this : new PeerDomains(undeclared, configured, Map.of());
+        return learned.isEmpty() ? this : new PeerDomains(undeclared, configured, Map.of(), failed);
+    }
+
+    /** Returns this with a peer marked as failed or as present, or the same object if that changes nothing. */
+    PeerDomains withFailed(final NodeId peer, final boolean hasFailed) {
+        final Set<NodeId> next = new HashSet<>(failed);
+        final boolean isChanged = hasFailed ? next.add(peer) : next.remove(peer);
+        return isChanged ? new PeerDomains(undeclared, configured, learned, next) : this;
     }
 }

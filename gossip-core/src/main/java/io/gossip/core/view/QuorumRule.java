@@ -38,7 +38,8 @@ import java.util.TreeSet;
  * <p>In OPEN membership the size is at least {@code expectedMembers}, less the standby members that are up or have failed and are still
  * in the member table. The other standby members are <em>absent</em>. They are deducted from {@code expectedMembers} only if the declared
  * domains name exactly that many members, because it could otherwise be the size of the active domains alone. If undeclared members
- * count too, most of the declared active members must also be up, because those have a quorum by themselves after a restart.
+ * count too, most of the declared active members must also be up, because those have a quorum by themselves after a restart. So must half of
+ * all active members, including undeclared ones that have been forgotten, because those may only be cut off.
  *
  * <p>A provider receives the standby members that are not absent, and deducts them itself. Absent ones are deducted only for {@link
  * QuorumProvider#failureDomains()}, because another provider may mean to count them.
@@ -175,18 +176,37 @@ public final class QuorumRule {
             listedStandby += isStandby(declaration, voter.id()) ? 1 : 0;
         }
         final int active = withoutStandby(declaration, known).size();
-        final Set<NodeId> declaredActive = new HashSet<>(withoutStandby(declaration, expected));
-        final boolean mayDeduct =
-                !expected.isEmpty() && (active == declaredActive.size() || isMajorityUp(declaredActive, voters));
+        known.addAll(declaration.peerDomains().failed());
+        final boolean mayDeduct = !expected.isEmpty()
+                && excludesOtherQuorum(
+                        withoutStandby(declaration, expected), withoutStandby(declaration, known), voters);
         return Math.max(active, mayDeduct ? 0 : expectedMembers) + listedStandby;
     }
 
-    private static boolean isMajorityUp(final Set<NodeId> ids, final List<ClusterView.Member> voters) {
+    /** Returns whether all active members are declared, or else the missing ones are a majority of neither list. */
+    private static boolean excludesOtherQuorum(
+            final List<NodeId> declared, final List<NodeId> all, final List<ClusterView.Member> voters) {
+        return all.size() == declared.size()
+                || (2 * countUp(declared, voters) > declared.size() && 2 * countUp(all, voters) >= all.size());
+    }
+
+    private static int countUp(final List<NodeId> members, final List<ClusterView.Member> voters) {
+        final Set<NodeId> ids = new HashSet<>(members);
         int up = 0;
         for (final ClusterView.Member voter : voters) {
             up += ids.contains(voter.id()) && voter.status().countsAsUp() ? 1 : 0;
         }
-        return 2 * up > ids.size();
+        return up;
+    }
+
+    /** Records the failure of a member that the declared domains omit. At most {@code expectedMembers} failures are kept. */
+    Declaration afterFailure(final Declaration declaration, final NodeId id) {
+        final PeerDomains domains = declaration.peerDomains();
+        final boolean isNeeded = deductsAbsentStandby(declaration)
+                && !isDomainDeclared(declaration, id)
+                && domains.failed().size() < expectedMembers
+                && !expectedIds(declaration).isEmpty();
+        return isNeeded ? declaration.withPeerDomains(domains.withFailed(id, true)) : declaration;
     }
 
     /** Returns the members that {@code expectedMembers} stands for, or an empty set if the declared domains do not name exactly those. */

@@ -183,6 +183,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
     public void onJoined(final Member member, final long nowNs) {
         pendingEvents.add(StateEvent.NODE_ALIVE);
         online.domains.onJoined(member);
+        snapshots.declare(last -> last.withPeerDomains(last.peerDomains().withFailed(member.id(), false)));
         online.declarations.onArrived(nowNs);
     }
 
@@ -201,6 +202,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
     public void onFailed(final Member member, final long nowNs) {
         pendingEvents.add(StateEvent.NODE_LEAVE);
         online.domains.onFailed(member, nowNs);
+        snapshots.declare(last -> snapshots.rule().afterFailure(last, member.id()));
     }
 
     /** Handles a member that is no longer in the table. */

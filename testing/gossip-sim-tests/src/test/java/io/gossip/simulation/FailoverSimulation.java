@@ -43,6 +43,7 @@ class FailoverSimulation {
     private static final Duration UNTIL_FORGOTTEN = ofMinutes(9);
     private static final List<String> SITE_A = List.of("a1", "a2", "a3");
     private static final List<String> SITE_B = List.of("b1", "b2", "b3");
+    private static final List<String> UNDECLARED = List.of("b4", "b5", "b6");
 
     private String active = "ab";
     private boolean setsDomain = true;
@@ -69,6 +70,12 @@ class FailoverSimulation {
                 .collect(Collectors.toMap(
                         VirtualNode::id,
                         each -> new NodeUpdate(Optional.of(each.address()), true, domainOf(each.id())))));
+    }
+
+    private static void declareFirstSix(final VirtualCluster all, final GossipNode node) {
+        node.updateCluster(Stream.concat(SITE_A.stream(), SITE_B.stream())
+                .map(NodeId::of)
+                .collect(Collectors.toMap(id -> id, id -> new NodeUpdate(Optional.empty(), true, domainOf(id)))));
     }
 
     private static void declareIds(final VirtualCluster all, final GossipNode node) {
@@ -285,10 +292,7 @@ class FailoverSimulation {
     /** The restarted nodes cannot know that the declaration is outdated, so the node that does know must not rely on it. */
     @Test
     void shouldHaveOneQuorumWhenUndeclaredMembersHaveReplacedStandbyMembers() {
-        final Map<NodeId, NodeUpdate> outdated = Stream.concat(SITE_A.stream(), SITE_B.stream())
-                .map(NodeId::of)
-                .collect(Collectors.toMap(id -> id, id -> new NodeUpdate(Optional.empty(), true, domainOf(id))));
-        start(sites((all, node) -> node.updateCluster(outdated)).expectedMembers(6));
+        start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6));
         List.of("a2", "a3").forEach(cluster::leave);
         List.of("b4", "b5").forEach(cluster::add);
         cluster.run(SETTLE);
@@ -303,5 +307,40 @@ class FailoverSimulation {
         cluster.run(ofMinutes(1));
         List.of("b4", "b5").forEach(cluster::crash);
         assertServesFor(SETTLE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"forget", "forgetFailedAfter", "retention"})
+    void shouldGiveNoQuorumToAMinorityThatForgetsUndeclaredMembers(final String cause) {
+        final VirtualClusterBuilder builder =
+                sites(FailoverSimulation::declareFirstSix).expectedMembers(6);
+        start(cause.equals("forgetFailedAfter") ? builder.forgetFailedAfter(ofMinutes(1)) : builder);
+        SITE_A.forEach(cluster::leave);
+        UNDECLARED.forEach(cluster::add);
+        cluster.run(SETTLE);
+        activate("b");
+        cluster.partition("b1", "b2");
+        cluster.run(ofSeconds(40));
+        if (cause.equals("forget")) {
+            UNDECLARED.forEach(id -> cluster.node("b1").gossiper().forget(NodeId.of(id)));
+        }
+        assertEquals(Optional.empty(), cluster.runUntil(() -> isUp("b1") || !isUp("b3"), UNTIL_FORGOTTEN));
+    }
+
+    @Test
+    void shouldTolerateAFailureAfterUndeclaredMembersHaveLeftAndOneIsForgotten() {
+        start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6).forgetFailedAfter(ofMinutes(1)));
+        activate("b");
+        UNDECLARED.forEach(cluster::add);
+        cluster.run(SETTLE);
+        UNDECLARED.forEach(cluster::crash);
+        cluster.run(SETTLE);
+        List.of("b4", "b5").forEach(cluster::restart);
+        cluster.run(SETTLE);
+        List.of("b4", "b5").forEach(cluster::leave);
+        assertServesFor(UNTIL_REMOVED);
+        cluster.crash("b3");
+        cluster.run(SETTLE);
+        assertTrue(isUp("b1"));
     }
 }
