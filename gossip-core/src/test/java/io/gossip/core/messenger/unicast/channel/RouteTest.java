@@ -62,4 +62,12 @@ class RouteTest {
         context.link(other).onAnswered(900 * MS, nowNs);
         assertEquals(current, route.fasterRelay(other, nowNs));
     }
+
+    @Test
+    void shouldTryTheRelayOfTheFailureDetectorWhenASearchFindsNone() {
+        context.link(peer.hash).onRelayed(other);
+        assertEquals(current, route.relay());
+        assertEquals(0, route.fasterRelay(current, nowNs));
+        assertEquals(other, route.relay());
+    }
 }
