@@ -1,5 +1,6 @@
 package io.gossip.simulation;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofNanos;
@@ -48,7 +49,7 @@ class WriteLingerSimulation {
     private final VirtualCluster cluster = VirtualCluster.builder()
             .nodes(6)
             .writeLinger(LINGER)
-            .intervals(GossipIntervals.lan().withTick(ofSeconds(10)))
+            .intervals(GossipIntervals.lan().withTick(ofHours(1)))
             .link(LinkModel.fixed(ofNanos(200_000)))
             .checkInterval(ofMillis(1))
             .start();
