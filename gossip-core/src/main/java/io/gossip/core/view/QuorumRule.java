@@ -237,6 +237,19 @@ public final class QuorumRule {
                 && expectedIds(declaration).isEmpty();
     }
 
+    /**
+     * Returns whether the given number of active members has a majority without a majority of the declared ones. The latter would hold
+     * a second quorum if they restarted in a partition, because they would then know only the declaration.
+     */
+    public boolean isOutgrown(final Declaration declaration, final int activeMembers) {
+        if (!deductsAbsentStandby(declaration)) {
+            return false;
+        }
+        final int declared =
+                withoutStandby(declaration, expectedIds(declaration)).size();
+        return declared > 0 && declared < expectedMembers && activeMembers > 2 * (declared / 2 + 1);
+    }
+
     /** Returns the failed members that count although they have been removed from the table. */
     public List<NodeId> removedFailures(final TableSnapshot table, final Declaration declaration) {
         return deductsAbsentStandby(declaration)

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -211,6 +212,37 @@ class QuorumRuleTest {
         assertEquals(
                 neededHere + neededThere <= cluster.size(),
                 compared(cluster, 0, Peer.UP).conflictsWith(Cluster.id(peer), theirs));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "aaabbb, ab, a, 4, false",
+        "aaabbb, ab, a, 5, true",
+        "aabbbb, ab, a, 4, false",
+        "aabbbb, ab, a, 5, true",
+        "aaabbb, ab, ab, 9, false",
+        "aaabbb, b, a, 9, false"
+    })
+    void shouldFindADeclarationOutgrownOnlyIfItsDeductionAllowsTwoMajorities(
+            final String domains,
+            final String declared,
+            final String active,
+            final int members,
+            final boolean expected) {
+        final SmallCluster cluster = new SmallCluster(OPEN, domains, declared, active, domains.length());
+
+        assertEquals(expected, cluster.node(0, QuorumProvider.failureDomains()).isOutgrown(members));
+        assertFalse(cluster.node(0, UNCORRECTED).isOutgrown(members));
+    }
+
+    @Test
+    void shouldRememberNoMoreUndeclaredFailuresThanExpectedMembers() {
+        final SmallCluster.Node node =
+                new SmallCluster(OPEN, "aabb", "ab", "a", 4).node(0, QuorumProvider.failureDomains());
+
+        assertEquals(0, node.rememberedFailures(3));
+        assertEquals(1, node.rememberedFailures(4));
+        assertEquals(4, node.rememberedFailures(100));
     }
 
     private static ComparedMembers compared(final SmallCluster cluster, final int member, final Peer peers) {

@@ -131,6 +131,19 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
             return ComparedMembers.of(composer.rule, declaration(peers), Cluster.HASH);
         }
 
+        boolean isOutgrown(final int activeMembers) {
+            return composer.rule.isOutgrown(first, activeMembers);
+        }
+
+        /** Returns how many failures are recorded after the members from 1 to the given one have failed. */
+        int rememberedFailures(final int lastMember) {
+            Declaration declaration = first;
+            for (int member = 1; member <= lastMember; member++) {
+                declaration = composer.rule.afterFailure(declaration, Cluster.id(member));
+            }
+            return declaration.peerDomains().failed().size();
+        }
+
         private Declaration declaration(final List<Peer> peers) {
             PeerDomains known = first.peerDomains();
             for (int member = 0; member < size(); member++) {

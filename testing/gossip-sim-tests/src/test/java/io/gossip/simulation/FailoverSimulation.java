@@ -131,6 +131,7 @@ class FailoverSimulation {
 
     private boolean reportsDifference() {
         return cluster.nodes().stream()
+                .filter(VirtualNode::isRunning)
                 .anyMatch(node -> Problems.codes(cluster, node.id().value()).contains("members-differ"));
     }
 
@@ -342,5 +343,23 @@ class FailoverSimulation {
         cluster.crash("b3");
         cluster.run(SETTLE);
         assertTrue(isUp("b1"));
+    }
+
+    @Test
+    void shouldReportAnOutgrownDeclarationBeforeAnyPartition() {
+        start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6));
+        SITE_A.forEach(cluster::leave);
+        activate("b");
+        cluster.add("b4");
+        assertEquals(Optional.empty(), cluster.runUntil(this::reportsDifference, SETTLE));
+
+        cluster.add("b5");
+        assertServesFor(SETTLE);
+        assertTrue(Problems.text(cluster, "b1", "members-differ").contains("activeMembers=5"));
+        assertTrue(cluster.node("b1").gossiper().health().ready());
+
+        SITE_B.forEach(id -> declareDomains(cluster, cluster.node(id).node()));
+        assertServesFor(ofSeconds(1));
+        assertFalse(reportsDifference());
     }
 }
