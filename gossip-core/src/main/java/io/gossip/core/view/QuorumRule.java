@@ -37,9 +37,15 @@ import java.util.TreeSet;
  *
  * <p>In OPEN membership the size is at least {@code expectedMembers}, less the standby members that are up or have failed and are still
  * in the member table. The other standby members are <em>absent</em>. They are deducted from {@code expectedMembers} only if the declared
- * domains name exactly that many members, because it could otherwise be the size of the active domains alone. If undeclared members
- * count too, most of the declared active members must also be up, because those have a quorum by themselves after a restart. So must half of
- * all active members, including undeclared ones that have been forgotten, because those may only be cut off.
+ * domains name exactly that many members, because it could otherwise be the size of the active domains alone.
+ *
+ * <p>The declaration may be outdated, so that undeclared members hold a majority of {@code expectedMembers} elsewhere. The deduction
+ * therefore also needs one of two conditions:
+ *
+ * <ul>
+ *   <li>This node has met half of the expected members, and knows of no undeclared active member, not even a forgotten one.
+ *   <li>Half of the expected members are up and active, including most of the declared active ones.
+ * </ul>
  *
  * <p>A provider receives the standby members that are not absent, and deducts them itself. Absent ones are deducted only for {@link
  * QuorumProvider#failureDomains()}, because another provider may mean to count them.
@@ -177,17 +183,20 @@ public final class QuorumRule {
         }
         final int active = withoutStandby(declaration, known).size();
         known.addAll(declaration.peerDomains().failed());
-        final boolean mayDeduct = !expected.isEmpty()
-                && excludesOtherQuorum(
-                        withoutStandby(declaration, expected), withoutStandby(declaration, known), voters);
+        final boolean mayDeduct = !expected.isEmpty() && excludesOtherQuorum(declaration, expected, known, voters);
         return Math.max(active, mayDeduct ? 0 : expectedMembers) + listedStandby;
     }
 
-    /** Returns whether all active members are declared, or else the missing ones are a majority of neither list. */
-    private static boolean excludesOtherQuorum(
-            final List<NodeId> declared, final List<NodeId> all, final List<ClusterView.Member> voters) {
-        return all.size() == declared.size()
-                || (2 * countUp(declared, voters) > declared.size() && 2 * countUp(all, voters) >= all.size());
+    /** Returns whether the missing members cannot hold a quorum of their own. */
+    private boolean excludesOtherQuorum(
+            final Declaration declaration,
+            final Set<NodeId> expected,
+            final Set<NodeId> known,
+            final List<ClusterView.Member> voters) {
+        final List<NodeId> declared = withoutStandby(declaration, expected);
+        final List<NodeId> all = withoutStandby(declaration, known);
+        return (declaration.peerDomains().hasMetHalf() && all.size() == declared.size())
+                || (2 * countUp(all, voters) >= expectedMembers && 2 * countUp(declared, voters) > declared.size());
     }
 
     private static int countUp(final List<NodeId> members, final List<ClusterView.Member> voters) {
@@ -197,6 +206,13 @@ public final class QuorumRule {
             up += ids.contains(voter.id()) && voter.status().countsAsUp() ? 1 : 0;
         }
         return up;
+    }
+
+    /** Records that a member has joined, which makes the given number of members present, including this node. */
+    Declaration afterJoin(final Declaration declaration, final NodeId id, final int present) {
+        final PeerDomains domains = declaration.peerDomains().withFailed(id, false);
+        final boolean isHalf = deductsAbsentStandby(declaration) && 2 * present >= expectedMembers;
+        return declaration.withPeerDomains(isHalf ? domains.withMetHalf(true) : domains);
     }
 
     /** Records the failure of a member that the declared domains omit. At most {@code expectedMembers} failures are kept. */
@@ -230,24 +246,12 @@ public final class QuorumRule {
         return ids.size() == expectedMembers && ids.contains(self) ? ids : Set.of();
     }
 
-    /** Returns whether absent standby members would count through {@code expectedMembers}, which declaring all domains prevents. */
+    /** Returns whether absent standby members may count through {@code expectedMembers}. */
     public boolean countsAbsentStandby(final Declaration declaration) {
-        return deductsAbsentStandby(declaration)
-                && expectedMembers > 1
-                && expectedIds(declaration).isEmpty();
-    }
-
-    /**
-     * Returns whether the given number of active members has a majority without a majority of the declared ones. The latter would hold
-     * a second quorum if they restarted in a partition, because they would then know only the declaration.
-     */
-    public boolean isOutgrown(final Declaration declaration, final int activeMembers) {
-        if (!deductsAbsentStandby(declaration)) {
+        if (!deductsAbsentStandby(declaration) || expectedMembers <= 1) {
             return false;
         }
-        final int declared =
-                withoutStandby(declaration, expectedIds(declaration)).size();
-        return declared > 0 && declared < expectedMembers && activeMembers > 2 * (declared / 2 + 1);
+        return withoutStandby(declaration, expectedIds(declaration)).size() < expectedMembers;
     }
 
     /** Returns the failed members that count although they have been removed from the table. */

@@ -17,6 +17,7 @@ import io.gossip.core.probe.Pinger;
 import io.gossip.core.probe.ProbeParts;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.DeclarationMessage;
+import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.PacketEncoder;
 import io.gossip.spi.Lane;
 import io.gossip.store.OwnerStore;
@@ -127,6 +128,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
                 new DownReportTracker(parts, timeouts, config.intervals().probeTimeoutNs(), random, introduction),
                 new DeclarationExchange(config, parts, checkPinger, snapshots, store.hash(), findings),
                 verdicts);
+        snapshots.declare(last -> last.withPeerDomains(last.peerDomains().withMetHalf(false)));
         publishedChanges = -1;
         begin = snapshots.now();
         removed.clear();
@@ -179,11 +181,19 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
         return next;
     }
 
+    /** Handles a member that is new in the table. It may have failed before this node started. */
+    public void onKnown(final Member member) {
+        if (member.state() == MemberState.DEAD) {
+            snapshots.declare(last -> snapshots.rule().afterFailure(last, member.id()));
+        }
+    }
+
     /** Handles a member that has become present. */
     public void onJoined(final Member member, final long nowNs) {
         pendingEvents.add(StateEvent.NODE_ALIVE);
         online.domains.onJoined(member);
-        snapshots.declare(last -> last.withPeerDomains(last.peerDomains().withFailed(member.id(), false)));
+        final int present = online.parts.table().presentCount();
+        snapshots.declare(last -> snapshots.rule().afterJoin(last, member.id(), present));
         online.declarations.onArrived(nowNs);
     }
 

@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -66,9 +65,14 @@ class QuorumRuleTest {
         for (final SmallCluster cluster : clusters(domains)) {
             final SmallCluster.Node node = cluster.node(0, QuorumProvider.failureDomains());
             final SmallCluster.Node uncorrected = cluster.node(0, UNCORRECTED);
-            forEachState(cluster, new ArrayList<>(List.of(Peer.UP)), peers -> new State(
-                            cluster, peers, node.quorum(peers), uncorrected.quorum(peers))
-                    .check());
+            forEachState(cluster, new ArrayList<>(List.of(Peer.UP)), peers -> {
+                final QuorumStatus released = uncorrected.quorum(peers, cluster.size());
+                final State state = new State(cluster, peers, node.quorum(peers, (cluster.size() + 1) / 2), released);
+                state.check();
+                if (cluster.expectedMembers() == cluster.size()) {
+                    state.checkBeforeMeetingHalf(node.quorum(peers, (cluster.size() - 1) / 2));
+                }
+            });
         }
     }
 
@@ -122,6 +126,12 @@ class QuorumRuleTest {
             } else {
                 checkProgress();
             }
+        }
+
+        /** Undeclared members that this node has never met could hold a majority of the expected members. */
+        void checkBeforeMeetingHalf(final QuorumStatus early) {
+            final boolean isHalfUp = 2 * quorum.up() >= cluster.expectedMembers();
+            assertEquals(isHalfUp ? quorum.inQuorum() : uncorrected.inQuorum(), early.inQuorum(), this::toString);
         }
 
         private void checkSafety() {
@@ -212,27 +222,6 @@ class QuorumRuleTest {
         assertEquals(
                 neededHere + neededThere <= cluster.size(),
                 compared(cluster, 0, Peer.UP).conflictsWith(Cluster.id(peer), theirs));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "aaabbb, ab, a, 4, false",
-        "aaabbb, ab, a, 5, true",
-        "aabbbb, ab, a, 4, false",
-        "aabbbb, ab, a, 5, true",
-        "aaabbb, ab, ab, 9, false",
-        "aaabbb, b, a, 9, false"
-    })
-    void shouldFindADeclarationOutgrownOnlyIfItsDeductionAllowsTwoMajorities(
-            final String domains,
-            final String declared,
-            final String active,
-            final int members,
-            final boolean expected) {
-        final SmallCluster cluster = new SmallCluster(OPEN, domains, declared, active, domains.length());
-
-        assertEquals(expected, cluster.node(0, QuorumProvider.failureDomains()).isOutgrown(members));
-        assertFalse(cluster.node(0, UNCORRECTED).isOutgrown(members));
     }
 
     @Test

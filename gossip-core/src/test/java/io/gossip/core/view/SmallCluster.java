@@ -123,16 +123,15 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
             this.composer = composer;
         }
 
-        QuorumStatus quorum(final List<Peer> peers) {
-            return composer.compose(table(peers), declaration(peers)).quorum();
+        /** Returns the quorum of a node that has seen at most the given number of members present at once. */
+        QuorumStatus quorum(final List<Peer> peers, final int mostPresent) {
+            final Declaration declaration =
+                    composer.rule.afterJoin(declaration(peers), claims.get(1).id(), mostPresent);
+            return composer.compose(table(peers), declaration).quorum();
         }
 
         ComparedMembers compared(final List<Peer> peers) {
             return ComparedMembers.of(composer.rule, declaration(peers), Cluster.HASH);
-        }
-
-        boolean isOutgrown(final int activeMembers) {
-            return composer.rule.isOutgrown(first, activeMembers);
         }
 
         /** Returns how many failures are recorded after the members from 1 to the given one have failed. */

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays the manual's procedures for failure domains. The first letter of a node's id is its domain. */
@@ -141,8 +142,15 @@ class FailoverSimulation {
         activate("b");
         assertServesFor(UNTIL_FORGOTTEN);
 
+        for (final String id : SITE_B) {
+            cluster.node(id).gossiper().stop();
+            cluster.run(SETTLE);
+            assertTrue(SITE_B.stream().allMatch(other -> other.equals(id) || isUp(other)), id);
+            cluster.restart(id);
+            cluster.await(id + " is UP", () -> isUp(id), SETTLE);
+        }
         cluster.partition("b3");
-        SITE_B.forEach(this::restart);
+        restart("b3");
         assertEquals(List.of("b1", "b2"), SITE_B.stream().filter(this::isUp).toList());
         cluster.heal();
         cluster.run(SETTLE);
@@ -329,37 +337,103 @@ class FailoverSimulation {
     }
 
     @Test
-    void shouldTolerateAFailureAfterUndeclaredMembersHaveLeftAndOneIsForgotten() {
+    void shouldTolerateAFailureAfterUndeclaredMembersHaveReturnedAndLeft() {
         start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6).forgetFailedAfter(ofMinutes(1)));
         activate("b");
         UNDECLARED.forEach(cluster::add);
         cluster.run(SETTLE);
         UNDECLARED.forEach(cluster::crash);
         cluster.run(SETTLE);
-        List.of("b4", "b5").forEach(cluster::restart);
+        UNDECLARED.forEach(cluster::restart);
         cluster.run(SETTLE);
-        List.of("b4", "b5").forEach(cluster::leave);
+        UNDECLARED.forEach(cluster::leave);
         assertServesFor(UNTIL_REMOVED);
         cluster.crash("b3");
         cluster.run(SETTLE);
         assertTrue(isUp("b1"));
     }
 
+    /** A node that restarts while its peer is still detecting the partition receives a table that is partly outdated. */
+    @ParameterizedTest
+    @ValueSource(strings = {"b1", "b1 b2"})
+    void shouldGiveNoQuorumToAMinorityThatRestartsWithAnOutdatedDeclaration(final String restarted) {
+        final List<String> ids = List.of(restarted.split(" "));
+        for (int delayMs = 0; delayMs <= 20_000; delayMs += Seeds.usualOrFull(750, 250)) {
+            active = "ab";
+            start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6).seed(delayMs));
+            SITE_A.forEach(cluster::leave);
+            UNDECLARED.forEach(cluster::add);
+            activate("b");
+            cluster.run(SETTLE);
+            cluster.partition("b1", "b2");
+            cluster.run(Duration.ofMillis(delayMs));
+            ids.forEach(cluster::crash);
+            ids.forEach(cluster::restart);
+            cluster.run(ofSeconds(30));
+
+            assertEquals(
+                    Optional.empty(),
+                    cluster.runUntil(() -> isUp("b1") || isUp("b2") || !isUp("b3"), UNTIL_FORGOTTEN),
+                    "delayMs=" + delayMs);
+        }
+    }
+
     @Test
-    void shouldReportAnOutgrownDeclarationBeforeAnyPartition() {
-        start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6));
-        SITE_A.forEach(cluster::leave);
+    void shouldGiveNoQuorumToAMinorityThatTheOtherSideHasReplaced() {
+        start(sites(FailoverSimulation::declareFirstSix)
+                .nodes("b3", "b1", "b2", "b4")
+                .expectedMembers(6)
+                .forgetFailedAfter(ofMinutes(1)));
         activate("b");
-        cluster.add("b4");
-        assertEquals(Optional.empty(), cluster.runUntil(this::reportsDifference, SETTLE));
+        cluster.partition("b1", "b2");
+        List.of("b5", "b6").forEach(cluster::add);
+        cluster.partition("b1", "b2");
+        cluster.run(ofSeconds(30));
 
-        cluster.add("b5");
+        assertEquals(Optional.empty(), cluster.runUntil(() -> isUp("b1") || !isUp("b3"), UNTIL_FORGOTTEN));
+    }
+
+    @Test
+    void shouldGiveNoQuorumToAMinorityWhoseSiteHasGrownWhileItWasOnStandby() {
+        start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6).seedNodes(6));
+        activate("a");
+        cluster.run(UNTIL_REMOVED);
+        SITE_A.forEach(cluster::leave);
+        UNDECLARED.forEach(cluster::add);
+        cluster.partition("b1", "b2");
+        activate("b");
+        cluster.run(SETTLE);
+
+        assertEquals(List.of("b3"), SITE_B.stream().filter(this::isUp).toList());
+    }
+
+    /** In OPEN membership, these two nodes cannot tell whether undeclared members hold a quorum elsewhere. */
+    @ParameterizedTest
+    @EnumSource(MembershipMode.class)
+    void shouldNeedManagedMembershipToStartWithFewerThanHalfOfTheMembers(final MembershipMode mode) {
+        active = "b";
+        start(sites(FailoverSimulation::declareFirstSix)
+                .nodes("b1", "b2")
+                .seedNodes(2)
+                .membershipMode(mode)
+                .expectedMembers(6));
+
+        assertEquals(mode == MembershipMode.MANAGED, isUp("b1"));
+        if (mode == MembershipMode.OPEN) {
+            assertTrue(Problems.text(cluster, "b1", "no-quorum").contains("use MANAGED membership"));
+        }
+        cluster.add("b3");
+        cluster.run(SETTLE);
         assertServesFor(SETTLE);
-        assertTrue(Problems.text(cluster, "b1", "members-differ").contains("activeMembers=5"));
-        assertTrue(cluster.node("b1").gossiper().health().ready());
+    }
 
-        SITE_B.forEach(id -> declareDomains(cluster, cluster.node(id).node()));
-        assertServesFor(ofSeconds(1));
-        assertFalse(reportsDifference());
+    @Test
+    void shouldKeepTheQuorumOfASmallSiteThatHasMetTheOther() {
+        start(sites(FailoverSimulation::declareDomains)
+                .nodes("a1", "b1", "a2", "b2", "a3", "b3", "a4")
+                .expectedMembers(7));
+        activate("b");
+
+        assertServesFor(UNTIL_FORGOTTEN);
     }
 }

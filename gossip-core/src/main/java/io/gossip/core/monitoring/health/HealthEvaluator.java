@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * @param view the membership and the quorum
  * @param mode the membership mode
  * @param expectedMembers the minimum cluster size for the quorum in open membership
- * @param countsAbsentStandby whether that size may include standby members, because not all failure domains are declared
+ * @param countsAbsentStandby whether that size may include standby members
  * @param removedFailures the failed members that count in open membership although the view no longer lists them
  * @param inactiveDomain this node's failure domain, if it is inactive
  * @param findings the active findings, most severe first
@@ -133,7 +133,8 @@ public record HealthEvaluator(
         if (!areAllKnown) {
             return "start the other nodes with a common seed, or lower expectedMembers"
                     + (countsAbsentStandby
-                            ? "; if they are standby members, list all " + expectedMembers + " members in memberDomains"
+                            ? "; if they are standby members, list all " + expectedMembers
+                                    + " members in memberDomains, and use MANAGED membership if fewer than half are up"
                             : "");
         }
         // Forgetting members lowers the quorum, but never below a majority of expectedMembers.

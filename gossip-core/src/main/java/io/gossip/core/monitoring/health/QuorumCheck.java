@@ -15,10 +15,8 @@ import io.gossip.core.view.Snapshots;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reports a quorum that is not what the application's declaration suggests: declared members that do not count, outdated
- * failure domains, and unknown ones that prevent a quorum.
- *
- * <p>It sets no deadline, so it does not affect the timing of the protocol. Protocol thread only.
+ * Reports a quorum that is not what the application's declaration suggests: declared members that do not count, and unknown failure
+ * domains that prevent a quorum. It sets no deadline, so it does not affect the timing of the protocol. Protocol thread only.
  */
 public final class QuorumCheck {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -115,7 +113,6 @@ public final class QuorumCheck {
                 active++;
             }
         }
-        checkOutgrown(declaration, active);
         final QuorumStatus quorum = view.quorum();
         final AbbreviatedList standby = new AbbreviatedList();
         if (quorum.inQuorum() && quorum.members() == 1 && unknown.count == 0) {
@@ -135,21 +132,6 @@ public final class QuorumCheck {
         final int size = isOpen ? Math.max(quorum.members(), active + unknown.count) : quorum.members();
         final boolean couldHold = 2 * (quorum.up() + unknownUp) > size - (unknown.count - unknownUp);
         reportUnknown(unknown, !quorum.inQuorum() && couldHold && declaration.isSelfActive());
-    }
-
-    private void checkOutgrown(final Declaration declaration, final int active) {
-        if (declaration.isSelfActive() && snapshots.rule().isOutgrown(declaration, active)) {
-            findings.report(
-                    new Finding(
-                            FindingCode.MEMBERS_DIFFER,
-                            "",
-                            "the active domains have outgrown their declared members, which could hold a second quorum"
-                                    + " after a restart, activeMembers=" + active,
-                            "list all members in memberDomains or updateCluster, and set expectedMembers to their number"),
-                    nowNs);
-        } else {
-            findings.end(FindingCode.MEMBERS_DIFFER, "");
-        }
     }
 
     private void reportUnknown(final AbbreviatedList unknown, final boolean preventsQuorum) {
