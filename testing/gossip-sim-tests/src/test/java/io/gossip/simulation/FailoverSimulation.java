@@ -379,6 +379,24 @@ class FailoverSimulation {
     }
 
     @Test
+    void shouldRememberUndeclaredMembersThatFailedBeforeARestart() {
+        start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6));
+        SITE_A.forEach(cluster::leave);
+        UNDECLARED.forEach(cluster::add);
+        activate("b");
+        cluster.run(SETTLE);
+        cluster.partition("b1", "b2", "b3");
+        cluster.run(SETTLE);
+        restart("b1");
+        cluster.heal();
+        cluster.partition("b1", "b2");
+        cluster.run(ofSeconds(30));
+
+        assertEquals(Optional.empty(), cluster.runUntil(() -> isUp("b1"), UNTIL_FORGOTTEN));
+        assertTrue(isUp("b3"));
+    }
+
+    @Test
     void shouldGiveNoQuorumToAMinorityThatTheOtherSideHasReplaced() {
         start(sites(FailoverSimulation::declareFirstSix)
                 .nodes("b3", "b1", "b2", "b4")
