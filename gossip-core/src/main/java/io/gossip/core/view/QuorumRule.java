@@ -43,8 +43,10 @@ import java.util.TreeSet;
  * therefore also needs one of two conditions:
  *
  * <ul>
- *   <li>This node has met half of the expected members, and knows of no undeclared active member, not even a forgotten one.
- *   <li>Half of the expected members are up and active, including most of the declared active ones.
+ *   <li>Half of the expected members are up and active. They are a majority of the declared active members, and of all active members
+ *       including forgotten ones.
+ *   <li>The declared active members could never hold a quorum without the deduction. This node has met half of the expected members, and
+ *       knows of no undeclared active member, not even a forgotten one. It cannot rule out members that have joined only the other side.
  * </ul>
  *
  * <p>A provider receives the standby members that are not absent, and deducts them itself. Absent ones are deducted only for {@link
@@ -183,20 +185,25 @@ public final class QuorumRule {
         }
         final int active = withoutStandby(declaration, known).size();
         known.addAll(declaration.peerDomains().failed());
-        final boolean mayDeduct = !expected.isEmpty() && excludesOtherQuorum(declaration, expected, known, voters);
+        final boolean mayDeduct = !expected.isEmpty() && mayRelyOnDeclaration(declaration, expected, known, voters);
         return Math.max(active, mayDeduct ? 0 : expectedMembers) + listedStandby;
     }
 
-    /** Returns whether the missing members cannot hold a quorum of their own. */
-    private boolean excludesOtherQuorum(
+    /** Returns whether one of the two conditions in the class description holds. */
+    private boolean mayRelyOnDeclaration(
             final Declaration declaration,
             final Set<NodeId> expected,
             final Set<NodeId> known,
             final List<ClusterView.Member> voters) {
         final List<NodeId> declared = withoutStandby(declaration, expected);
         final List<NodeId> all = withoutStandby(declaration, known);
-        return (declaration.peerDomains().hasMetHalf() && all.size() == declared.size())
-                || (2 * countUp(all, voters) >= expectedMembers && 2 * countUp(declared, voters) > declared.size());
+        final int up = countUp(all, voters);
+        if (2 * up >= expectedMembers) {
+            return 2 * up > all.size() && 2 * countUp(declared, voters) > declared.size();
+        }
+        return 2 * declared.size() <= expectedMembers
+                && all.size() == declared.size()
+                && declaration.peerDomains().hasMetHalf();
     }
 
     private static int countUp(final List<NodeId> members, final List<ClusterView.Member> voters) {

@@ -154,8 +154,10 @@ class QuorumRuleTest {
             assertFalse(uncorrected.inQuorum(), () -> "a quorum was lost: " + this);
             final int active = count(cluster::isActive);
             final boolean knowsStandby = count(i -> !cluster.isActive(i) && isCounted(i) && !isDomainKnown(i)) == 0;
+            // Where release 10 can hold a quorum, replacements for these members must not be able to form a second one.
+            final boolean mayBeReplaced = 2 * active > cluster.size() && 2 * count(this::isUp) < cluster.size();
             final boolean knowsExpected = cluster.expectedMembers() <= active + count(this::isListedStandby)
-                    || count(cluster::isDeclared) == cluster.size();
+                    || (count(cluster::isDeclared) == cluster.size() && !mayBeReplaced);
             assertFalse(2 * count(this::isUp) > active && knowsStandby && knowsExpected, () -> "progress: " + this);
         }
 

@@ -74,7 +74,11 @@ class FailoverSimulation {
     }
 
     private static void declareFirstSix(final VirtualCluster all, final GossipNode node) {
-        node.updateCluster(Stream.concat(SITE_A.stream(), SITE_B.stream())
+        declare(node, SITE_A, SITE_B);
+    }
+
+    private static void declare(final GossipNode node, final List<String> siteA, final List<String> siteB) {
+        node.updateCluster(Stream.concat(siteA.stream(), siteB.stream())
                 .map(NodeId::of)
                 .collect(Collectors.toMap(id -> id, id -> new NodeUpdate(Optional.empty(), true, domainOf(id)))));
     }
@@ -212,8 +216,9 @@ class FailoverSimulation {
 
     /** In the first case, two standby members and the node itself happen to be as many as the active members. */
     @ParameterizedTest
-    @CsvSource({"a, 3", "ab, 5"})
-    void shouldCountTheWholeActiveSiteWhenTheStartConfigurationListsOnlyPeers(final String listed, final int expected) {
+    @CsvSource({"a, a1 a2, 3", "ab, a1 a2 a3, 6"})
+    void shouldCountTheWholeActiveSiteWhenTheStartConfigurationListsOnlyPeers(
+            final String listed, final String standby, final int expected) {
         active = "b";
         final VirtualClusterBuilder builder = sites((all, node) -> {
             final NodeId self = node.config().nodeId();
@@ -228,7 +233,7 @@ class FailoverSimulation {
                             new GossipStartConfiguration(peers, List.of()),
                             all.node(self.value()).address());
         });
-        start(builder.nodes("b1", "b2", "b3", "a1", "a2").expectedMembers(expected));
+        start(builder.nodes(("b1 b2 b3 " + standby).split(" ")).expectedMembers(expected));
 
         cluster.partition("b3");
         restart("b3");
@@ -409,6 +414,33 @@ class FailoverSimulation {
         cluster.run(ofSeconds(30));
 
         assertEquals(Optional.empty(), cluster.runUntil(() -> isUp("b1") || !isUp("b3"), UNTIL_FORGOTTEN));
+    }
+
+    @Test
+    void shouldHaveOneQuorumWhenMembersOfTheLargerSiteAreReplacedInAPartition() {
+        active = "b";
+        start(sites((all, node) -> declare(node, List.of("a1", "a2"), SITE_B))
+                .nodes("b3", "b1", "b2", "a1", "a2")
+                .expectedMembers(5));
+        List.of("b4", "b5").forEach(cluster::add);
+        cluster.partition("b1", "b2");
+        cluster.run(ofSeconds(30));
+
+        assertEquals(List.of("b3"), SITE_B.stream().filter(this::isUp).toList());
+    }
+
+    @Test
+    void shouldGiveNoQuorumToTwoHalvesThatDeclareThemselvesAndForgetEachOther() {
+        active = "b";
+        start(sites((all, node) -> declare(
+                        node, SITE_A, SITE_B.contains(node.config().nodeId().value()) ? SITE_B : UNDECLARED))
+                .nodes("b1", "b2", "b3", "b4", "b5", "b6")
+                .expectedMembers(6));
+        assertTrue(isUp("b1") && isUp("b4"));
+        cluster.partition("b1", "b2", "b3");
+        cluster.run(ofSeconds(30));
+
+        assertEquals(Optional.empty(), cluster.runUntil(() -> isUp("b1") || isUp("b4"), UNTIL_FORGOTTEN));
     }
 
     @Test

@@ -133,8 +133,8 @@ public record HealthEvaluator(
         if (!areAllKnown) {
             return "start the other nodes with a common seed, or lower expectedMembers"
                     + (countsAbsentStandby
-                            ? "; if they are standby members, list all " + expectedMembers
-                                    + " members in memberDomains, and use MANAGED membership if fewer than half are up"
+                            ? "; if they are standby members, use MANAGED membership, or check that memberDomains lists the "
+                                    + expectedMembers + " current members"
                             : "");
         }
         // Forgetting members lowers the quorum, but never below a majority of expectedMembers.

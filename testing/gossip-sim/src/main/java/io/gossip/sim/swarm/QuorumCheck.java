@@ -227,10 +227,14 @@ final class QuorumCheck implements Workload {
                         isActive(node) || !(areDeclared || run.repaired().contains(node)))
                 .count();
         final int expected = run.quorum.expectedMembers();
-        return run.settings.mode() == MembershipMode.MANAGED
-                        || (areDeclared && expected == run.members().size())
-                ? counted
-                : Math.max(expected, counted);
+        if (run.settings.mode() == MembershipMode.MANAGED) {
+            return counted;
+        }
+        if (areDeclared && expected == run.members().size()) {
+            // Active domains that contain most of the expected members need half of those up.
+            return 2 * counted > expected ? Math.max(expected - 1, counted) : counted;
+        }
+        return Math.max(expected, counted);
     }
 
     private static String explanation(final VirtualNode node) {
