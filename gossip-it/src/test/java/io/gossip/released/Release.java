@@ -24,7 +24,8 @@ enum Release {
     SEVENTH("250bc26f"),
     EIGHTH("ef6523a7"),
     NINTH("aa93aad6"),
-    TENTH("975f26d1");
+    TENTH("975f26d1"),
+    ELEVENTH("edb0d722");
 
     /** Names {@link #sweep} for {@code @MethodSource}. */
     static final String SWEEP = "io.gossip.released.Release#sweep";

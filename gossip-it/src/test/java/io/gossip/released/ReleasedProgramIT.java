@@ -46,11 +46,17 @@ class ReleasedProgramIT {
         final Path program = release.copy("program.jar", folder);
         final List<String> command = new ArrayList<>(JavaInstallation.SHORT_LIVED);
         command.add(0, JavaInstallation.current().launcher());
-        command.addAll(List.of("-cp", program + File.pathSeparator + UserClassPath.tools()));
+        command.addAll(List.of("-cp", program + File.pathSeparator + libraries(release)));
         command.add(unpack(program));
         command.add(folder.resolve("journal").toString());
         final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command));
         assertEquals(0, finished.exitCode(), () -> finished.output() + finished.errors());
+    }
+
+    /** The program of release 11 also starts the command, which it expects in the jar that holds the API. */
+    private static String libraries(final Release release) {
+        final Path command = Path.of("../gossip-cli/target/gossip.jar").toAbsolutePath();
+        return (release == Release.ELEVENTH ? command + File.pathSeparator : "") + UserClassPath.tools();
     }
 
     /** Copies what was stored into the folder. @return the class to start */

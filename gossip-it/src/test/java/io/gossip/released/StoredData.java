@@ -121,6 +121,13 @@ record StoredData(String node, long counter, List<NodeAddress> peers, Map<StoreK
                         List.of(new NodeAddress("127.0.0.1", 56_826)),
                         valuesOfEachType(),
                         Duration.ofNanos(315_359_987_669_630_119L));
+            case ELEVENTH ->
+                new StoredData(
+                        "a",
+                        1_798_976_508_776L,
+                        List.of(new NodeAddress("127.0.0.1", 46_444)),
+                        valuesOfEachType(),
+                        Duration.ofNanos(315_359_984_587_090_619L));
         };
     }
 
