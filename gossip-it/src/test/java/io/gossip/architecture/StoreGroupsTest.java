@@ -39,7 +39,7 @@ class StoreGroupsTest {
         READING("ViewReader CopyBuffer EditReader KeyCursor KnownKey SnapshotBuilder ThreadScratch VersionReader"),
         REPLICAS_AND_DELTAS(
                 "PeerReplica ChunkCutter ChunkEntries CutRules DeltaSnapshot DeltaTransfers ExchangeMessage KeyBytes"
-                        + " EditPlanner MergeRules Merger OwnerIndex OwnerTable PeerRecord Stage"),
+                        + " EditPlanner MergeRules Merger OwnerIndex OwnerTable PeerRecord PrefixChanges Stage"),
         OWN_RECORD("SelfRecord Expiries LogAllocator Overwrites SelfBatch SelfBlocks SelfLog SelfRules SelfWrite"),
         OVERWRITES("OverwriteTable Backoff CellBudget CellIndex CellPages DirtyCells OverwriteList SharedPageBudget"),
         LOG("OwnerRecord CompactionPolicy Entry FoldedProduct KeyLocator RepeatedSlot View ViewAppender ViewBuilder"

@@ -71,7 +71,7 @@ public final class LeaderElection implements AutoCloseable {
         final NodeId self = context.node().store().nodeId();
         return isLeader()
                 ? Optional.of(self)
-                : DutyTable.holder(context.node().store(), part).filter(holder -> !holder.equals(self));
+                : context.holders().holder("", part.duty(), 0).filter(holder -> !holder.equals(self));
     }
 
     /**

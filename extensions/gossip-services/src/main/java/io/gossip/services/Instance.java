@@ -5,6 +5,7 @@ import io.gossip.NodeId;
 import io.gossip.spi.service.ServiceOffer;
 import java.net.URI;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A process that offers a service. Two instances are equal if their member, service, address and offer are. Thread-safe. */
 public final class Instance {
@@ -14,6 +15,8 @@ public final class Instance {
     private final ServiceOffer offer;
     /** The number of outstanding requests from this process to each instance. Idle instances have no entry. */
     private final Map<Instance, Integer> open;
+
+    private volatile @Nullable URI uri;
 
     Instance(
             final NodeId node,
@@ -65,7 +68,12 @@ public final class Instance {
 
     /** {@return {@code http://host:port}, or the same with {@code https}} */
     public URI uri() {
-        return URI.create((isSecure() ? "https://" : "http://") + address);
+        URI known = uri;
+        if (known == null) {
+            known = URI.create((isSecure() ? "https://" : "http://") + address);
+            uri = known;
+        }
+        return known;
     }
 
     /**

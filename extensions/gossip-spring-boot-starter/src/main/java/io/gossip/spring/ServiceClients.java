@@ -25,7 +25,7 @@ final class ServiceClients {
 
         @Override
         public List<String> getServices() {
-            return List.copyOf(catalog.all().keySet());
+            return catalog.names();
         }
     }
 
@@ -42,7 +42,7 @@ final class ServiceClients {
 
         @Override
         public Flux<String> getServices() {
-            return Flux.defer(() -> Flux.fromIterable(catalog.all().keySet()));
+            return Flux.defer(() -> Flux.fromIterable(catalog.names()));
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.gossip.core.store;
 
-import io.gossip.ClusterView;
-import io.gossip.Generation;
+import io.gossip.KeyPrefix;
+import io.gossip.NodeId;
 import io.gossip.core.view.Snapshots;
 import io.gossip.store.EntryKind;
 import io.gossip.store.EntrySelector;
@@ -16,33 +16,34 @@ import org.agrona.DirectBuffer;
 
 /** Collects the names of the visible keys of some members, without copying any value. Not thread-safe. */
 final class KeyNames implements EntrySelector, ViewVisitor, EntryVisitor {
-    private final OwnerReader reader;
+    private final KeyPrefix<?> prefix;
     private final Snapshots snapshots;
     private final Set<String> names = new HashSet<>();
-    private ClusterView.Member member;
+    private NodeId member;
     private boolean isVisible;
 
-    private KeyNames(final OwnerReader reader, final Snapshots snapshots) {
-        this.reader = reader;
+    private KeyNames(final KeyPrefix<?> prefix, final Snapshots snapshots) {
+        this.prefix = prefix;
         this.snapshots = snapshots;
     }
 
-    /** Returns a new sorted set of the keys that any of the members has. */
+    /** Returns a new sorted set of the keys with the prefix that any of the members has. */
     static Set<String> of(
-            final Collection<ClusterView.Member> members, final OwnerReader reader, final Snapshots snapshots) {
-        final KeyNames collector = new KeyNames(reader, snapshots);
-        members.forEach(collector::add);
+            final Collection<NodeId> members,
+            final KeyPrefix<?> prefix,
+            final OwnerReader reader,
+            final Snapshots snapshots) {
+        final KeyNames collector = new KeyNames(prefix, snapshots);
+        for (final NodeId member : members) {
+            collector.member = member;
+            reader.select(member, collector, collector, collector);
+        }
         return new TreeSet<>(collector.names);
-    }
-
-    private void add(final ClusterView.Member next) {
-        member = next;
-        reader.select(next.id(), this, this, this);
     }
 
     @Override
     public boolean selects(final DirectBuffer buffer, final int offset, final int length) {
-        return true;
+        return prefix.matches(buffer, offset, length);
     }
 
     @Override
@@ -52,7 +53,7 @@ final class KeyNames implements EntrySelector, ViewVisitor, EntryVisitor {
 
     @Override
     public void onView(final long counter, final long nonce, final long version, final int liveCount) {
-        isVisible = snapshots.isShownIn(member, new Generation(counter, nonce));
+        isVisible = snapshots.isRecordShown(member, counter, nonce);
     }
 
     @Override

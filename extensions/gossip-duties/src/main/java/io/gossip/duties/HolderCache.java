@@ -1,0 +1,64 @@
+package io.gossip.duties;
+
+import io.gossip.ClusterView;
+import io.gossip.NodeId;
+import io.gossip.spi.Arguments;
+import io.gossip.spi.LookupCache;
+import io.gossip.spi.ModuleNode;
+import io.gossip.spi.duty.DutyPart;
+import io.gossip.spi.duty.DutyRecord;
+import io.gossip.spi.duty.DutyTable;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Looks up the holders of shards and locks, and remembers them until a duty record or a member changes. Thread-safe. */
+final class HolderCache {
+    /** Bounds the memory for names without a holder, which an application may take from its requests. */
+    static final int MAX_UNHELD = DutyPart.MAX_PARTS;
+
+    private final ModuleNode node;
+    private final LookupCache<DutyRecord, Holders> cache = new LookupCache<>(DutyRecord.KEY, Holders::new);
+
+    /** The arguments of a lookup, which are joined and validated only once. */
+    private record Query(String prefix, String name, int number) {}
+
+    HolderCache(final ModuleNode node) {
+        this.node = node;
+    }
+
+    /** Returns the holder of a shard of the duty {@code prefix + name}. */
+    Optional<NodeId> holder(final String prefix, final String name, final int number) {
+        return cache.get(node.store(), node).of(new Query(prefix, Arguments.notNull(name, "duty"), number));
+    }
+
+    /** Finds each holder on demand, so that a change costs nothing for the leases that no caller looks up. */
+    private static final class Holders {
+        private final Map<NodeId, DutyRecord> up = new TreeMap<>();
+        private final Map<Query, Optional<NodeId>> known = new ConcurrentHashMap<>();
+        private final int capacity;
+
+        Holders(final Map<NodeId, DutyRecord> records, final ClusterView view) {
+            records.forEach((id, record) -> {
+                final ClusterView.Member member = view.members().get(id);
+                if (member != null && member.status().countsAsUp()) {
+                    up.put(id, record);
+                }
+            });
+            capacity = MAX_UNHELD + up.values().stream().mapToInt(record -> record.held().size()).sum();
+        }
+
+        @SuppressWarnings("OptionalAssignedToNull") // null means that the query is new
+        Optional<NodeId> of(final Query query) {
+            Optional<NodeId> holder = known.get(query);
+            if (holder == null) {
+                holder = DutyTable.holder(up, new DutyPart(query.prefix + query.name, query.number));
+                if (holder.isPresent() || known.size() < capacity) {
+                    known.put(query, holder);
+                }
+            }
+            return holder;
+        }
+    }
+}
