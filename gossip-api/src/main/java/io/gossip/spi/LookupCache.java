@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 @NullMarked
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+@SuppressWarnings({"InvalidBlockTag", "exports"}) // Error Prone does not know @hidden, and JSpecify is optional
 public final class LookupCache<T, R> {
     private static final long UNKNOWN = -1;
 
@@ -153,7 +153,11 @@ public final class LookupCache<T, R> {
         Snapshot<T, R> read(final GossipStore store, final long count, final ClusterView view) {
             store.forEachValue(key, this);
             return new Snapshot<>(
-                    store, isComplete ? count : UNKNOWN, new WeakReference<>(view), values, derive.apply(decoded, view));
+                    store,
+                    isComplete ? count : UNKNOWN,
+                    new WeakReference<>(view),
+                    values,
+                    derive.apply(decoded, view));
         }
 
         @Override

@@ -5,7 +5,8 @@ import io.gossip.spi.ModuleNode;
 import java.time.Duration;
 
 /** What a {@link Duties} instance shares with its views for applications, its locks and its elections. */
-record DutyContext(ModuleNode node, DutyAgent agent, WaitStrategy waitStrategy, Duration leaseTime, HolderCache holders) {
+record DutyContext(
+        ModuleNode node, DutyAgent agent, WaitStrategy waitStrategy, Duration leaseTime, HolderCache holders) {
     /** The longest time that any argument may specify. */
     static final Duration LONGEST = Duration.ofDays(365);
 

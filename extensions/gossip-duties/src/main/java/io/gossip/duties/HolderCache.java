@@ -46,7 +46,10 @@ final class HolderCache {
                     up.put(id, record);
                 }
             });
-            capacity = MAX_UNHELD + up.values().stream().mapToInt(record -> record.held().size()).sum();
+            capacity = MAX_UNHELD
+                    + up.values().stream()
+                            .mapToInt(record -> record.held().size())
+                            .sum();
         }
 
         @SuppressWarnings("OptionalAssignedToNull") // null means that the query is new

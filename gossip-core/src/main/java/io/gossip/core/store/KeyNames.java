@@ -8,6 +8,8 @@ import io.gossip.store.EntrySelector;
 import io.gossip.store.EntryVisitor;
 import io.gossip.store.OwnerReader;
 import io.gossip.store.ViewVisitor;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -18,9 +20,46 @@ import org.agrona.DirectBuffer;
 final class KeyNames implements EntrySelector, ViewVisitor, EntryVisitor {
     private final KeyPrefix<?> prefix;
     private final Snapshots snapshots;
-    private final Set<String> names = new HashSet<>();
+    private final Set<Name> names = new HashSet<>();
+    private final Name probe = new Name(new byte[0]);
     private NodeId member;
     private boolean isVisible;
+
+    /** A name in UTF-8, so that a key that many members have becomes only one string. Being comparable bounds the cost of colliding names. */
+    private static final class Name implements Comparable<Name> {
+        byte[] bytes;
+        int length;
+
+        Name(final byte[] bytes) {
+            this.bytes = bytes;
+            this.length = bytes.length;
+        }
+
+        void set(final DirectBuffer buffer, final int offset, final int newLength) {
+            bytes = bytes.length < newLength ? new byte[2 * newLength] : bytes;
+            length = newLength;
+            buffer.getBytes(offset, bytes, 0, length);
+        }
+
+        @Override
+        public int compareTo(final Name other) {
+            return Arrays.compare(bytes, 0, length, other.bytes, 0, other.length);
+        }
+
+        @Override
+        public boolean equals(final Object other) {
+            return other instanceof Name name && compareTo(name) == 0;
+        }
+
+        @Override
+        public int hashCode() {
+            int hash = 0;
+            for (int i = 0; i < length; i++) {
+                hash = 31 * hash + bytes[i];
+            }
+            return hash;
+        }
+    }
 
     private KeyNames(final KeyPrefix<?> prefix, final Snapshots snapshots) {
         this.prefix = prefix;
@@ -38,7 +77,11 @@ final class KeyNames implements EntrySelector, ViewVisitor, EntryVisitor {
             collector.member = member;
             reader.select(member, collector, collector, collector);
         }
-        return new TreeSet<>(collector.names);
+        final Set<String> sorted = new TreeSet<>();
+        for (final Name name : collector.names) {
+            sorted.add(new String(name.bytes, StandardCharsets.UTF_8));
+        }
+        return sorted;
     }
 
     @Override
@@ -66,7 +109,10 @@ final class KeyNames implements EntrySelector, ViewVisitor, EntryVisitor {
             final int valueOffset,
             final int valueLength) {
         if (isVisible && kind == EntryKind.SET) {
-            names.add(buffer.getStringWithoutLengthUtf8(keyOffset, keyLength));
+            probe.set(buffer, keyOffset, keyLength);
+            if (!names.contains(probe)) {
+                names.add(new Name(Arrays.copyOf(probe.bytes, keyLength)));
+            }
         }
     }
 }

@@ -22,6 +22,7 @@ public enum SwarmKind {
     LOCKS,
     AGEDLOCKS,
     LEAVES,
+    LOOKUPS,
     ROLLOUTS;
 
     /** The final checks of idle traffic and cuts depend little on the workload, so a specialised swarm makes them for one seed in this many. */
@@ -45,6 +46,7 @@ public enum SwarmKind {
             case LOCKS -> basis.with(LeaseWorkload::new).withPacketBound();
             case AGEDLOCKS -> basis.aged().with(LeaseWorkload::new).withPacketBound();
             case LEAVES -> basis.with(TransitionWorkload::withLeaves);
+            case LOOKUPS -> basis.with(LookupWorkload::new);
             case ROLLOUTS -> throw new IllegalStateException("a rollout has its own driver");
         };
     }
