@@ -1,5 +1,6 @@
 package io.gossip.duties;
 
+import io.gossip.NodeId;
 import io.gossip.duties.vote.Lease;
 import io.gossip.duties.vote.LockLease;
 import io.gossip.spi.ModuleNode;
@@ -7,6 +8,7 @@ import io.gossip.spi.PlainText;
 import io.gossip.spi.duty.DutyPart;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +98,18 @@ final class DutyLog {
                 1,
                 "",
                 "other members cannot see all leases of this one, cause=" + failure.getMessage(),
+                null);
+    }
+
+    void onConflictingVoters(final List<NodeId> voters, final List<NodeId> rivals) {
+        write(
+                Level.WARNING,
+                "voters differ",
+                "",
+                1,
+                " voters=" + voters + " rival=" + rivals.get(0) + " rivals=" + rivals.size(),
+                "this voter may vote, but other running voters have a list that differs by more than one name, which can block it"
+                        + " after an outage; configure the same voters everywhere, and separate applications with Duties.application",
                 null);
     }
 

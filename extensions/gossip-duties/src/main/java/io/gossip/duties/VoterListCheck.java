@@ -25,20 +25,24 @@ final class VoterListCheck {
 
     private final ModuleNode node;
     private final AgentLoop loop;
+    private final DutyLog log;
     private final List<NodeId> voters;
     private final String request;
     private final VoterLists lists;
     private final Consumer<List<NodeId>> onBlockers;
     private final Set<NodeId> awaited = new HashSet<>();
+    private boolean hasWarned;
 
     VoterListCheck(
             final ModuleNode node,
             final AgentLoop loop,
+            final DutyLog log,
             final List<NodeId> voters,
             final Ballot check,
             final Consumer<List<NodeId>> onBlockers) {
         this.node = node;
         this.loop = loop;
+        this.log = log;
         this.voters = voters;
         this.request = check.toText();
         this.lists = new VoterLists(node.store().nodeId(), check.voters());
@@ -60,8 +64,18 @@ final class VoterListCheck {
         });
         peers.removeIf(peer -> peer.equals(view.self()) || !isUp(view.members().get(peer)));
         lists.retain(peers);
-        onBlockers.accept(lists.blockers());
+        report();
         peers.stream().filter(peer -> !awaited.contains(peer)).forEach(this::ask);
+    }
+
+    /** A blocked voter reports a problem, which is logged too. */
+    private void report() {
+        final List<NodeId> blockers = lists.blockers();
+        onBlockers.accept(blockers);
+        if (!hasWarned && blockers.isEmpty() && !lists.rivals().isEmpty()) {
+            hasWarned = true;
+            log.onConflictingVoters(voters, lists.rivals());
+        }
     }
 
     private static boolean isUp(final ClusterView.@Nullable Member member) {
@@ -89,7 +103,7 @@ final class VoterListCheck {
             lists.remove(peer);
         }
         if (awaited.isEmpty()) {
-            onBlockers.accept(lists.blockers());
+            report();
         }
     }
 }

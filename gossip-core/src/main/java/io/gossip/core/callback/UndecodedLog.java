@@ -5,15 +5,12 @@ import io.gossip.NodeId;
 import io.gossip.core.counters.NodeCounters;
 import io.gossip.spi.PlainText;
 import java.util.HashSet;
-import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ArrayBlockingQueue;
 import org.agrona.concurrent.EpochClock;
 
 /**
  * Warns of values that a codec has rejected, once an hour for each key or topic, and for only a few of them in a minute. A warning has neither the
- * message nor the cause of the exception, because those may quote the value. The logger may block, so it runs on a thread of the modules, and
- * warnings are dropped while it is too far behind. Thread-safe.
+ * message nor the cause of the exception, because those may quote the value. Thread-safe.
  */
 public final class UndecodedLog implements NodeCounters.UndecodedListener {
     private static final int MAX_PER_MINUTE = 10;
@@ -22,8 +19,7 @@ public final class UndecodedLog implements NodeCounters.UndecodedListener {
 
     private final NodeId self;
     private final EpochClock clock;
-    private final Queue<String> lines = new ArrayBlockingQueue<>(MAX_PER_MINUTE);
-    private final SerialExecutor writer;
+    private final WarningLog log;
 
     // Guarded by this object's lock.
     private final Set<String> reported = new HashSet<>();
@@ -31,37 +27,23 @@ public final class UndecodedLog implements NodeCounters.UndecodedListener {
     private long minuteStartMs;
     private int countInMinute;
 
-    public UndecodedLog(final NodeId self, final EpochClock clock, final ListenerScheduler scheduler) {
+    public UndecodedLog(final NodeId self, final EpochClock clock, final WarningLog log) {
         this.self = self;
         this.clock = clock;
-        this.writer = new SerialExecutor(drain -> scheduler.submit(ListenerKind.MODULE, drain), this::writeNext);
+        this.log = log;
     }
 
     @Override
     public void onUndecoded(final String kind, final String name, final NodeId from, final Throwable cause) {
         try {
             if (tryReport(kind + "=" + name)) {
-                lines.offer("a value did not decode and is omitted, node=" + self + " " + kind + "='"
+                log.warn("a value did not decode and is omitted, node=" + self + " " + kind + "='"
                         + PlainText.of(name) + "' from=" + from + " exception=" + classOf(cause)
                         + ": use compatible codecs on all nodes, or give the new format another name");
-                writer.signal();
             }
         } catch (final OutOfMemoryError e) {
             // The warning must not change the result of a read.
         }
-    }
-
-    private boolean writeNext() {
-        final String line = lines.poll();
-        if (line == null) {
-            return false;
-        }
-        try {
-            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, line);
-        } catch (final Throwable e) {
-            // A failure of the logger cannot be logged.
-        }
-        return true;
     }
 
     /** The built-in codecs wrap the exception of the application's parser. */

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks the quorum of failure domains for every state that member 0 of a small cluster can be in. Two sides of a partition cannot both
- * reach a majority of the active members, so safety follows from the verdict of each node alone.
+ * reach a majority of the active members, so safety follows from the verdict of each node alone. Clusters with unlisted members
+ * are checked for pairs of sides instead, because no node knows all of their members.
+ *
+ * <p>All checks assume that the nodes have the same list of members and the same active map, and that each side has noticed the partition.
  */
 class QuorumRuleTest {
     /** Applies the built-in rule to the input of an application's provider, which is that of release 10. */
@@ -67,11 +70,7 @@ class QuorumRuleTest {
             final SmallCluster.Node uncorrected = cluster.node(0, UNCORRECTED);
             forEachState(cluster, new ArrayList<>(List.of(Peer.UP)), peers -> {
                 final QuorumStatus released = uncorrected.quorum(peers, cluster.size());
-                final State state = new State(cluster, peers, node.quorum(peers, (cluster.size() + 1) / 2), released);
-                state.check();
-                if (cluster.expectedMembers() == cluster.size()) {
-                    state.checkBeforeMeetingHalf(node.quorum(peers, (cluster.size() - 1) / 2));
-                }
+                new State(cluster, peers, node.quorum(peers, cluster.size()), released).check();
             });
         }
     }
@@ -95,7 +94,7 @@ class QuorumRuleTest {
         return clusters;
     }
 
-    /** Skips the states that differ only in the order of a domain's peers, or in whether a declared domain has been learned. */
+    /** Skips the states that differ only in the order of a domain's peers, or in whether a declared domain has been learned, and the one that matters only for unlisted members. */
     private static void forEachState(
             final SmallCluster cluster, final List<Peer> peers, final Consumer<List<Peer>> action) {
         final int next = peers.size();
@@ -106,7 +105,8 @@ class QuorumRuleTest {
         final boolean isSameDomain = next > 1 && cluster.domainOf(next).equals(cluster.domainOf(next - 1));
         for (final Peer peer : Peer.values()) {
             final boolean isRedundant = (isSameDomain && peer.compareTo(peers.get(next - 1)) < 0)
-                    || (cluster.isDeclared(next) && peer.isRemembered() && !peer.isLearned());
+                    || (cluster.isDeclared(next) && peer.isRemembered() && !peer.isLearned())
+ || peer == Peer.FAILED_AND_FORGOTTEN;
             if (!isRedundant) {
                 peers.add(peer);
                 forEachState(cluster, peers, action);
@@ -126,12 +126,6 @@ class QuorumRuleTest {
             } else {
                 checkProgress();
             }
-        }
-
-        /** Undeclared members that this node has never met could hold a majority of the expected members. */
-        void checkBeforeMeetingHalf(final QuorumStatus early) {
-            final boolean isHalfUp = 2 * quorum.up() >= cluster.expectedMembers();
-            assertEquals(isHalfUp ? quorum.inQuorum() : uncorrected.inQuorum(), early.inQuorum(), this::toString);
         }
 
         private void checkSafety() {
@@ -187,6 +181,81 @@ class QuorumRuleTest {
 
         private int count(final IntPredicate condition) {
             return (int) IntStream.range(0, cluster.size()).filter(condition).count();
+        }
+    }
+
+    /** Domain a is active, the standby members have left, and {@code expectedMembers} is the length of the list. */
+    @ParameterizedTest
+    @ValueSource(strings = {"aaaAAAAbbb", "aaaAAAbb", "aaaaAAAAbb", "aaAAAAbbbb"})
+    void shouldGiveNoSecondQuorumToUnlistedMembersThatANodeCouldKnowOf(final String domains) {
+        final SmallCluster cluster = new SmallCluster(OPEN, domains, "ab", "a", domains.replace("A", "").length());
+        final List<Side> sides = Side.withQuorum(cluster);
+        assertFalse(sides.isEmpty());
+        for (final Side side : sides) {
+            for (final Side other : sides) {
+                final boolean areDisjoint = side.listed + other.listed <= Side.listedOf(cluster)
+                        && side.unlisted + other.unlisted <= Side.unlistedOf(cluster);
+                assertTrue(
+                        !areDisjoint || !side.deducts || side.isExcusedBeside(other, cluster),
+                        () -> "two quorums: " + side + " and " + other);
+            }
+        }
+    }
+
+    /**
+     * One side of a partition that has a quorum.
+     *
+     * @param listed how many of its members are listed
+     * @param unlisted how many are not
+     * @param knownElsewhere how many further unlisted members it has seen fail
+     * @param deducts whether it would have no quorum if absent standby members counted
+     */
+    private record Side(int listed, int unlisted, int knownElsewhere, boolean hasMetHalf, boolean deducts) {
+        static int listedOf(final SmallCluster cluster) {
+            return cluster.domains().indexOf('A');
+        }
+
+        static int unlistedOf(final SmallCluster cluster) {
+            return cluster.domains().indexOf('b') - listedOf(cluster);
+        }
+
+        static List<Side> withQuorum(final SmallCluster cluster) {
+            final List<Side> sides = new ArrayList<>();
+            for (int listed = 0; listed <= listedOf(cluster); listed++) {
+                for (int unlisted = listed == 0 ? 1 : 0; unlisted <= unlistedOf(cluster); unlisted++) {
+                    for (int known = 0; unlisted + known <= unlistedOf(cluster); known++) {
+                        addViews(cluster, listed, unlisted, known, sides);
+                    }
+                }
+            }
+            return sides;
+        }
+
+        private static void addViews(
+                final SmallCluster cluster, final int listed, final int unlisted, final int known, final List<Side> sides) {
+            final int self = listed > 0 ? 0 : listedOf(cluster);
+            for (final Peer failure : List.of(Peer.FAILED, Peer.FAILED_AND_FORGOTTEN)) {
+                final List<Peer> peers = new ArrayList<>(Collections.nCopies(listed, Peer.UP));
+                peers.addAll(Collections.nCopies(listedOf(cluster) - listed, failure));
+                peers.addAll(Collections.nCopies(unlisted, Peer.UP));
+                peers.addAll(Collections.nCopies(known, failure));
+                peers.addAll(Collections.nCopies(cluster.size() - peers.size(), Peer.FORGOTTEN));
+                final boolean deducts = !cluster.node(self, UNCORRECTED).quorum(peers, 1).inQuorum();
+                for (final int mostPresent : List.of(listed + unlisted, cluster.expectedMembers())) {
+                    if (cluster.node(self, QuorumProvider.failureDomains()).quorum(peers, mostPresent).inQuorum()) {
+                        sides.add(new Side(listed, unlisted, known, 2 * mostPresent >= cluster.expectedMembers(), deducts));
+                    }
+                }
+            }
+        }
+
+        /** The manual lists these cases. Each needs members on the other side that this one has never seen. */
+        boolean isExcusedBeside(final Side other, final SmallCluster cluster) {
+            final boolean exceedsExpected = listed + unlisted + other.listed + other.unlisted > cluster.expectedMembers();
+            // A site that has failed over cannot tell this partition from a crash that it must survive.
+            final boolean looksLikeCrash =
+                    hasMetHalf && unlisted + knownElsewhere == 0 && 2 * listedOf(cluster) <= cluster.expectedMembers();
+            return other.unlisted > knownElsewhere && (exceedsExpected || looksLikeCrash);
         }
     }
 

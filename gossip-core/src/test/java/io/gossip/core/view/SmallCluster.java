@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +27,7 @@ import java.util.stream.IntStream;
 /**
  * The settings that all members of a small cluster share, from which a test derives the quorum of each.
  *
- * @param domains one letter for each member, which names its failure domain
+ * @param domains one letter for each member, which names its failure domain. A capital letter stands for a member that is never declared
  * @param declared the domains whose members are in {@code memberDomains}
  * @param active the active domains
  */
@@ -46,7 +47,9 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
         /** Has left, or was passed to {@code forget}. */
         LEFT,
         /** Its tombstone has expired, or this node has restarted without meeting it. */
-        FORGOTTEN;
+        FORGOTTEN,
+        /** Has been forgotten after a failure that this node has seen. */
+        FAILED_AND_FORGOTTEN;
 
         boolean isReached() {
             return this == UP || this == UP_UNLEARNED;
@@ -57,11 +60,15 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
         }
 
         boolean isRemembered() {
-            return this != LEFT && this != FORGOTTEN;
+            return this != LEFT && !isForgotten();
+        }
+
+        boolean isForgotten() {
+            return this == FORGOTTEN || this == FAILED_AND_FORGOTTEN;
         }
 
         boolean isLearned() {
-            return this != UP_UNLEARNED && this != FAILED_UNLEARNED && this != REMOVED_UNLEARNED && this != FORGOTTEN;
+            return this != UP_UNLEARNED && this != FAILED_UNLEARNED && this != REMOVED_UNLEARNED && !isForgotten();
         }
     }
 
@@ -70,7 +77,7 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
     }
 
     String domainOf(final int member) {
-        return domains.substring(member, member + 1);
+        return domains.substring(member, member + 1).toLowerCase(Locale.ROOT);
     }
 
     boolean isActive(final int member) {
@@ -78,7 +85,7 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
     }
 
     boolean isDeclared(final int member) {
-        return declared.contains(domainOf(member));
+        return declared.indexOf(domains.charAt(member)) >= 0;
     }
 
     Node node(final int self, final QuorumProvider provider) {
@@ -126,7 +133,7 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
         /** Returns the quorum of a node that has seen at most the given number of members present at once. */
         QuorumStatus quorum(final List<Peer> peers, final int mostPresent) {
             final Declaration declaration =
-                    composer.rule.afterJoin(declaration(peers), claims.get(1).id(), mostPresent);
+                    composer.rule.afterJoin(declaration(peers), claims.get(self).id(), mostPresent);
             return composer.compose(table(peers), declaration).quorum();
         }
 
@@ -150,7 +157,13 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
                     known = known.withLearned(claims.get(member).id(), domainOf(member));
                 }
             }
-            return first.withPeerDomains(known);
+            Declaration declaration = first.withPeerDomains(known);
+            for (int member = 0; member < size(); member++) {
+                if (member != self && peers.get(member) == Peer.FAILED_AND_FORGOTTEN) {
+                    declaration = composer.rule.afterFailure(declaration, claims.get(member).id());
+                }
+            }
+            return declaration;
         }
 
         private TableSnapshot table(final List<Peer> peers) {
@@ -165,7 +178,7 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
                     case FAILED, FAILED_UNLEARNED -> listed.add(MemberSnapshot.first(claim, MemberState.DEAD, 1));
                     case LEFT -> listed.add(MemberSnapshot.first(claim, MemberState.LEFT, 1));
                     case REMOVED, REMOVED_UNLEARNED -> removed.add(claim.id());
-                    case FORGOTTEN -> {}
+                    case FORGOTTEN, FAILED_AND_FORGOTTEN -> {}
                 }
                 if (peer == Peer.CUT_OFF) {
                     cutOff.put(claim.id(), Instant.EPOCH);

@@ -11,6 +11,7 @@ import io.gossip.GossipNodeConfiguration;
 import io.gossip.GossipStartConfiguration;
 import io.gossip.MembershipMode;
 import io.gossip.NodeCounter;
+import io.gossip.NodeHealth;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.NodeUpdate;
@@ -301,6 +302,39 @@ class FailoverSimulation {
             SITE_B.forEach(id -> assertEquals(
                     0, cluster.node(id).node().counters().value(NodeCounter.STALLS), "an activation is no stall"));
         }
+    }
+
+    /** No rule can prevent the second quorum, because b2 and b3 see the same as if b1 had crashed. */
+    @Test
+    void shouldNameManagedMembershipWhileAnUnlistedMemberIsActiveBesideStandbyMembers() {
+        start(sites(FailoverSimulation::declareFirstSix).expectedMembers(6));
+        cluster.add("b4");
+        cluster.run(SETTLE);
+        assertEquals(List.of(), Problems.codes(cluster, "b1"), "there are no standby members yet");
+        cluster.leave("b4");
+        activate("b");
+        cluster.run(UNTIL_REMOVED);
+        assertEquals(List.of(), Problems.codes(cluster, "b1"));
+
+        cluster.partition("b2", "b3");
+        cluster.run(ofMinutes(1));
+        cluster.restart("b4");
+        List.of("b5", "b6").forEach(cluster::add);
+        cluster.run(ofMinutes(1));
+        for (final String id : List.of("b1", "b5")) {
+            final NodeHealth health = cluster.node(id).gossiper().health();
+            assertTrue(health.ready(), health::summary);
+            assertTrue(
+                    health.problems().stream()
+                            .anyMatch(problem -> problem.code().equals("declaration-ignored")
+                                    && problem.fact().contains("b4")
+                                    && problem.remedy().contains("MANAGED")),
+                    health::toString);
+        }
+
+        UNDECLARED.forEach(cluster::leave);
+        cluster.run(ofMinutes(2));
+        assertFalse(Problems.codes(cluster, "b1").contains("declaration-ignored"));
     }
 
     /** The restarted nodes cannot know that the declaration is outdated, so the node that does know must not rely on it. */

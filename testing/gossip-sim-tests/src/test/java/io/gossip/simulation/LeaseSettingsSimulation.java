@@ -25,11 +25,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members whose lists of voters or lease durations differ. */
 @Tag("long")
 class LeaseSettingsSimulation {
     private static final String THREE = "n[0-2]";
+    private static final String FOUR = "n[0-3]";
     private static final String FIVE = "n[0-4]";
     private static final int SHARDS = 12;
 
@@ -50,6 +52,42 @@ class LeaseSettingsSimulation {
         start(THREE, "n2");
         assertReady("n0", "n1", "n2");
         assertTrue(lock.holds());
+    }
+
+    /** If the voter with the oldest list restarts at the same time, neither side may rely on the voters in between. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldStopARolloutThatBeginsBeforeThePreviousOneHasEnded(final boolean doesOldestRestart) {
+        start(THREE, "n0", "n1", "n2");
+        for (final String id : List.of("n3", "n2", "n1")) {
+            start(FOUR, id);
+            assertReady(id);
+        }
+        if (doesOldestRestart) {
+            open("n0", THREE, 3);
+        }
+        start(FIVE, "n4");
+        assertBlocked("n4");
+
+        start(FOUR, "n0");
+        assertReady("n0", "n4");
+    }
+
+    @Test
+    void shouldLetEachVoterStartWhenOneNameChangesAtATimeForwardAndBack() {
+        start(THREE, "n0", "n1", "n2");
+        for (final int count : List.of(4, 5, 4, 3)) {
+            final boolean isGrowing = !duties.containsKey("n" + (count - 1));
+            final String list = "n[0-" + (count - 1) + "]";
+            for (int member = count - 1; member >= 0; member--) {
+                start(list, "n" + member);
+                assertReady("n" + member);
+            }
+            if (!isGrowing) {
+                start(list, "n" + count);
+            }
+            tryLock("n0").orElseThrow().close();
+        }
     }
 
     @ParameterizedTest

@@ -22,7 +22,12 @@ class VoterListsTest {
         "abcde, b:YES: c:YES: d:OTHER_VOTERS: e:OTHER_VOTERS:, de",
         "abc, b:OTHER_TIME: c:OTHER_VOTERS:, ''",
         "abc, b:STARTING: c:STARTING:, ''",
-        "a, b:OTHER_VOTERS:, b"
+        "a, b:OTHER_VOTERS:, b",
+        // The list bcde lies between the two others.
+        "abcde, b:OTHER_VOTERS:bcd c:YES:bcde d:YES:bcde e:YES:bcde, b",
+        "abcde, b:OTHER_VOTERS:bcd c:YES:bcde d:YES:abcde e:YES:abcde, b",
+        "abcde, b:STARTING:bcd c:YES:bcde d:YES:bcde e:YES:bcde, b",
+        "abcde, b:STARTING:bcd c:YES:bcde d:YES:bcde e:YES:abcde, ''"
     })
     void shouldBeBlockedByTheConflictingListsThatRankAtLeastAsHigh(
             final String own, final String replies, final String blockers) {
