@@ -1,8 +1,10 @@
 package io.gossip.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
@@ -82,13 +84,7 @@ class ManifestTest {
     @ParameterizedTest
     @ValueSource(strings = {STATEFUL_SET, "kubernetes-deployment.yaml"})
     void shouldTolerateThePausesOfACpuQuota(final String file) throws IOException {
-        final Map<String, List<JsonObject>> objects = read(text(file));
-        final JsonObject pods =
-                objects.getOrDefault("StatefulSet", objects.get("Deployment")).get(0);
-        final JsonObject container = at(pods, "spec", "template", "spec", "containers")
-                .getAsJsonArray()
-                .get(0)
-                .getAsJsonObject();
+        final JsonObject container = container(pod(file));
         assertEquals(
                 List.of("5s"),
                 container.getAsJsonArray("env").asList().stream()
@@ -96,6 +92,40 @@ class ManifestTest {
                         .filter(variable -> variable.get("name").getAsString().equals("GOSSIP_TOLERATED_PAUSE"))
                         .map(variable -> variable.get("value").getAsString())
                         .toList());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {STATEFUL_SET, "kubernetes-deployment.yaml"})
+    void shouldGiveTheApplicationFiveMinutesToBuildItsNode(final String file) throws IOException {
+        final JsonObject container = container(pod(file));
+        assertEquals(at(container, "livenessProbe", "httpGet"), at(container, "startupProbe", "httpGet"));
+        assertEquals(
+                300,
+                at(container, "startupProbe", "periodSeconds").getAsInt()
+                        * at(container, "startupProbe", "failureThreshold").getAsInt());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {STATEFUL_SET, "kubernetes-deployment.yaml"})
+    void shouldMeetTheRestrictedPodSecurityLevel(final String file) throws IOException {
+        final JsonObject pod = pod(file);
+        final JsonObject context = container(pod).getAsJsonObject("securityContext");
+        assertFalse(at(context, "allowPrivilegeEscalation").getAsBoolean());
+        assertEquals(GSON.toJsonTree(List.of("ALL")), at(context, "capabilities", "drop"));
+        assertTrue(at(pod, "securityContext", "runAsNonRoot").getAsBoolean());
+        assertEquals("RuntimeDefault", at(pod, "securityContext", "seccompProfile", "type").getAsString());
+        assertTrue(text("Dockerfile").contains("USER " + at(pod, "securityContext", "runAsUser")));
+    }
+
+    private static JsonObject pod(final String file) throws IOException {
+        final Map<String, List<JsonObject>> objects = read(text(file));
+        final JsonObject pods =
+                objects.getOrDefault("StatefulSet", objects.get("Deployment")).get(0);
+        return at(pods, "spec", "template", "spec").getAsJsonObject();
+    }
+
+    private static JsonObject container(final JsonObject pod) {
+        return pod.getAsJsonArray("containers").get(0).getAsJsonObject();
     }
 
     @Test

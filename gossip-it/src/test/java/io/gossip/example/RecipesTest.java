@@ -149,10 +149,13 @@ class RecipesTest {
                 (node, presence) -> random.ints(BURST, 0, BURST).forEach(user -> {
                     final Presence.Session session = new Presence.Session(node.nodeId(), "user-" + user);
                     if (sessions.remove(session)) {
-                        Presence.disconnect(node, session.user());
+                        presence.disconnect(session.user());
                     } else {
                         sessions.add(session);
-                        Presence.connect(node, session.user());
+                        // The user opens two tabs, and closes one.
+                        presence.connect(session.user());
+                        presence.connect(session.user());
+                        presence.disconnect(session.user());
                     }
                 }),
                 tables -> tables.values().forEach(table -> assertEquals(sessions, table.statuses.keySet())));

@@ -15,6 +15,7 @@ import io.gossip.duties.Term;
 import io.gossip.services.Services;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.spi.ModuleSupport;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +96,7 @@ class ModuleHostTest {
                     store -> calls.contains("end") && seen.instances("billing").isEmpty(), TIMEOUT);
             node.updateSelf(StoreKey.utf8("last"), "peer sees " + peer.nodes().size());
         });
+        node.moduleSupport().onClose(() -> ModuleHostTest.<RuntimeException>throwUnchecked(new IOException("as in Kotlin")));
         node.moduleSupport().onClose(() -> calls.add("close"));
         assertTrue(peer.await(
                 store -> !calls.isEmpty() && !seen.instances("billing").isEmpty(), TIMEOUT));
@@ -175,5 +177,10 @@ class ModuleHostTest {
                         host + " lacks " + method);
             }
         }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <T extends Throwable> void throwUnchecked(final Throwable thrown) throws T {
+        throw (T) thrown;
     }
 }

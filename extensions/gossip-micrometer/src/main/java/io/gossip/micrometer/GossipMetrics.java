@@ -4,7 +4,6 @@ import io.gossip.Gossiper;
 import io.gossip.InvalidValueException;
 import io.gossip.core.monitoring.export.Metric;
 import io.gossip.core.monitoring.export.Metric.Series;
-import io.gossip.core.monitoring.export.ModuleMetrics;
 import io.gossip.core.monitoring.export.NodeMetrics;
 import io.gossip.core.monitoring.export.Sample;
 import io.gossip.core.monitoring.export.Sampler;
@@ -83,7 +82,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     private void bind(final Source source, final MeterRegistry registry) {
         final ModuleMeters ofModules = new ModuleMeters(registry, source.tags(), source.sampler());
         modules.add(ofModules);
-        ofModules.update(source.node(), ModuleMetrics.read(source.node()));
+        ofModules.update(source.node(), source.sampler().moduleGauges(source.node()));
         for (final Metric metric : NodeMetrics.ALL) {
             for (final Series series : metric.series()) {
                 final Tags all =

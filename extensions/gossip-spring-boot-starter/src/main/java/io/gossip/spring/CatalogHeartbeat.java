@@ -80,7 +80,7 @@ final class CatalogHeartbeat implements SmartLifecycle {
                     published = current;
                     events.publishEvent(new HeartbeatEvent(CatalogHeartbeat.this, changes.incrementAndGet()));
                 }
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 if (!executor.isShutdown()) {
                     System.getLogger("io.gossip")
                             .log(System.Logger.Level.WARNING, "publishing a HeartbeatEvent failed", e);

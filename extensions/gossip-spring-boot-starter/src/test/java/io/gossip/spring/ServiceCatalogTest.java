@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.gossip.Gossiper;
+import io.gossip.services.Endpoint;
 import io.gossip.services.Services;
 import io.gossip.sim.VirtualCluster;
 import java.lang.management.ManagementFactory;
@@ -13,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 class ServiceCatalogTest {
@@ -55,5 +59,16 @@ class ServiceCatalogTest {
         final DiscoveryClient client = clientAmong(2);
         client.getInstances("web").get(0).getMetadata().put("weight", "2");
         assertEquals(Map.of(), client.getInstances("web").get(0).getMetadata());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop_orders, shop_orders", "::1, [::1]"})
+    void shouldListTheHostAsItWasOffered(final String offered, final String listed) {
+        final Gossiper node = VirtualCluster.builder().nodes(1).start().node("n0").gossiper();
+        final Services services = Services.of(node);
+        services.offer("web", Endpoint.at(80).host(offered));
+        final ServiceInstance instance = new ServiceCatalog(services, node).instances("web").get(0);
+        assertEquals(listed, instance.getHost());
+        assertEquals("http://" + listed + ":80", instance.getUri().toString());
     }
 }

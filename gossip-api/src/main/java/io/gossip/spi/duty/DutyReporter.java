@@ -9,6 +9,9 @@ import java.util.Map;
 
 /** Reports the holders of leases, as the records of live members name them. */
 public final class DutyReporter implements ModuleReporter {
+    /** The name of the gauge that has a series for each duty and lock. */
+    public static final String SINCE = "gossip.duty.since";
+
     private static final int MAX_ROWS = 1_000;
     private static final double MS_PER_SECOND = 1_000;
 
@@ -41,7 +44,7 @@ public final class DutyReporter implements ModuleReporter {
                         "state",
                         Map.of("here", here, "free", free)),
                 new Gauge(
-                        "gossip.duty.since",
+                        SINCE,
                         "seconds",
                         "When this node acquired its lease on the duty or lock, in seconds since 1970",
                         "duty",

@@ -43,7 +43,7 @@ public final class DrivenTask extends Thread {
         boolean isOver() {
             try {
                 return condition.getAsBoolean();
-            } catch (final RuntimeException | Error e) {
+            } catch (final Throwable e) {
                 // The task tests its condition again, and gets the exception then.
                 return true;
             }
@@ -81,7 +81,7 @@ public final class DrivenTask extends Thread {
     public void run() {
         try {
             task.run();
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {
             // As on a real node, a failed task does not affect the leave.
         } finally {
             waits.add(END);

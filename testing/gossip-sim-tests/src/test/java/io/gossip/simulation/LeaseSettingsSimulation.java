@@ -3,9 +3,12 @@ package io.gossip.simulation;
 import static io.gossip.simulation.LeaseCluster.HOUR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.LimitExceededException;
 import io.gossip.NodeHealth;
+import io.gossip.StoreKey;
 import io.gossip.duties.Duties;
 import io.gossip.duties.Duty;
 import io.gossip.duties.FencedLock;
@@ -21,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,6 +203,21 @@ class LeaseSettingsSimulation {
         cluster.heal();
         run(30);
         assertEquals(List.of(), codes("n5"));
+    }
+
+    @Test
+    void shouldNameTheKeyLimitWhenTheApplicationFillsTheRecordsOfTheVoters() {
+        start(THREE, "n0", "n1", "n2");
+        for (final String id : LeaseCluster.VOTERS) {
+            assertThrows(LimitExceededException.class, () -> IntStream.iterate(0, user -> user + 1)
+                    .forEach(user -> cluster.node(id).store().updateSelf(StoreKey.int64("user" + user), 1L)));
+        }
+        final CompletableFuture<LockAttempt> attempt =
+                duties.get("n0").lock("job", HOUR).reserved().acquireAsync(Duration.ZERO);
+        run(8);
+        assertEquals(LockAttempt.Outcome.LIMIT_REACHED, attempt.join().outcome());
+        final List<NodeHealth.Problem> problems = cluster.node("n0").reportedProblems();
+        assertTrue(problems.stream().anyMatch(problem -> problem.remedy().contains("maxKeysPerOwner")), problems::toString);
     }
 
     private Duties open(final String id, final String voters, final int leaseSeconds) {

@@ -165,6 +165,20 @@ class SerfSimulation {
     }
 
     @Test
+    void shouldNotReportAPrunedMemberUntilItJoinsAgain() {
+        join(2);
+        final SerfLayer layer = agents.get(0).layer;
+        for (final boolean prunes : List.of(false, true)) {
+            layer.onMessage(SerfCodec.encode(new SerfMessage.LeaveIntent(1_000, "s1", prunes)), cluster.nowNs());
+            final SerfMessage.State state = (SerfMessage.State) SerfCodec.decodeOrNull(layer.localState(false));
+            assertEquals(!prunes, state.statusTimes().containsKey("s1"));
+        }
+        layer.onMessage(SerfCodec.encode(new SerfMessage.JoinIntent(1_001, "s1")), cluster.nowNs());
+        final SerfMessage.State state = (SerfMessage.State) SerfCodec.decodeOrNull(layer.localState(false));
+        assertEquals(1_001, state.statusTimes().get("s1"));
+    }
+
+    @Test
     void shouldChangeKeysWhenAnOperatorAsksForIt() {
         final Bytes first = Bytes.of(new byte[16]);
         final Bytes second = Bytes.of(new byte[32]);

@@ -1,6 +1,8 @@
 package io.gossip.core.monitoring.export;
 
 import io.gossip.Gossiper;
+import io.gossip.spi.ModuleReporter;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
@@ -9,6 +11,7 @@ public final class Sampler {
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final NanoClock clock;
+    private final LeaseSeries leases = new LeaseSeries();
     private Sample last;
     private long lastNs;
 
@@ -21,9 +24,14 @@ public final class Sampler {
     public synchronized Sample read(final Gossiper node) {
         final long nowNs = clock.nanoTime();
         if (last == null || nowNs - lastNs >= MAX_AGE_NS) {
-            last = new Sample(node, last);
+            last = new Sample(node, moduleGauges(node), last);
             lastNs = nowNs;
         }
         return last;
+    }
+
+    /** Returns the current gauges of the extensions, without taking a sample. */
+    public synchronized List<ModuleReporter.Gauge> moduleGauges(final Gossiper node) {
+        return leases.read(node);
     }
 }
