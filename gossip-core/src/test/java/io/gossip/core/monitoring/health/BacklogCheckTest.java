@@ -24,6 +24,21 @@ class BacklogCheckTest {
     private BacklogCheck backlog;
     private long nowNs;
 
+    private static final class NoTransfers implements BacklogCheck.Transfers {
+        @Override
+        public void beginWindow() {}
+
+        @Override
+        public boolean areWaiting() {
+            return false;
+        }
+
+        @Override
+        public boolean hasBacklogGrown() {
+            return false;
+        }
+    }
+
     private void begin(final long most, final boolean mayGrow) {
         outbox = new Outbox(
                 1,
@@ -34,7 +49,7 @@ class BacklogCheckTest {
                 () -> mayGrow,
                 parts.transport,
                 counters);
-        backlog = new BacklogCheck(outbox, findings, nowNs);
+        backlog = new BacklogCheck(outbox, new NoTransfers(), findings, nowNs);
     }
 
     /** {@return what is found after ten seconds} */
