@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The leases that one member holds or requests: at most one for each name, whether shard or lock. Not thread-safe. */
 final class LeaseTable {
+    private static final int FEW_LEASES = 32;
+
     private final Map<DutyPart, ShardLease> shards = new TreeMap<>();
     private final Map<DutyPart, LockLease> locks = new TreeMap<>();
     private final Consumer<DutyPart> onVacated;
@@ -65,8 +67,9 @@ final class LeaseTable {
         return Stream.concat(shards.values().stream(), locks.values().stream());
     }
 
-    int size() {
-        return shards.size() + locks.size();
+    /** Returns whether it is costly to send the names of all leases, whether in a renewal or in the member's record. */
+    boolean hasMany() {
+        return shards.size() + locks.size() > FEW_LEASES;
     }
 
     boolean isEmpty() {
