@@ -134,22 +134,12 @@ public final class Places implements AutoCloseable {
         return currentTable().owners(number);
     }
 
-    /** {@return a new map with each member's fraction of all keys, replicas included; the fractions add up to 1} */
+    /**
+     * {@return a new map with each member's fraction of all keys, replicas included; the fractions add up to 1} The first call after a
+     * change computes the owners of all 65,536 hash slots.
+     */
     public Map<NodeId, Double> shares() {
-        final RendezvousTable current = currentTable();
-        final Map<NodeId, Integer> counts = new TreeMap<>();
-        int all = 0;
-        for (int slot = 0; slot < RendezvousTable.SLOTS; slot++) {
-            for (final NodeId member : current.ownersOfSlot(slot)) {
-                counts.merge(member, 1, Integer::sum);
-                all++;
-            }
-        }
-        final Map<NodeId, Double> shares = new TreeMap<>();
-        for (final Map.Entry<NodeId, Integer> one : counts.entrySet()) {
-            shares.put(one.getKey(), (double) one.getValue() / all);
-        }
-        return shares;
+        return new TreeMap<>(currentTable().shares());
     }
 
     /** Stops following changes, and leaves the placement if this object has joined it. Idempotent. */
