@@ -11,12 +11,17 @@ final class EventStage {
     /** Small batches are moved together up to this length, so that the listeners are woken less often. */
     private static final int PORTION_LENGTH = 1 << 20;
 
+    private final TopicSubscriptions subscriptions;
     private volatile Step first;
     private Step last;
     private long length;
 
     /** Allocated before a read, because nothing may fail once the read position has moved. */
     private Batch spare;
+
+    EventStage(final TopicSubscriptions subscriptions) {
+        this.subscriptions = subscriptions;
+    }
 
     private abstract static class Step {
         private Step next;
@@ -26,22 +31,34 @@ final class EventStage {
     }
 
     /** The events of one read, for the subscriptions that existed then. */
-    private static final class Batch extends Step {
+    private final class Batch extends Step {
         private NodeId owner;
         private List<Event> events;
-        private MessageSubscription<?>[] targets;
+        private long lastSequence;
         private int nextEvent;
-        private int nextTarget;
+        /** The sequence of the last subscription that has received the next event. */
+        private long servedSequence;
 
         @Override
         void run() {
             for (; nextEvent < events.size(); nextEvent++) {
-                for (; nextTarget < targets.length; nextTarget++) {
-                    targets[nextTarget].put(owner, events.get(nextEvent));
+                final Event event = events.get(nextEvent);
+                for (final MessageSubscription<?> target : targetsOf(event)) {
+                    if (target.sequence > servedSequence && target.sequence <= lastSequence) {
+                        target.put(owner, event);
+                        servedSequence = target.sequence;
+                    }
                 }
-                nextTarget = 0;
+                servedSequence = 0;
             }
         }
+    }
+
+    private MessageSubscription<?>[] targetsOf(final Event event) {
+        if (event.followsGap()) {
+            return subscriptions.all();
+        }
+        return event.topic == null ? TopicSubscriptions.NONE : subscriptions.of(event.topic);
     }
 
     boolean isEmpty() {
@@ -54,7 +71,7 @@ final class EventStage {
     }
 
     /** Reads and stages the new events of an owner. Allocates nothing if there are none. */
-    void read(final EventReader reader, final NodeId owner, final MessageSubscription<?>[] targets) {
+    void read(final EventReader reader, final NodeId owner) {
         if (spare == null) {
             spare = new Batch();
         }
@@ -64,7 +81,7 @@ final class EventStage {
         }
         spare.owner = owner;
         spare.events = events;
-        spare.targets = targets;
+        spare.lastSequence = subscriptions.lastSequence();
         for (int i = 0; i < events.size(); i++) {
             spare.length += events.get(i).heapLength();
         }

@@ -35,6 +35,11 @@ public final class TopicFilter<T> {
         return new TopicFilter<>(null, found -> Topic.bytes(TEXT.decode(NioBuffer.wrapping(found), 0, found.length)));
     }
 
+    /** Returns the name of the topic in UTF-8, or null for all topics. The caller must not modify it. */
+    byte[] nameOrNull() {
+        return name;
+    }
+
     boolean includes(final byte[] topic) {
         return name == null || Arrays.equals(name, topic);
     }
