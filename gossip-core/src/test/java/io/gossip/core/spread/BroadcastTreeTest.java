@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.ThreadMXBean;
 import io.gossip.NodeId;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.membership.Member;
 import io.gossip.core.wire.MemberClaim;
 import io.gossip.core.wire.MemberState;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BroadcastTreeTest {
     private static final int WAYS = 8;
@@ -67,6 +71,24 @@ class BroadcastTreeTest {
                 }
             }
         }
+    }
+
+    /** Sorting the members again would allocate a buffer for half of them. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldFollowAChangeOfMembersWithoutGarbage(final boolean isByZone) {
+        final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        final Parts parts = new Parts().withMembers(500);
+        final BroadcastTree tree = new BroadcastTree(parts.table, parts.identity.hash(), isByZone, parts.random, WAYS);
+        long fewest = Long.MAX_VALUE;
+        for (int n = 1; n <= 10; n++) {
+            parts.kill(n, parts.member(n).incarnation(), 0);
+            final long before = threads.getCurrentThreadAllocatedBytes();
+            final int count = tree.count(0, -1);
+            fewest = Math.min(fewest, threads.getCurrentThreadAllocatedBytes() - before);
+            assertEquals(500 - n, count);
+        }
+        assertEquals(0, fewest);
     }
 
     private static List<Member> inTurn(final Parts parts) {
