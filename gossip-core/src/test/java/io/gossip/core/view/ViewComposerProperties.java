@@ -7,6 +7,7 @@ import io.gossip.MembershipMode;
 import io.gossip.NodeConfig;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.NodeUpdate;
 import io.gossip.QuorumMembership;
 import io.gossip.QuorumProvider;
 import io.gossip.QuorumStatus;
@@ -25,11 +26,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** In open membership, {@link ViewComposer#inQuorum} counts members instead of composing the view. Both must give the same result. */
+/** Where the provider allows it, {@link ViewComposer} counts members instead of composing the view. Both must give the same result. */
 class ViewComposerProperties {
     private static final int STEPS = 30;
     private static final Instant SINCE = Instant.ofEpochSecond(1_000);
@@ -88,6 +90,76 @@ class ViewComposerProperties {
             final ClusterView view = composer.compose(table, overridden);
             assertEquals(view.quorum().inQuorum(), composer.inQuorum(table, overridden, () -> view));
         }
+    }
+
+    @Property(tries = 300)
+    void shouldCountForTheBuiltInProvidersWithoutComposingTheView(
+            @ForAll final long seed,
+            @ForAll final MembershipMode mode,
+            @ForAll final boolean isNoop,
+            @ForAll @IntRange(min = 1, max = 8) final int peers) {
+        final Random random = new Random(seed);
+        final NodeConfig config = Cluster.config(0)
+                .membershipMode(mode)
+                .expectedMembers(mode == MembershipMode.OPEN ? random.nextInt(10) : 0)
+                .quorumProvider(isNoop ? QuorumProvider.noop() : QuorumProvider.majority())
+                .build();
+        final ViewComposer composer = new ViewComposer(config, Cluster.address(0));
+        final Supplier<ClusterView> noView = () -> {
+            throw new AssertionError("counting needs no view");
+        };
+        final Parts parts = new Parts();
+        for (int step = 0; step < STEPS; step++) {
+            changeMembers(parts, peers, random);
+            final TableSnapshot table = table(parts.table.snapshot(), peers, random);
+            final Declaration declaration = declaration(config, table, peers, random);
+            final QuorumStatus whole = composer.compose(table, declaration).quorum();
+
+            assertEquals(
+                    new QuorumStatus(whole.inQuorum(), whole.members(), whole.needed(), whole.up(), Map.of()),
+                    composer.quorumCounts(table, declaration, noView));
+            if (declaration.opinions().ofSelf().isEmpty()) {
+                assertEquals(whole.inQuorum(), composer.inQuorum(table, declaration, noView));
+            }
+        }
+    }
+
+    @Example
+    void shouldLetAnotherProviderEvaluateTheDeclaredMembers() {
+        final RecordingMajority provider = new RecordingMajority();
+        final NodeConfig config = Cluster.config(0)
+                .membershipMode(MembershipMode.MANAGED)
+                .quorumProvider(provider)
+                .build();
+        final ViewComposer composer = new ViewComposer(config, Cluster.address(0));
+        final TableSnapshot table = table(MemberList.NONE, 2, new Random(1));
+        final Declaration declaration =
+                Declaration.first(config).withNodes(Cluster.declaration(0, 1, 2), Cluster.id(0), SINCE);
+        final ClusterView view = composer.compose(table, declaration);
+
+        assertEquals(view.quorum(), composer.quorumCounts(table, declaration, () -> view));
+        assertEquals(view.quorum().inQuorum(), composer.inQuorum(table, declaration, () -> view));
+        assertEquals(List.of(), provider.counted);
+    }
+
+    /** Declares some of the nodes, and sets the status of a few. Either may include this node and one that is unknown. */
+    private static Declaration declaration(
+            final NodeConfig config, final TableSnapshot table, final int peers, final Random random) {
+        final Map<NodeId, NodeUpdate> nodes = new HashMap<>();
+        Opinions opinions = Opinions.NONE;
+        for (int n = 0; n <= peers + 1; n++) {
+            final NodeId id = Cluster.id(n);
+            if (random.nextInt(4) > 0) {
+                nodes.put(id, new NodeUpdate(Optional.empty(), random.nextInt(4) > 0, ""));
+            }
+            if (random.nextInt(6) == 0) {
+                final NodeStatus status = anyOf(NodeStatus.values(), random);
+                opinions = n == 0
+                        ? opinions.withSelf(Optional.of(status))
+                        : opinions.with(id, status, table.members().find(id));
+            }
+        }
+        return Declaration.first(config).withNodes(nodes, Cluster.id(0), SINCE).withOpinions(opinions);
     }
 
     private static void changeMembers(final Parts parts, final int peers, final Random random) {

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.gossip.MembershipMode;
+import io.gossip.NodeId;
+import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -24,7 +27,21 @@ class SteadyStateAllocationTest {
      */
     @Test
     void shouldAllocateNothingWhenNothingIsNew() {
-        final VirtualCluster cluster = VirtualCluster.builder().nodes(5).seed(7).start();
+        assertIdleWithoutGarbage(VirtualCluster.builder().nodes(5).seed(7).start());
+    }
+
+    @Test
+    void shouldAllocateNothingWhileTheApplicationHasSetTheStatusOfAnAbsentMember() {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(5)
+                .membershipMode(MembershipMode.MANAGED)
+                .seed(7)
+                .start();
+        cluster.node("n0").store().addNode(NodeId.of("absent"), NodeStatus.DOWN, false, "");
+        assertIdleWithoutGarbage(cluster);
+    }
+
+    private void assertIdleWithoutGarbage(final VirtualCluster cluster) {
         cluster.write("n1", StoreKey.utf8("colour"), "green");
         cluster.await("all agree", cluster.views()::allHoldTheSame, Duration.ofMinutes(1));
         cluster.run(WARM_UP);

@@ -1,8 +1,11 @@
 package io.gossip.core.shell.lifecycle;
 
 import io.gossip.AgentMode;
+import io.gossip.ClusterView;
 import io.gossip.GossiperConfiguration;
 import io.gossip.NodeHealth;
+import io.gossip.NodeStatus;
+import io.gossip.QuorumStatus;
 import io.gossip.core.monitoring.health.HealthEvaluator;
 import io.gossip.core.node.NodeMemory;
 import io.gossip.spi.PlainText;
@@ -33,19 +36,34 @@ public record HealthCheck(GossiperConfiguration configuration, Lifecycle lifecyc
     /** {@return the health of a running node} */
     public static NodeHealth of(final GossiperConfiguration configuration, final NodeMemory memory) {
         try {
-            return new HealthEvaluator(
-                            memory.view(),
-                            configuration.node().membershipMode(),
-                            configuration.node().expectedMembers(),
-                            memory.countsAbsentStandby(),
-                            memory.removedFailures(),
-                            memory.inactiveDomain(),
-                            memory.findings())
-                    .toHealth();
+            // The log asks after each change of a member, and only a node with a problem needs the whole view.
+            final QuorumStatus counts = memory.quorumCounts();
+            if (counts.inQuorum() && memory.status(configuration.node().nodeId()) == NodeStatus.UP) {
+                return evaluate(NodeStatus.UP, counts, configuration, memory);
+            }
+            final ClusterView view = memory.view();
+            return evaluate(view.selfStatus(), view.quorum(), configuration, memory);
         } catch (final RuntimeException e) {
             return notReady(
                     true, PlainText.of("the quorum provider failed, cause=" + e) + "; see the log for the stack trace");
         }
+    }
+
+    private static NodeHealth evaluate(
+            final NodeStatus selfStatus,
+            final QuorumStatus quorum,
+            final GossiperConfiguration configuration,
+            final NodeMemory memory) {
+        return new HealthEvaluator(
+                        selfStatus,
+                        quorum,
+                        configuration.node().membershipMode(),
+                        configuration.node().expectedMembers(),
+                        memory.countsAbsentStandby(),
+                        memory.removedFailures(),
+                        memory.inactiveDomain(),
+                        memory.findings())
+                .toHealth();
     }
 
     private String stuck(final long overdueNs) {

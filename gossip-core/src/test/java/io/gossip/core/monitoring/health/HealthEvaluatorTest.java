@@ -4,13 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gossip.ClusterView;
-import io.gossip.Incarnation;
 import io.gossip.MembershipMode;
 import io.gossip.NodeHealth;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
-import io.gossip.PeerLink;
 import io.gossip.QuorumStatus;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
@@ -22,27 +19,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class HealthEvaluatorTest {
-    private static final NodeId SELF = NodeId.of("a");
     private static final Finding SEEDS = new Finding(
             FindingCode.SEEDS_NOT_FOUND,
             "gossip.shop.svc",
             "'gossip.shop.svc' has no address but this node's",
             "does the service have publishNotReadyAddresses: true?");
-
-    private static ClusterView view(final NodeStatus status, final QuorumStatus quorum) {
-        final ClusterView.Member self = new ClusterView.Member(
-                SELF,
-                status,
-                Incarnation.NONE,
-                Optional.empty(),
-                true,
-                "",
-                false,
-                Instant.EPOCH,
-                status,
-                PeerLink.UNKNOWN);
-        return new ClusterView(1, SELF, status, Map.of(SELF, self), quorum);
-    }
 
     private static QuorumStatus lost(final int members, final int needed, final String... missing) {
         final Map<NodeId, Instant> since = new TreeMap<>();
@@ -54,7 +35,7 @@ class HealthEvaluatorTest {
 
     private static NodeHealth health(
             final NodeStatus status, final QuorumStatus quorum, final MembershipMode mode, final Finding... findings) {
-        return new HealthEvaluator(view(status, quorum), mode, 0, false, List.of(), Optional.empty(), List.of(findings))
+        return new HealthEvaluator(status, quorum, mode, 0, false, List.of(), Optional.empty(), List.of(findings))
                 .toHealth();
     }
 
@@ -107,7 +88,8 @@ class HealthEvaluatorTest {
 
     private static String remedy(final int expectedMembers, final QuorumStatus quorum) {
         return new HealthEvaluator(
-                        view(NodeStatus.NOT_IN_QUORUM, quorum),
+                        NodeStatus.NOT_IN_QUORUM,
+                        quorum,
                         MembershipMode.OPEN,
                         expectedMembers,
                         false,
@@ -160,7 +142,8 @@ class HealthEvaluatorTest {
                 "Not ready: the failure domain of this node is not active, clusterDomain='east'; activate it by"
                         + " updateClusterDomainsActiveMap, unless it is a standby.",
                 new HealthEvaluator(
-                                view(NodeStatus.NOT_IN_QUORUM, lost(3, 2)),
+                                NodeStatus.NOT_IN_QUORUM,
+                                lost(3, 2),
                                 MembershipMode.MANAGED,
                                 0,
                                 false,

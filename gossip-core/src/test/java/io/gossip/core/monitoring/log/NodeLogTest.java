@@ -81,6 +81,12 @@ class NodeLogTest {
         }
 
         @Override
+        public QuorumStatus quorumCounts() {
+            final QuorumStatus whole = quorum();
+            return new QuorumStatus(whole.inQuorum(), whole.members(), whole.needed(), whole.up(), Map.of());
+        }
+
+        @Override
         public NodeHealth health() {
             return health;
         }
