@@ -8,17 +8,14 @@ import io.gossip.NodeId;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sizing.JvmMemory;
 import io.gossip.spi.Lane;
 import io.gossip.spi.NioBuffer;
 import io.gossip.store.DeltaExchange;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.MergeOutcome;
 import io.gossip.store.OwnerStore;
-import java.lang.management.BufferPoolMXBean;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -46,26 +43,6 @@ class SizingSimulation {
     private static final int BYTES_PER_KEY = 60;
     private static final int MEMORY_FACTOR = 2;
 
-    private record Memory(long heap, long direct) {
-        static Memory used() {
-            System.gc();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200)); // another thread frees direct memory
-            System.gc();
-            return new Memory(
-                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
-                    ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
-                            .filter(pool -> pool.getName().equals("direct"))
-                            .mapToLong(BufferPoolMXBean::getMemoryUsed)
-                            .sum());
-        }
-
-        String growthPerNode(final int nodes) {
-            final Memory now = used();
-            return (now.heap - heap) / nodes / 1_000 + " kB of heap, " + (now.direct - direct) / nodes / 1_000
-                    + " kB of direct memory";
-        }
-    }
-
     static Stream<Arguments> sizes() {
         return Stream.of(System.getProperty("sizing.nodes", "100").split(",", -1))
                 .map(Integer::valueOf)
@@ -75,7 +52,7 @@ class SizingSimulation {
     @ParameterizedTest
     @MethodSource("sizes")
     void shouldSendEachWriteAboutOncePerNode(final int nodes, final int lingerMillis) {
-        final Memory before = Memory.used();
+        final JvmMemory before = JvmMemory.used();
         final VirtualCluster cluster = VirtualCluster.builder()
                 .nodes(nodes)
                 .writeLinger(Duration.ofMillis(lingerMillis))
@@ -112,7 +89,7 @@ class SizingSimulation {
         final StoreLimits limits = StoreLimits.defaults().withMaxKeysPerOwner(keys);
         final NodeId readerId = NodeId.of("reader");
         final NioBuffer channel = NioBuffer.allocate(128 * 1024);
-        final Memory before = Memory.used();
+        final JvmMemory before = JvmMemory.used();
         final OwnerStore reader = open(readerId, limits);
         for (int i = 0; i < OWNERS; i++) {
             final NodeId ownerId = NodeId.of("n" + i);
@@ -129,7 +106,7 @@ class SizingSimulation {
                 }
             }
         }
-        final long direct = Memory.used().direct() - before.direct();
+        final long direct = JvmMemory.used().direct() - before.direct();
         System.out.println(OWNERS + " replicas of " + keys + " keys: " + direct / 1_000 + " kB of direct memory");
 
         final long used = reader.replica().usedMemory();
