@@ -2,6 +2,7 @@ package io.gossip.core.messenger.event;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Generation;
@@ -96,6 +97,17 @@ class TopicRoutingTest {
         subscribe(TopicFilter.of(ORDERS), "late");
         dispatcher.deliver();
         assertEquals(List.of("early"), calls);
+    }
+
+    @Test
+    void shouldNeitherLoseNorRepeatAnEventWhenItsDeliveryFailsHalfway() {
+        subscribe(TopicFilter.of(ORDERS), "first");
+        final Subscription second = subscribe(TopicFilter.of(ORDERS), "second");
+        receive(ORDERS);
+        // The failure stands for a lack of memory.
+        assertThrows(NullPointerException.class, () -> Tripwire.assertUnvisited(dispatcher::deliver, second));
+        dispatcher.deliver();
+        assertEquals(List.of("first", "second"), calls);
     }
 
     @Test
