@@ -113,7 +113,9 @@ class ManifestTest {
         assertFalse(at(context, "allowPrivilegeEscalation").getAsBoolean());
         assertEquals(GSON.toJsonTree(List.of("ALL")), at(context, "capabilities", "drop"));
         assertTrue(at(pod, "securityContext", "runAsNonRoot").getAsBoolean());
-        assertEquals("RuntimeDefault", at(pod, "securityContext", "seccompProfile", "type").getAsString());
+        assertEquals(
+                "RuntimeDefault",
+                at(pod, "securityContext", "seccompProfile", "type").getAsString());
         assertTrue(text("Dockerfile").contains("USER " + at(pod, "securityContext", "runAsUser")));
     }
 

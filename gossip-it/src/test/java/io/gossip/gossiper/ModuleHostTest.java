@@ -96,7 +96,8 @@ class ModuleHostTest {
                     store -> calls.contains("end") && seen.instances("billing").isEmpty(), TIMEOUT);
             node.updateSelf(StoreKey.utf8("last"), "peer sees " + peer.nodes().size());
         });
-        node.moduleSupport().onClose(() -> ModuleHostTest.<RuntimeException>throwUnchecked(new IOException("as in Kotlin")));
+        node.moduleSupport()
+                .onClose(() -> ModuleHostTest.<RuntimeException>throwUnchecked(new IOException("as in Kotlin")));
         node.moduleSupport().onClose(() -> calls.add("close"));
         assertTrue(peer.await(
                 store -> !calls.isEmpty() && !seen.instances("billing").isEmpty(), TIMEOUT));

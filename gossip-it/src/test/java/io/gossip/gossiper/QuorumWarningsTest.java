@@ -86,6 +86,20 @@ class QuorumWarningsTest {
         }
     }
 
+    @Test
+    void shouldNameTheClusterAndTheSettingWhenAManagedNodeLosesItsQuorum() {
+        try (Gossiper node = node("managed-1").members("managed-1").build()) {
+            node.start();
+            assertTrue(node.awaitStatus(NodeStatus.UP, LIMIT));
+            node.addNode(NodeId.of("managed-2"), NodeStatus.DOWN, true, "");
+
+            awaitWarning(node, "quorum lost", "managed-2");
+            assertTrue(
+                    warnings.stream().anyMatch(line -> line.matches("quorum lost.*GOSSIP_MEMBERS.* cluster=warnings")),
+                    warnings::toString);
+        }
+    }
+
     /** The application drives the paused node, which therefore stands still between two calls. */
     @Test
     @Tag("long")

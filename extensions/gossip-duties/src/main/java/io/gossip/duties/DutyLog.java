@@ -141,8 +141,10 @@ final class DutyLog {
         if (omitted < 0) {
             return;
         }
+        final String cluster = node.store().metaInfo().clusterId();
         final String line = words + ", node=" + node.store().nodeId() + fields
-                + (omitted == 0 ? "" : " again=" + omitted) + (reason.isEmpty() ? "" : ": " + reason);
+                + (omitted == 0 ? "" : " again=" + omitted) + (reason.isEmpty() ? "" : ": " + reason)
+                + (cluster.equals("default") ? "" : " cluster=" + PlainText.of(cluster));
         if (level == Level.WARNING && isJvmShuttingDown()) {
             // Logging frameworks close their handlers in shutdown hooks, and the JVM does not wait for another thread.
             System.err.println(level + ": " + line);

@@ -12,8 +12,10 @@ public final class WarningLog {
 
     private final Queue<String> lines = new ArrayBlockingQueue<>(CAPACITY);
     private final SerialExecutor writer;
+    private final String clusterId;
 
-    public WarningLog(final ListenerScheduler scheduler) {
+    public WarningLog(final ListenerScheduler scheduler, final String clusterId) {
+        this.clusterId = clusterId;
         this.writer = new SerialExecutor(drain -> scheduler.submit(ListenerKind.MODULE, drain), this::writeNext);
     }
 
@@ -28,7 +30,7 @@ public final class WarningLog {
             return false;
         }
         try {
-            System.getLogger("io.gossip").log(System.Logger.Level.WARNING, line);
+            ClusterLogger.of(System.getLogger("io.gossip"), clusterId).log(System.Logger.Level.WARNING, line);
         } catch (final Throwable e) {
             // A failure of the logger cannot be logged.
         }

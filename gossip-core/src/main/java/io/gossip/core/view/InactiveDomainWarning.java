@@ -26,10 +26,11 @@ public final class InactiveDomainWarning {
     /** Examines a new declaration. */
     public void check(final Declaration declaration) {
         if (isPending.get() && hasInactiveDomain(declaration) && isPending.compareAndSet(true, false)) {
-            log.warn(SettingLog.warning(
-                    "membershipMode='OPEN' node=" + self,
-                    "a failure domain is inactive, and OPEN membership cannot tell its absent members from active ones that are cut"
-                            + " off; use MANAGED membership by listing all members in the setting members or GOSSIP_MEMBERS"));
+            log.warn(
+                    SettingLog.warning(
+                            "membershipMode='OPEN' node=" + self,
+                            "a failure domain is inactive, and OPEN membership cannot tell its absent members from active ones that are cut"
+                                    + " off; use MANAGED membership by listing all members in the setting members or GOSSIP_MEMBERS"));
         }
     }
 
@@ -42,7 +43,8 @@ public final class InactiveDomainWarning {
         return !declaration.isSelfActive()
                 || declaration.domains().activeMap().containsValue(ClusterDomainState.INACTIVE)
                 || hasStandby(declaration, declaration.nodes().keySet())
-                || hasStandby(declaration, declaration.peerDomains().configured().keySet())
+                || hasStandby(
+                        declaration, declaration.peerDomains().configured().keySet())
                 || hasStandby(declaration, declaration.peerDomains().learned().keySet());
     }
 

@@ -106,7 +106,7 @@ class QuorumRuleTest {
         for (final Peer peer : Peer.values()) {
             final boolean isRedundant = (isSameDomain && peer.compareTo(peers.get(next - 1)) < 0)
                     || (cluster.isDeclared(next) && peer.isRemembered() && !peer.isLearned())
- || peer == Peer.FAILED_AND_FORGOTTEN;
+                    || peer == Peer.FAILED_AND_FORGOTTEN;
             if (!isRedundant) {
                 peers.add(peer);
                 forEachState(cluster, peers, action);
@@ -188,7 +188,8 @@ class QuorumRuleTest {
     @ParameterizedTest
     @ValueSource(strings = {"aaaAAAAbbb", "aaaAAAbb", "aaaaAAAAbb", "aaAAAAbbbb"})
     void shouldGiveNoSecondQuorumToUnlistedMembersThatANodeCouldKnowOf(final String domains) {
-        final SmallCluster cluster = new SmallCluster(OPEN, domains, "ab", "a", domains.replace("A", "").length());
+        final SmallCluster cluster = new SmallCluster(
+                OPEN, domains, "ab", "a", domains.replace("A", "").length());
         final List<Side> sides = Side.withQuorum(cluster);
         assertFalse(sides.isEmpty());
         for (final Side side : sides) {
@@ -232,7 +233,11 @@ class QuorumRuleTest {
         }
 
         private static void addViews(
-                final SmallCluster cluster, final int listed, final int unlisted, final int known, final List<Side> sides) {
+                final SmallCluster cluster,
+                final int listed,
+                final int unlisted,
+                final int known,
+                final List<Side> sides) {
             final int self = listed > 0 ? 0 : listedOf(cluster);
             for (final Peer failure : List.of(Peer.FAILED, Peer.FAILED_AND_FORGOTTEN)) {
                 final List<Peer> peers = new ArrayList<>(Collections.nCopies(listed, Peer.UP));
@@ -240,10 +245,14 @@ class QuorumRuleTest {
                 peers.addAll(Collections.nCopies(unlisted, Peer.UP));
                 peers.addAll(Collections.nCopies(known, failure));
                 peers.addAll(Collections.nCopies(cluster.size() - peers.size(), Peer.FORGOTTEN));
-                final boolean deducts = !cluster.node(self, UNCORRECTED).quorum(peers, 1).inQuorum();
+                final boolean deducts =
+                        !cluster.node(self, UNCORRECTED).quorum(peers, 1).inQuorum();
                 for (final int mostPresent : List.of(listed + unlisted, cluster.expectedMembers())) {
-                    if (cluster.node(self, QuorumProvider.failureDomains()).quorum(peers, mostPresent).inQuorum()) {
-                        sides.add(new Side(listed, unlisted, known, 2 * mostPresent >= cluster.expectedMembers(), deducts));
+                    if (cluster.node(self, QuorumProvider.failureDomains())
+                            .quorum(peers, mostPresent)
+                            .inQuorum()) {
+                        sides.add(new Side(
+                                listed, unlisted, known, 2 * mostPresent >= cluster.expectedMembers(), deducts));
                     }
                 }
             }
@@ -251,7 +260,8 @@ class QuorumRuleTest {
 
         /** The manual lists these cases. Each needs members on the other side that this one has never seen. */
         boolean isExcusedBeside(final Side other, final SmallCluster cluster) {
-            final boolean exceedsExpected = listed + unlisted + other.listed + other.unlisted > cluster.expectedMembers();
+            final boolean exceedsExpected =
+                    listed + unlisted + other.listed + other.unlisted > cluster.expectedMembers();
             // A site that has failed over cannot tell this partition from a crash that it must survive.
             final boolean looksLikeCrash =
                     hasMetHalf && unlisted + knownElsewhere == 0 && 2 * listedOf(cluster) <= cluster.expectedMembers();

@@ -160,7 +160,8 @@ record SmallCluster(MembershipMode mode, String domains, String declared, String
             Declaration declaration = first.withPeerDomains(known);
             for (int member = 0; member < size(); member++) {
                 if (member != self && peers.get(member) == Peer.FAILED_AND_FORGOTTEN) {
-                    declaration = composer.rule.afterFailure(declaration, claims.get(member).id());
+                    declaration = composer.rule.afterFailure(
+                            declaration, claims.get(member).id());
                 }
             }
             return declaration;

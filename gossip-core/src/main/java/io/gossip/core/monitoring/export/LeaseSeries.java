@@ -33,7 +33,10 @@ final class LeaseSeries {
 
     private static Set<String> offered(final GossipStore store) {
         try {
-            return store.value(store.nodeId(), DutyRecord.KEY).orElse(DutyRecord.NONE).offers().keySet();
+            return store.value(store.nodeId(), DutyRecord.KEY)
+                    .orElse(DutyRecord.NONE)
+                    .offers()
+                    .keySet();
         } catch (final CodecException e) {
             // The gauge has no series for such a record.
             return Set.of();
@@ -43,8 +46,9 @@ final class LeaseSeries {
     private ModuleReporter.Gauge bounded(final ModuleReporter.Gauge gauge, final Set<String> offered) {
         final Map<String, Double> series = new HashMap<>();
         gauge.series().forEach((name, value) -> {
-            final boolean isKept =
-                    duties.contains(name) || locks.contains(name) || tryAdd(offered.contains(name) ? duties : locks, name);
+            final boolean isKept = duties.contains(name)
+                    || locks.contains(name)
+                    || tryAdd(offered.contains(name) ? duties : locks, name);
             series.merge(isKept ? name : OVERFLOW, value, Math::max);
         });
         return new ModuleReporter.Gauge(gauge.name(), gauge.unit(), gauge.description(), gauge.tag(), series);

@@ -32,7 +32,9 @@ class LeaseSeriesTest {
                 new DutyRecord(
                         areOffered ? names.stream().collect(Collectors.toMap(name -> name, name -> 1)) : Map.of(),
                         Set.of(),
-                        names.stream().collect(Collectors.toMap(name -> new DutyPart(name, 0), name -> new DutyRecord.Held(1, 1))),
+                        names.stream()
+                                .collect(Collectors.toMap(
+                                        name -> new DutyPart(name, 0), name -> new DutyRecord.Held(1, 1))),
                         Map.of(),
                         0,
                         0));
@@ -47,7 +49,8 @@ class LeaseSeriesTest {
     private Set<String> holdManyInTurn(final boolean areOffered) {
         final Set<String> seen = new HashSet<>();
         for (int first = 0; first < 2 * LeaseSeries.MAX_NAMES; first += BATCH) {
-            seen.addAll(hold(IntStream.range(first, first + BATCH).mapToObj(i -> "n" + i).toList(), areOffered));
+            seen.addAll(hold(
+                    IntStream.range(first, first + BATCH).mapToObj(i -> "n" + i).toList(), areOffered));
         }
         return seen;
     }

@@ -56,7 +56,7 @@ class HealthEvaluatorTest {
         assertFalse(managed.ready());
         assertEquals(
                 "Not ready: 1 of 3 members up, 2 needed, missing b, c; start the missing nodes, or change the declared"
-                        + " members with updateCluster.",
+                        + " members in GOSSIP_MEMBERS, members(…) or updateCluster.",
                 managed.summary());
         assertEquals(List.of("no-quorum"), codes(managed));
         assertEquals(
