@@ -10,7 +10,6 @@ import io.gossip.spi.duty.DutyRecord;
 import io.gossip.spi.duty.DutyTable;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Looks up the holders of shards and locks, and remembers them until a duty record or a member changes. Thread-safe. */
@@ -35,17 +34,12 @@ final class HolderCache {
 
     /** Finds each holder on demand, so that a change costs nothing for the leases that no caller looks up. */
     private static final class Holders {
-        private final Map<NodeId, DutyRecord> up = new TreeMap<>();
+        private final Map<NodeId, DutyRecord> up;
         private final Map<Query, Optional<NodeId>> known = new ConcurrentHashMap<>();
         private final int capacity;
 
         Holders(final Map<NodeId, DutyRecord> records, final ClusterView view) {
-            records.forEach((id, record) -> {
-                final ClusterView.Member member = view.members().get(id);
-                if (member != null && member.status().countsAsUp()) {
-                    up.put(id, record);
-                }
-            });
+            up = DutyTable.up(records, view);
             capacity = MAX_UNHELD
                     + up.values().stream()
                             .mapToInt(record -> record.held().size())

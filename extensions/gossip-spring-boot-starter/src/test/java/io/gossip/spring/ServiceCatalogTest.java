@@ -64,10 +64,12 @@ class ServiceCatalogTest {
     @ParameterizedTest
     @CsvSource({"shop_orders, shop_orders", "::1, [::1]"})
     void shouldListTheHostAsItWasOffered(final String offered, final String listed) {
-        final Gossiper node = VirtualCluster.builder().nodes(1).start().node("n0").gossiper();
+        final Gossiper node =
+                VirtualCluster.builder().nodes(1).start().node("n0").gossiper();
         final Services services = Services.of(node);
         services.offer("web", Endpoint.at(80).host(offered));
-        final ServiceInstance instance = new ServiceCatalog(services, node).instances("web").get(0);
+        final ServiceInstance instance =
+                new ServiceCatalog(services, node).instances("web").get(0);
         assertEquals(listed, instance.getHost());
         assertEquals("http://" + listed + ":80", instance.getUri().toString());
     }

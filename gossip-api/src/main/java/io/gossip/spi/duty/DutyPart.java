@@ -21,11 +21,11 @@ public record DutyPart(String duty, int number) implements Comparable<DutyPart> 
     public DutyPart {
         if (Arguments.notNull(duty, "duty").isEmpty()
                 || duty.length() > MAX_LENGTH
-                || duty.chars().anyMatch(Character::isISOControl)) {
+                || hasCharacterOfType(duty, Character.CONTROL)) {
             throw new InvalidValueException("must have 1 to " + MAX_LENGTH
                     + " characters and no control characters, duty='" + PlainText.of(duty) + "'");
         }
-        if (hasUnpairedSurrogate(duty)) {
+        if (hasCharacterOfType(duty, Character.SURROGATE)) {
             throw new InvalidValueException(
                     "the name contains an unpaired surrogate and cannot be sent as UTF-8: do not cut a name inside a"
                             + " character, duty='" + PlainText.of(duty) + "'");
@@ -33,8 +33,14 @@ public record DutyPart(String duty, int number) implements Comparable<DutyPart> 
         Arguments.inRange(number, 0, MAX_PARTS - 1, "part");
     }
 
-    private static boolean hasUnpairedSurrogate(final String name) {
-        return name.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE);
+    /** A surrogate counts only if it is unpaired. Allocates nothing, because each shard of each record is validated. */
+    private static boolean hasCharacterOfType(final String name, final int type) {
+        for (int i = 0; i < name.length(); i += Character.charCount(name.codePointAt(i))) {
+            if (Character.getType(name.codePointAt(i)) == type) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.gossip.spi.duty;
 
+import io.gossip.ClusterView;
 import io.gossip.GossipStore;
 import io.gossip.NodeId;
 import io.gossip.NodeValue;
@@ -61,6 +62,17 @@ public final class DutyTable {
                 up.put(stored.id(), stored.value().get());
             }
         }
+        return up;
+    }
+
+    /** Returns those of the given records whose members are up in a view. */
+    public static Map<NodeId, DutyRecord> up(final Map<NodeId, DutyRecord> records, final ClusterView view) {
+        Arguments.notNull(view, "view");
+        final Map<NodeId, DutyRecord> up = new TreeMap<>(Arguments.notNull(records, "records"));
+        up.keySet().removeIf(id -> {
+            final ClusterView.Member member = view.members().get(id);
+            return member == null || !member.status().countsAsUp();
+        });
         return up;
     }
 

@@ -56,6 +56,11 @@ class LargeWriteBacklogSimulation {
             cluster.run(ofSeconds(1));
             assertEquals(Optional.empty(), backlog(cluster));
         }
-        assertFalse(cluster.node("joiner").store().value(NodeId.of("n0"), StoreKey.int64("load")).isPresent(), "it still downloads");
+        assertFalse(
+                cluster.node("joiner")
+                        .store()
+                        .value(NodeId.of("n0"), StoreKey.int64("load"))
+                        .isPresent(),
+                "it still downloads");
     }
 }

@@ -217,7 +217,9 @@ class LeaseSettingsSimulation {
         run(8);
         assertEquals(LockAttempt.Outcome.LIMIT_REACHED, attempt.join().outcome());
         final List<NodeHealth.Problem> problems = cluster.node("n0").reportedProblems();
-        assertTrue(problems.stream().anyMatch(problem -> problem.remedy().contains("maxKeysPerOwner")), problems::toString);
+        assertTrue(
+                problems.stream().anyMatch(problem -> problem.remedy().contains("maxKeysPerOwner")),
+                problems::toString);
     }
 
     private Duties open(final String id, final String voters, final int leaseSeconds) {

@@ -38,7 +38,12 @@ class ServiceOfferProperties {
     @Provide
     Arbitrary<String> texts() {
         return Arbitraries.frequencyOf(
-                Tuple.of(9, Arbitraries.strings().withChars("aZ1=.:/%İß你").ofMinLength(1).ofMaxLength(4)),
+                Tuple.of(
+                        9,
+                        Arbitraries.strings()
+                                .withChars("aZ1=.:/%İß你")
+                                .ofMinLength(1)
+                                .ofMaxLength(4)),
                 Tuple.of(1, Arbitraries.strings().ofMaxLength(3)));
     }
 
@@ -50,7 +55,8 @@ class ServiceOfferProperties {
             @ForAll("texts") final String name,
             @ForAll("texts") final String value) {
         try {
-            services.zone(zone).offer(service, Endpoint.at(80).host(host).version(value).metadata(name, value));
+            services.zone(zone)
+                    .offer(service, Endpoint.at(80).host(host).version(value).metadata(name, value));
         } catch (final InvalidValueException e) {
             return;
         }
@@ -68,7 +74,8 @@ class ServiceOfferProperties {
         final InvalidValueException refusal =
                 assertThrows(InvalidValueException.class, () -> Endpoint.at(80).host("shop:8080"));
         assertTrue(refusal.getMessage().contains("shop:8080"), refusal::getMessage);
-        for (final String host : List.of("", "shop_orders", "shop.example.", "::1", "fe80::1%eth0", "::ffff:10.0.0.1")) {
+        for (final String host :
+                List.of("", "shop_orders", "shop.example.", "::1", "fe80::1%eth0", "::ffff:10.0.0.1")) {
             services.offer("web", Endpoint.at(80).host(host));
             assertEquals(1, services.instances("web").size(), host);
         }
