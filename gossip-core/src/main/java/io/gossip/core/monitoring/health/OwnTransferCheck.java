@@ -26,13 +26,22 @@ public final class OwnTransferCheck implements BacklogCheck.Transfers {
     @Override
     public void beginWindow() {
         startVersion = version();
-        startBacklog = backlog();
+        // Transfers that begin during the window have no earlier backlog to compare with.
+        startBacklog = countWaiting(Long.MAX_VALUE) >= enoughPeers() ? backlog() : Long.MAX_VALUE;
     }
 
     @Override
     public boolean areWaiting() {
-        final int enough = Math.min(ENOUGH_PEERS, context.table().presentCount() / 2 + 1);
-        return bulk.countBehind(context.self().hash(), startVersion) >= enough;
+        return countWaiting(startVersion) >= enoughPeers();
+    }
+
+    private int countWaiting(final long version) {
+        return bulk.countBehind(context.self().hash(), version);
+    }
+
+    private int enoughPeers() {
+        final int peers = context.table().presentCount() - 1;
+        return Math.min(ENOUGH_PEERS, peers / 2 + 1);
     }
 
     @Override
