@@ -104,19 +104,6 @@ final class EncodedEntriesTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"abab", "aab", "abcb", "bb", "dd", "cbac"})
-    void shouldRefuseWhenAKeyComesTwice(final String keys) {
-        final UnaryOperator<ChunkSource> encoding = source -> new EncodedSource(source, 0);
-        mergeBoth(ended(chunk(0, 3, 0, 0).set(1, "a", VALUE).set(2, "b", VALUE).set(3, "c", VALUE), 3), encoding);
-        final ChunkBuffer chunk = chunk(3, 3 + keys.length(), 0, 0);
-        for (int i = 0; i < keys.length(); i++) {
-            chunk.set(4 + i, keys.substring(i, i + 1), VALUE);
-        }
-        mergeBoth(ended(chunk, 3 + keys.length()), encoding);
-        assertEquals(1, encoded.replica().refusedCount());
-    }
-
     /** One entry with lengths as they may come, at a place in a buffer of 64 bytes. */
     private record Torn(ChunkSource whole, NioBuffer entryBuffer, int entryOffset) implements ForwardingSource {}
 

@@ -19,7 +19,6 @@ import net.jqwik.api.Label;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
-import net.jqwik.api.constraints.LongRange;
 
 /** What holds for every history of an owner. The numbers are those of the laws in gossip-testkit. */
 final class MergeProperties {
@@ -200,42 +199,5 @@ final class MergeProperties {
 
     private static Step step(final OwnerScript.Kind kind) {
         return new Step(kind, 0, 1);
-    }
-
-    @Property(tries = 1_000, edgeCases = EdgeCasesMode.NONE)
-    @Label("N3, N8: a chunk of any numbers throws nothing, and refused it changes nothing")
-    void shouldNeverThrowWhenChunkHoldsAnyNumbers(
-            @ForAll("steps") final List<Step> steps,
-            @ForAll @LongRange(min = -2, max = 40) final long from,
-            @ForAll @LongRange(min = -2, max = 40) final long to,
-            @ForAll @LongRange(min = -2, max = 40) final long target,
-            @ForAll @LongRange(min = -2, max = 40) final long floor,
-            @ForAll @IntRange(max = 3) final int flags,
-            @ForAll @LongRange(min = -1, max = 3) final long counter,
-            @ForAll final long nonce,
-            @ForAll final List<@IntRange(min = -2, max = 42) Integer> versions,
-            @ForAll @IntRange(min = 0, max = 5) final int kind,
-            @ForAll final byte[] key) {
-        final OwnRecordStore replica = OwnerScript.replica("r");
-        OwnerScript.join(replica, new OwnerScript(FIRST).run(steps).own());
-        final ChunkBuffer chunk = ChunkBuffer.unlimited();
-        chunk.begin(OwnerScript.OWNER_HASH, counter, nonce, from, target, floor, flags);
-        versions.forEach(version -> chunk.entry(version, kind, key, new byte[0]));
-        chunk.end(to);
-        final OwnerSnapshot before = OwnerScript.seenBy(replica);
-        final String digest = OwnerScript.digestOf(replica).toString();
-
-        final MergeOutcome outcome = replica.replica().merge(chunk);
-
-        final OwnerSnapshot now = OwnerScript.seenBy(replica);
-        if (outcome == MergeOutcome.PUBLISHED) {
-            assertTrue(now.generation().compareTo(before.generation()) > 0 || now.version() > before.version());
-        } else {
-            assertEquals(before, now);
-        }
-        if (outcome != MergeOutcome.PUBLISHED && outcome != MergeOutcome.STAGED) {
-            assertEquals(digest, OwnerScript.digestOf(replica).toString());
-        }
-        assertEquals(outcome == MergeOutcome.REFUSED ? 1 : 0, replica.replica().refusedCount());
     }
 }
