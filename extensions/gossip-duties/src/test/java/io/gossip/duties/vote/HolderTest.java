@@ -201,6 +201,44 @@ class HolderTest implements Holder.Effects {
         assertEquals(List.of(report), ended);
     }
 
+    @Test
+    void shouldLoseALockAtOnceWhenMostVotersSayThatAnotherHasIt() {
+        final DutyPart job = new DutyPart("job", 0);
+        final List<Object> events = new ArrayList<>();
+        final LockLease.Request request =
+                new LockLease.Request(Duration.ofHours(1).toNanos(), 0, 0, false);
+        final LockLease lock = holder.locks().acquire(job, request, new RecordingListener(events), nowNs);
+        pass(Duration.ZERO);
+        reply(Verdict.YES, question -> true);
+        pass(Duration.ofSeconds(1));
+        reply(Verdict.MISMATCH, question -> true);
+        final Reply taken = new Reply(Verdict.YES, 0, 0, Map.of(job, new Reply.Refusal(2_000, 9, false)), 0);
+        for (final Question question : List.copyOf(open)) {
+            holder.onReply(question.round, question.voter, question.ballot, taken, nowNs, EPOCH_MS);
+        }
+
+        assertFalse(lock.isValid(nowNs));
+        assertEquals(List.of(LockLease.Result.ACQUIRED, LockLease.Loss.NOT_RENEWED), events);
+    }
+
+    private record RecordingListener(List<Object> events) implements LockLease.Listener {
+        @Override
+        public void onResult(final LockLease.Result result) {
+            events.add(result);
+        }
+
+        @Override
+        public void onLapsed() {}
+
+        @Override
+        public void onLost(final LockLease.Loss loss) {
+            events.add(loss);
+        }
+
+        @Override
+        public void onReleased(final boolean isConfirmed) {}
+    }
+
     /** A voter renews an expired grant, even if another member has held the lease in between. */
     @Test
     void shouldNotReviveAnExpiredLeaseWhenARenewalIsAnsweredLate() {

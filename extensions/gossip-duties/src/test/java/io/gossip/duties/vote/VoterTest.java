@@ -167,12 +167,32 @@ class VoterTest {
         voter.onWritten(look());
         askForAll(Kind.ACQUIRE, "orders", TERM + 9);
         assertEquals(Verdict.FULL, ask(Kind.ACQUIRE, ASKER, TERM + 9, VOTERS).verdict(), "there is no room");
+        assertTrue(voter.isFull(nowNs + Duration.ofSeconds(59).toNanos()));
+        assertFalse(voter.isFull(nowNs + Duration.ofMinutes(1).toNanos()));
         ask(Kind.RELEASE, ASKER, TERM + 9, VOTERS);
         assertEquals(null, voter.grant(PART));
         pass(Duration.ofSeconds(64));
         look();
         assertFalse(confirms(OTHER, TERM + 9), "terms never fall");
         assertTrue(confirms(OTHER, TERM + 10));
+    }
+
+    @Test
+    void shouldRefuseOnlyNewReservationsWhenItHasNoRoomForThem() {
+        final LockFields restoration = new LockFields(0, 60_000, 1, 0, LockFields.Mode.RESTORE);
+        final Map<DutyPart, Long> tokens = new TreeMap<>();
+        for (int i = 0; i < ReservationTable.LIMIT; i++) {
+            tokens.put(new DutyPart("orders", i), TERM);
+        }
+        // It follows the others, and finds no room.
+        tokens.put(PART, TERM);
+        voter.answer(new Ballot(Kind.RENEW, ASKER, 3_000, VOTERS, restoration, tokens, 0, 0), nowNs);
+        grow();
+        voter.onWritten(look());
+
+        final Ballot another = new Ballot(Kind.RENEW, ASKER, 3_000, VOTERS, restoration, Map.of(PART, TERM), 0, 0);
+        assertEquals(Verdict.FULL, voter.answer(another, nowNs).verdict());
+        assertTrue(confirms(OTHER, TERM + 1));
     }
 
     /** As with a lock for each of many orders. */
