@@ -47,6 +47,7 @@ final class MemberProcess implements Holder.Effects {
     private int unreportedReleases;
     private int losses;
     private int publishCount;
+    private boolean hasReserved;
     private boolean isLeaving;
     private boolean isClosed;
 
@@ -98,8 +99,8 @@ final class MemberProcess implements Holder.Effects {
         return holder.isIdle() && holder.dueNs(nowNs()) == Holder.NEVER;
     }
 
-    boolean isReleasing() {
-        return holder.isReleasing();
+    boolean hasReserved() {
+        return hasReserved;
     }
 
     // The duty cycle
@@ -162,6 +163,7 @@ final class MemberProcess implements Holder.Effects {
         execute(() -> {
             final LockListener listener = new LockListener();
             openRequests++;
+            hasReserved |= isReserved;
             listener.lock = holder.locks()
                     .acquire(name, new LockLease.Request(HOUR_NS, 0, waitNs, isReserved), listener, nowNs());
             leases.add(listener.lock);
