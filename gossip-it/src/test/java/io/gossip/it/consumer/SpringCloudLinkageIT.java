@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.Location;
 import io.gossip.it.process.FinishedProcess;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,7 +71,7 @@ class SpringCloudLinkageIT {
                 if (entry.getName().matches("BOOT-INF/lib/(spring-cloud-commons-5|gossip-spring-boot-starter).*")) {
                     final Path copy = folder.resolve(libraries.size() + ".jar");
                     Files.copy(jar.getInputStream(entry), copy);
-                    libraries.add(Location.of(copy));
+                    libraries.add(Location.of(URI.create("jar:" + copy.toUri() + "!/")));
                 }
             }
         }
