@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.Question;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LinkModel;
+import io.gossip.sim.swarm.Listeners;
+import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +56,47 @@ class WaitingRequestSimulation {
         ask("n1", 1, TIMEOUT);
 
         assertEquals(MEMBER_SLOTS + 1, handled.size());
+    }
+
+    private void cancel(final List<CompletableFuture<String>> answers) {
+        answers.forEach(answer -> answer.cancel(false));
+        cluster.run(STEP);
+    }
+
+    @Test
+    void shouldFreeTheSlotsOfCancelledRequestsThatNoHandlerHasSeen() {
+        Listeners.block(cluster.node("n0"), Duration.ofSeconds(1));
+        final List<CompletableFuture<String>> unwanted = ask("n1", MEMBER_SLOTS, TIMEOUT);
+        ask("n1", MEMBER_SLOTS, TIMEOUT);
+
+        cancel(unwanted);
+
+        assertEquals(2 * MEMBER_SLOTS, cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_HEARD));
+        cluster.run(Duration.ofSeconds(1));
+        assertEquals(MEMBER_SLOTS, handled.size());
+    }
+
+    @Test
+    void shouldKeepTheSlotOfACancelledRequestUntilItsHandlerResponds() {
+        cancel(ask("n1", MEMBER_SLOTS, TIMEOUT));
+        ask("n1", 2, TIMEOUT);
+        assertEquals(MEMBER_SLOTS, handled.size());
+
+        handled.get(0).run();
+        cluster.run(STEP);
+
+        assertEquals(MEMBER_SLOTS + 1, handled.size());
+    }
+
+    @Test
+    void shouldNotSendTheAnswersToCancelledRequests() {
+        cancel(ask("n1", MEMBER_SLOTS, TIMEOUT));
+        final long before = cluster.traffic("n0", Lane.BEST_EFFORT).bytesSent();
+
+        handled.forEach(Runnable::run);
+        cluster.run(STEP);
+
+        assertTrue(cluster.traffic("n0", Lane.BEST_EFFORT).bytesSent() - before < MEMBER_SLOTS);
     }
 
     @Test
