@@ -30,6 +30,9 @@ public final class SharedLink {
     /** The time at which the queue will be empty. */
     private long freeNs = Long.MIN_VALUE / 2;
 
+    /** The connection that has queued the last segment, or null. */
+    private Connection lastSender;
+
     private long packets;
     private long bytes;
     private long dropped;
@@ -83,11 +86,12 @@ public final class SharedLink {
     /**
      * Queues as many bytes as possible and subtracts them from {@link Flight#left}.
      *
+     * @param isFair whether connections get equal shares; otherwise one keeps the link while it has messages
      * @return the time of the flight's next step, or a negative value if it was dropped
      */
-    long send(final Flight flight, final long nowNs) {
+    long send(final Flight flight, final boolean isFair, final long nowNs) {
         if (flight.lane == Lane.RELIABLE) {
-            return sendSegments(flight, nowNs);
+            return sendSegments(flight, isFair, nowNs);
         }
         packets++;
         bytes += flight.length;
@@ -131,16 +135,19 @@ public final class SharedLink {
         return leftNs;
     }
 
-    private long sendSegments(final Flight flight, final long nowNs) {
+    private long sendSegments(final Flight flight, final boolean isFair, final long nowNs) {
         final long roomNs = Math.max(bandwidth.othersNs(), bandwidth.queueNs() / 2);
         while (flight.left > 0 && waitNs(nowNs) <= roomNs) {
             final int length = Math.min(SEGMENT_LENGTH, flight.left);
             add(length, nowNs);
+            lastSender = flight.connection;
             flight.left -= length;
             bytes += length;
             packets += flight.left == 0 ? 1 : 0;
         }
-        return flight.left == 0 ? freeNs : freeNs - roomNs;
+        // A connection that has just sent tries again a moment after those that are waiting.
+        final boolean yields = isFair && flight.connection.equals(lastSender);
+        return flight.left == 0 ? freeNs : freeNs - roomNs + (yields ? 1 : 0);
     }
 
     private long waitNs(final long nowNs) {

@@ -39,6 +39,24 @@ class TcpSenderTest {
         assertEquals(seconds, b.received.get(99).elapsedNs() / 1e9, seconds / 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 20_000})
+    void shouldShareAFullLinkEvenlyBetweenConnections(final int length) {
+        final TestNetwork.Node c = net.open(3);
+        net.network.modelTcp();
+        faults.bandwidth(a.address(), Bandwidth.ofKilobits(2_000));
+
+        for (final TestNetwork.Node receiver : List.of(b, c)) {
+            for (int i = 0; i < 2_000_000 / length; i++) {
+                a.send(Lane.RELIABLE, receiver, i, length);
+            }
+        }
+        net.runMs(5_000);
+
+        assertEquals(600_000, b.numbers().size() * length, 90_000);
+        assertEquals(600_000, c.numbers().size() * length, 90_000);
+    }
+
     @Test
     void shouldResumeOnlyAfterTheBackoffWhenACutEnds() {
         sendDuringCut();
