@@ -68,7 +68,28 @@ class LoadRecoverySimulation {
         assertEquals(Set.of(NoAnswer.ANSWER_LOST), stalled.failures.keySet());
     }
 
-    /** The transfer to n2 takes so long that it earns no credit. The default rate suffices for that member, but not for all. */
+    /** The answers fill 72 % of the link, and one late round trip must not cost all credit. */
+    @Test
+    void shouldDrainABacklogOnABusyLink() {
+        final SteadyLoad load = start(1, LinkModel.lan(), new SteadyLoad.Shape(SteadyLoad.Call.ONE, 1_000, 60_000, 2));
+        cluster.bandwidth("n1", Bandwidth.ofKilobits(100_000));
+        load.run(145, ofSeconds(2));
+
+        load.run(5 * 145, ofMillis(150));
+
+        assertRecovers(load, 145);
+    }
+
+    /** The requests fill 60 % of the link, and each takes 16 ms to pass it. */
+    @Test
+    void shouldExceedTheDefaultRateWhenARequestTakesLongToTransfer() {
+        final SteadyLoad load = start(1, LinkModel.lan(), new SteadyLoad.Shape(SteadyLoad.Call.ONE, 20_000, 100, 2));
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(10_000));
+
+        assertRecovers(load, 36);
+    }
+
+    /** The default rate suffices for n2, whose link is narrow, but not for all members. */
     @Test
     void shouldRecoverBesideANarrowLinkWhenTheCallerWaitsForAll() {
         final SteadyLoad load = start(5, LinkModel.lan(), new SteadyLoad.Shape(SteadyLoad.Call.ALL, 20_000, 100, 20));
