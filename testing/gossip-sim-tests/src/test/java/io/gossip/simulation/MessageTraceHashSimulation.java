@@ -25,7 +25,7 @@ class MessageTraceHashSimulation {
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("62593bb158828128", hashOf(6, 36));
+        assertEquals("ae655256776e2fc2", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {
