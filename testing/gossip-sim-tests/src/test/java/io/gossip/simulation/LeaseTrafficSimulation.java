@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases and the application's messages do not delay each other. */
 class LeaseTrafficSimulation {
@@ -93,6 +94,26 @@ class LeaseTrafficSimulation {
         final long fullRate = 30 * MessageLimits.defaults().bytesPerSecond();
         final long sent = narrow.cluster.traffic("n3", Lane.BEST_EFFORT).bytesSent();
         assertTrue(sent < fullRate * 3 / 4, () -> "sent=" + sent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2_000, 10_000})
+    @Tag("long")
+    void shouldRenewAndKeepAllMembersUpWhileLongRequestsOverloadTheLink(final int kilobits) {
+        final FencedLock lock = lab.acquire(lab.duties("n3").lock("job", HOUR));
+        final RequestLoad load = new RequestLoad(lab.cluster);
+        lab.cluster.network().modelTcp();
+        lab.cluster.bandwidth("n3", Bandwidth.ofKilobits(kilobits));
+        VOTERS.forEach(voter -> load.serve(voter, 1, 0));
+
+        for (int i = 0; i < 30 * kilobits / 200; i++) {
+            VOTERS.forEach(voter -> load.ask("n3", voter, 20_000, 5_000));
+            lab.cluster.run(Duration.ofMillis(200_000 / kilobits));
+            assertTrue(lock.holds());
+            lab.cluster
+                    .nodes()
+                    .forEach(node -> assertEquals(5, node.gossiper().view().up().size()));
+        }
     }
 
     /** With the application's rate and its initial burst, the loop would take more than two seconds. */

@@ -1,10 +1,17 @@
 package io.gossip.core.messenger.unicast.channel;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.MessageLimits;
 import io.gossip.core.finding.Findings;
 import io.gossip.core.fixture.Parts;
+import io.gossip.core.wire.Letter;
+import io.gossip.core.wire.LetterKind;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ChannelTest {
     private static final long US = 1_000;
 
-    private final Parts parts = new Parts().withMembers(1);
+    private final Parts parts = new Parts().withMembers(2);
     private final UnicastContext context = new UnicastContext(
             parts.context(), MessageLimits.defaults(), new Findings(), (member, lane, sequence) -> 0, 1_000_000 * US);
     private final Channel channel = context.peer(parts.member(1).hash()).datagrams;
@@ -29,6 +36,45 @@ class ChannelTest {
         }
         nowNs += receiptAfterUs * US;
         channel.onAcknowledged(letter, letter.toLetter(nowNs).receipt(true), 0, nowNs);
+    }
+
+    /** Returns the channel of the reliable lane after a late receipt, with letters in flight that exceed its limit. */
+    private Channel overloadStream() {
+        final Channel stream = channel.peer.stream;
+        final List<Letter> letters = new ArrayList<>();
+        for (int number = 1; number <= 10; number++) {
+            final Letter.Way way = new Letter.Way(number, 0, channel.peer.hash, 0, 1, 0);
+            letters.add(Letter.asking(LetterKind.ASKED, way, 0, 0, new byte[1], new byte[2_000]));
+            stream.backlog.onSent(letters.get(number - 1), 1_000_000 * US, number);
+        }
+        stream.onDirectReceipt(letters.get(0).receipt(true), 1_000 * US);
+        nowNs = 900_000 * US;
+        stream.onDirectReceipt(letters.get(1).receipt(true), nowNs);
+        assertFalse(stream.isWindowOpen(nowNs));
+        return stream;
+    }
+
+    @Test
+    void shouldNotHoldBackLettersThatTakeARelay() {
+        final Channel stream = overloadStream();
+
+        parts.member(1).link().onRelayed(parts.member(2).hash());
+
+        assertTrue(stream.isWindowOpen(nowNs));
+    }
+
+    @Test
+    void shouldNoLongerCountTheLettersThatAPingHasPassed() {
+        final Channel stream = overloadStream();
+        final SentLetter letter = new SentLetter(channel.peer, 0, nowNs);
+        letter.channel = stream;
+        stream.send(letter, 0, nowNs);
+        nowNs += 2_000_000 * US;
+        stream.onTimer(nowNs);
+
+        stream.onPingAcknowledged(nowNs, nowNs + US);
+
+        assertTrue(stream.isWindowOpen(nowNs + US));
     }
 
     @ParameterizedTest
