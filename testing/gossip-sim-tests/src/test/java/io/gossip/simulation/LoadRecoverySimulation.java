@@ -68,6 +68,21 @@ class LoadRecoverySimulation {
         assertEquals(Set.of(NoAnswer.ANSWER_LOST), stalled.failures.keySet());
     }
 
+    @ParameterizedTest
+    @CsvSource({"FIRST, 10000, 150", "FOR_EACH, 20000, 150", "FIRST, 1000, 1000"})
+    void shouldRecoverQuorumReadsWhoseAnswersExceedTheDefaultRate(
+            final SteadyLoad.Call call, final int answerLength, final int rate) {
+        final LinkModel link = LinkModel.lan().withLatency(ofMillis(20), ofMillis(22));
+        final SteadyLoad load = start(3, link, new SteadyLoad.Shape(call, 100, answerLength, 2));
+        load.run(rate, ofSeconds(3));
+
+        cluster.pause("n1");
+        load.run(rate, ofSeconds(1));
+        cluster.resume("n1");
+
+        assertRecovers(load, rate);
+    }
+
     /** The answers fill 72 % of the link, and one late round trip must not cost all credit. */
     @Test
     void shouldDrainABacklogOnABusyLink() {

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("long")
 class RateWarningSimulation {
     private static final Question<String, String> WORK = Question.utf8("work");
+    private static final Question<String, String> OTHER = Question.utf8("other");
     private static final Topic<String> NOTE = Topic.utf8("note");
     private static final Topic<String> EVENT = Topic.utf8("event");
     private static final Duration LATENCY = Duration.ofNanos(100_000);
@@ -77,6 +78,21 @@ class RateWarningSimulation {
     void shouldNotOutrunTheSlowestMemberOfAQuorum(final int length, final int answerLength, final int millis) {
         serve("n3", answerLength, Duration.ofMillis(millis));
         askQuorum(length, answerLength);
+    }
+
+    @Test
+    void shouldNotOutrunTheSlowestMemberOfAQuorumBesideRequestsWithoutAWarning() {
+        serve("n3", 6_000, Duration.ofMillis(8));
+        for (final String id : List.of("n1", "n2")) {
+            cluster.node(id).messenger().answer(OTHER, request -> request.answer(""));
+            askEveryMillisecond(NodeId.of(id));
+        }
+        askQuorum(1, 6_000);
+    }
+
+    private void askEveryMillisecond(final NodeId member) {
+        final var unused = client.ask(member, OTHER, "", TIMEOUT);
+        cluster.node("n0").runAfter(Duration.ofMillis(1), () -> askEveryMillisecond(member));
     }
 
     @Test
