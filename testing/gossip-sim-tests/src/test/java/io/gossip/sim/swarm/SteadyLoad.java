@@ -27,7 +27,9 @@ public final class SteadyLoad {
         ONE,
         ALL,
         FIRST,
-        FOR_EACH
+        FOR_EACH,
+        /** The caller takes the first answer, and cancels the other requests. */
+        HEDGED
     }
 
     /** The requests of a load, and the mean time of their handlers. */
@@ -37,16 +39,17 @@ public final class SteadyLoad {
     public static final class Outcome {
         public final Map<NoAnswer, Integer> failures = new EnumMap<>(NoAnswer.class);
         public long longestMillis;
+        public int answers;
         private int open;
     }
 
     private static final Question<byte[], byte[]> WORK = Question.of("steady", ValueCodec.bytes(), ValueCodec.bytes());
-    private static final Duration TIMEOUT = ofSeconds(5);
 
     private final VirtualCluster cluster;
     private final List<VirtualNode> callers;
     private final List<NodeId> servers;
     private final Shape shape;
+    private Duration timeout = ofSeconds(5);
     private final byte[] request;
     private long stalledUntilNs;
     private int calls;
@@ -75,6 +78,11 @@ public final class SteadyLoad {
         }
     }
 
+    /** Sets the timeout of further calls, which is five seconds at first. */
+    public void timeout(final Duration value) {
+        timeout = value;
+    }
+
     /** Makes the handlers of the first server wait until this much time has passed. */
     public void stall(final Duration time) {
         stalledUntilNs = cluster.elapsed().plus(time).toNanos();
@@ -92,8 +100,13 @@ public final class SteadyLoad {
 
     /** Runs the load for a second, and continues it until the calls of that second have ended. */
     public Outcome sample(final int perSecond) {
-        final Outcome outcome = run(perSecond, ofSeconds(1));
-        final Duration deadline = cluster.elapsed().plus(TIMEOUT.multipliedBy(2));
+        return sample(perSecond, ofSeconds(1));
+    }
+
+    /** Runs the load for a period, and continues it until the calls of that period have ended. */
+    public Outcome sample(final int perSecond, final Duration period) {
+        final Outcome outcome = run(perSecond, period);
+        final Duration deadline = cluster.elapsed().plus(timeout.multipliedBy(2));
         while (outcome.open > 0) {
             assertTrue(cluster.elapsed().compareTo(deadline) < 0, "a call has outlasted its timeout");
             run(perSecond, ofMillis(100));
@@ -101,26 +114,37 @@ public final class SteadyLoad {
         return outcome;
     }
 
+    /** Sends one further request from the first caller to the first server. */
+    public CompletableFuture<byte[]> askFirstServer() {
+        return callers.get(0).messenger().ask(servers.get(0), WORK, request, timeout);
+    }
+
     private void call(final Outcome outcome) {
         final VirtualNode caller = callers.get(calls++ % callers.size());
         final List<NodeId> asked =
                 shape.call == Call.ONE ? List.of(servers.get(calls / callers.size() % servers.size())) : servers;
         final Duration start = cluster.elapsed();
-        final Answers<byte[]> answers = caller.messenger().askEach(asked, WORK, request, TIMEOUT);
+        final Answers<byte[]> answers = caller.messenger().askEach(asked, WORK, request, timeout);
         if (shape.call == Call.FOR_EACH) {
             answers.forEach((server, answer) -> {});
         }
         outcome.open++;
-        final CompletableFuture<?> unused = (shape.call == Call.FIRST
-                        ? answers.first(asked.size() / 2 + 1)
-                        : answers.all())
-                .thenCompose(some -> answers.all())
-                .thenRun(() -> {
-                    outcome.open--;
-                    outcome.longestMillis = Math.max(
-                            outcome.longestMillis,
-                            cluster.elapsed().minus(start).toMillis());
-                    answers.missing().values().forEach(reason -> outcome.failures.merge(reason, 1, Integer::sum));
-                });
+        final CompletableFuture<?> unused = endOf(answers, asked.size()).thenAccept(received -> {
+            outcome.open--;
+            outcome.answers += received.size();
+            outcome.longestMillis = Math.max(
+                    outcome.longestMillis, cluster.elapsed().minus(start).toMillis());
+            if (shape.call != Call.HEDGED || received.isEmpty()) {
+                answers.missing().values().forEach(reason -> outcome.failures.merge(reason, 1, Integer::sum));
+            }
+        });
+    }
+
+    private CompletableFuture<Map<NodeId, byte[]>> endOf(final Answers<byte[]> answers, final int asked) {
+        return switch (shape.call) {
+            case FIRST -> answers.first(asked / 2 + 1).thenCompose(quorum -> answers.all());
+            case HEDGED -> answers.first(1).whenComplete((first, failure) -> answers.close());
+            default -> answers.all();
+        };
     }
 }
