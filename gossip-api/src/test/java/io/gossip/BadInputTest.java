@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.spi.AbstractValueHandle;
 import io.gossip.spi.ForwardingModuleSupport;
+import io.gossip.spi.LookupCache;
 import io.gossip.spi.ModuleSupport;
 import io.gossip.spi.NioBuffer;
 import io.gossip.spi.NodeAccess;
@@ -40,6 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -167,6 +169,8 @@ class BadInputTest {
                 }
             }),
             entry(ModuleSupport.class, ModuleSupport.NONE),
+            entry(BiFunction.class, (BiFunction<Object, Object, Object>) (first, second) -> first),
+            entry(LookupCache.class, new LookupCache<>(StoreKey.utf8("key"), (values, view) -> values)),
             entry(GossipStartConfiguration.class, GossipStartConfiguration.alone()),
             entry(GossiperConfiguration.class, Samples.gossiper()),
             entry(NodeId.class, Samples.A),

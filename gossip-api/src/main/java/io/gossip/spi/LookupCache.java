@@ -77,6 +77,8 @@ public final class LookupCache<T, R> {
     /** Returns the current result for a node. A restarted simulated node passes its new store. */
     @SuppressWarnings("ReferenceEquality")
     public R get(final GossipStore store, final ModuleSupport support) {
+        Arguments.notNull(store, "store");
+        Arguments.notNull(support, "support");
         final Snapshot<T, R> cached = last;
         final long count = support.changeCount(key.name());
         if (cached != null

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** A chunk with encoded entries, which may be damaged. Like the decoder of packets, it checks their lengths only when it is rewound. */
 final class PacketSource implements ForwardingSource {
-    /** What a source reveals about its bytes, which decides the paths that a merge can take. */
+    /** The form in which a source exposes its bytes, which decides the paths that a merge can take. */
     enum Form {
         /** No fast path. */
         FIELDS,
