@@ -1,0 +1,99 @@
+package io.gossip.simulation;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.Generation;
+import io.gossip.GossipEvent;
+import io.gossip.MembershipMode;
+import io.gossip.NodeId;
+import io.gossip.NodeStatus;
+import io.gossip.Retention;
+import io.gossip.StoreKey;
+import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualNode;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Members return from a partition after both sides have removed each other. Only those that were cut off have to catch up. */
+class LateReturnSimulation {
+    private static final StoreKey<String> KEY = StoreKey.utf8("value");
+    private static final Duration REAP_AFTER = ofMinutes(1);
+
+    private static VirtualCluster start(final MembershipMode mode, final long seed) {
+        final VirtualCluster cluster = Clusters.settled(VirtualCluster.builder()
+                .nodes(5)
+                .seed(seed)
+                .membershipMode(mode)
+                .configure(config -> config.retention(new Retention(REAP_AFTER, ofMinutes(60), ofMinutes(1)))));
+        cluster.nodes().forEach(node -> node.store().updateSelf(KEY, "before"));
+        cluster.run(ofSeconds(5));
+        return cluster;
+    }
+
+    private static List<Generation> generations(final List<VirtualNode> nodes) {
+        return nodes.stream().map(node -> node.node().generation()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"OPEN, 1", "OPEN, 2", "MANAGED, 1", "MANAGED, 2"})
+    void shouldLeaveTheMajorityUndisturbed(final MembershipMode mode, final int cutOff) {
+        for (final long seed : Seeds.dear(8)) {
+            final VirtualCluster cluster = start(mode, seed);
+            final List<VirtualNode> majority = List.copyOf(cluster.nodes()).subList(0, 5 - cutOff);
+            final List<Generation> before = generations(majority);
+            final VirtualNode last = cluster.node("n4");
+            final Generation removed = last.node().generation();
+            cluster.partition(cutOff == 1 ? new String[] {"n4"} : new String[] {"n3", "n4"});
+            cluster.run(REAP_AFTER.multipliedBy(2));
+            assertTrue(last.store().value(NodeId.of("n0"), KEY).isEmpty());
+            assertEquals(NodeStatus.NOT_IN_QUORUM, last.store().selfStatus());
+            cluster.write("n0", KEY, "after");
+
+            cluster.heal();
+            for (int step = 0; step < 6_000; step++) {
+                cluster.run(ofMillis(10));
+                for (final VirtualNode node : majority) {
+                    assertTrue(node.store().value(NodeId.of("n1"), KEY).isPresent(), "seed=" + seed);
+                    assertEquals(NodeStatus.UP, node.store().selfStatus());
+                }
+            }
+
+            assertEquals(before, generations(majority), "seed=" + seed);
+            assertNotEquals(removed, last.node().generation());
+            assertEquals(NodeStatus.UP, last.store().selfStatus());
+            assertTrue(cluster.views().allSeeTheLive() && cluster.views().allHold("n0", KEY, "after"));
+            assertTrue(cluster.views().allHold("n4", KEY, "before"));
+        }
+    }
+
+    @Test
+    void shouldNotBringBackAMemberThatHasDiedMeanwhile() {
+        final VirtualCluster cluster = start(MembershipMode.OPEN, 1);
+        cluster.partition("n4");
+        cluster.run(REAP_AFTER.multipliedBy(2));
+        final int earlierEvents = cluster.events("n4").size();
+        // The others list n3 as alive for as long as they are paused.
+        List.of("n0", "n1", "n2").forEach(cluster::pause);
+        cluster.pause("n3");
+        cluster.heal();
+        cluster.run(ofSeconds(40));
+        List.of("n0", "n1", "n2").forEach(cluster::resume);
+
+        cluster.run(ofSeconds(60));
+
+        assertTrue(cluster.views().allSeeTheLive());
+        assertFalse(cluster.events("n4").stream()
+                .skip(earlierEvents)
+                .anyMatch(seen -> seen.event() instanceof GossipEvent.MemberJoined joined
+                        && joined.node().value().equals("n3")));
+    }
+}
