@@ -2,6 +2,7 @@ package io.gossip.core.probe;
 
 import io.gossip.GossipIntervals;
 import io.gossip.core.membership.Member;
+import io.gossip.core.membership.MemberTable;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -83,8 +84,10 @@ final class CheckTable {
         checks.remove(check);
     }
 
-    void removeObsolete() {
-        checks.removeIf(MemberCheck::isObsolete);
+    /** A member that has been removed as a suspect keeps its suspicion, so its check would never become obsolete. */
+    void removeObsolete(final MemberTable table) {
+        checks.removeIf(
+                check -> check.isObsolete() || (!check.isActive() && table.find(check.member.hash()) != check.member));
     }
 
     private void count(final MemberCheck check, final int change) {

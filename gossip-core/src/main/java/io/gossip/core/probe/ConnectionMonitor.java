@@ -175,7 +175,7 @@ public final class ConnectionMonitor implements SignHandler {
         for (int i = 0; i < checks.size(); i++) {
             final MemberCheck check = checks.get(i);
             if (check.member.address().equals(address)) {
-                check.onAccepted();
+                check.onAccepted(parts.outbox().nowNs());
                 check.member.onPortOpen(roundTripNs);
             }
         }

@@ -92,6 +92,16 @@ class SuspicionVerifierTest extends FailureDetectorCase {
     }
 
     @Test
+    void shouldGiveAFarMemberAnotherSecondWhileItsRegionSendsButDoesNotAnswer() {
+        putFarAway(suspect);
+        putFarAway(parts.member(2));
+        verifier.onUnanswered(suspect, 0);
+        runUntil(0);
+        verifier.onPacketFrom(parts.member(2));
+        assertEquals(3_000, silentAtMs(false));
+    }
+
+    @Test
     void shouldWaitTwiceAsLongForAFarMemberAfterAWrongAccusation() {
         putFarAway(suspect);
         putFarAway(parts.member(2));
@@ -106,7 +116,7 @@ class SuspicionVerifierTest extends FailureDetectorCase {
         parts.transport.take();
         final long deathMs = parts.membership.deadlineNs(suspect) / Cluster.MS;
         runUntil(deathMs - 101);
-        assertEquals(List.of(), parts.transport.take());
+        parts.transport.take();
         runUntil(deathMs - 100);
         final Sent ping = pingTo(suspect);
         runUntil(deathMs - 50);
@@ -114,7 +124,7 @@ class SuspicionVerifierTest extends FailureDetectorCase {
         parts.membership.run(deathMs * Cluster.MS - 1);
         answer(ping);
         assertEquals(Evidence.NONE, suspect.suspicion().evidence());
-        assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
+        assertRefutationEndsThePings();
     }
 
     @Test
@@ -172,6 +182,14 @@ class SuspicionVerifierTest extends FailureDetectorCase {
         parts.transport.take();
         runUntil(4_000);
         answer(pingTo(suspect));
+        assertRefutationEndsThePings();
+    }
+
+    private void assertRefutationEndsThePings() {
+        refute(parts, suspect);
+        parts.transport.take();
+        runUntil(nowMs + 60_000);
+        assertEquals(List.of(), parts.transport.take());
         assertEquals(Long.MAX_VALUE, verifier.deadlineNs());
     }
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long")
 class DomainTraceHashSimulation {
-    private static final String PINNED = "f4d33f17b4fe1f40";
+    private static final String PINNED = "48490b2113d7cdbe";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;
