@@ -23,6 +23,7 @@ public enum SwarmKind {
     AGEDLOCKS,
     LEAVES,
     LOOKUPS,
+    QUEUES,
     ROLLOUTS;
 
     /** The final checks of idle traffic and cuts depend little on the workload, so a specialised swarm makes them for one seed in this many. */
@@ -47,6 +48,7 @@ public enum SwarmKind {
             case AGEDLOCKS -> basis.aged().with(LeaseWorkload::new).withPacketBound();
             case LEAVES -> basis.with(TransitionWorkload::withLeaves);
             case LOOKUPS -> basis.with(LookupWorkload::new);
+            case QUEUES -> basis.with(QueueWorkload::new);
             case ROLLOUTS -> throw new IllegalStateException("a rollout has its own driver");
         };
     }

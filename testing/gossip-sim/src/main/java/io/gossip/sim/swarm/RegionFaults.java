@@ -4,6 +4,7 @@ import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.SharedLink;
 import io.gossip.spi.name.ZoneRecord;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -60,7 +61,12 @@ final class RegionFaults implements Workload {
     @Override
     public void onStep() {
         if (run.areFaultsAllowed() && !regions.isEmpty() && random.nextInt(STEPS_PER_FAULT) == 0) {
-            limit(Draw.oneOf(random, regions), random.nextBoolean());
+            final Region region = Draw.oneOf(random, regions);
+            if (random.nextInt(4) == 0) {
+                delay(region);
+            } else {
+                limit(region, random.nextBoolean());
+            }
         }
     }
 
@@ -75,6 +81,22 @@ final class RegionFaults implements Workload {
 
     private boolean hasRepairedMember(final Region region) {
         return run.repaired().stream().anyMatch(node -> layout.regionOf(node) == region.number());
+    }
+
+    /** Lets foreign traffic hold up the packets of a wide link: for 1 s in both directions, or 2 s in one. */
+    private void delay(final Region region) {
+        final List<SharedLink> links = Draw.oneOf(
+                random,
+                List.of(
+                        List.of(region.outbound()),
+                        List.of(region.inbound()),
+                        List.of(region.outbound(), region.inbound())));
+        // Foreign traffic fills four fifths of the queue.
+        final Bandwidth bandwidth = Bandwidth.ofKilobits(100_000)
+                .withQueue(Duration.ofMillis(2_500 / links.size()))
+                .filled();
+        run.note(links.size() + " directions of the link of region " + region.number() + " carry " + bandwidth);
+        links.forEach(link -> link.bandwidth(bandwidth));
     }
 
     private void limit(final Region region, final boolean isCongested) {

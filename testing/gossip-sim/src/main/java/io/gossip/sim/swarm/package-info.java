@@ -8,7 +8,7 @@
  *
  * <p>A seed draws the store limits, encryption, the membership mode, the number of seed nodes, {@code expectedMembers}, failure domains that
  * are declared or learned, and each member's latency and bandwidth. One seed in four has two or three regions, whose shared links become
- * congested. In every other seed, allocations of direct memory for packets fail at random. One in three models TCP, whose connections
+ * congested or get a queue of up to 2 s. In every other seed, allocations of direct memory for packets fail at random. One in three models TCP, whose connections
  * may die silently. Record sizes lie on both sides of the limits of a
  * datagram, a burst of fragments and a bulk message.
  *
