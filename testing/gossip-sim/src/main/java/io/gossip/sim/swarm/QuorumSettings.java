@@ -24,7 +24,8 @@ record QuorumSettings(int seedNodes, int expectedMembers, int domains, boolean d
         return new QuorumSettings(
                 isManaged && !declaresIdsOnly ? Draw.oneOf(random, 0, 0, 1, 3) : Draw.oneOf(random, 1, 2, 3, 3),
                 Draw.oneOf(random, 1, nodes / 2 + 1, nodes, nodes, nodes, nodes + 1),
-                Draw.oneOf(random, 0, 0, 0, 2, 3),
+                // In OPEN membership, each active domain must have a member.
+                Math.min(Draw.oneOf(random, 0, 0, 0, 2, 3), isManaged ? Integer.MAX_VALUE : nodes),
                 declaresIdsOnly);
     }
 
