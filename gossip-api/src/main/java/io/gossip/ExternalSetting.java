@@ -51,7 +51,7 @@ enum ExternalSetting {
     ZONE,
     /** {@code requireKeys}: {@code true} or {@code false}. */
     REQUIRE_KEYS,
-    /** {@code transport}: {@code udp}, {@code aeron}, or the name of your own. */
+    /** {@code transport}: {@code udp}, {@code tcp}, {@code aeron}, or the name of your own. */
     TRANSPORT,
     /** {@code transportOption}: a comma-separated list of {@code name=value} pairs. */
     TRANSPORT_OPTIONS,

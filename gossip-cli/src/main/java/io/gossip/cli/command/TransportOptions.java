@@ -11,7 +11,7 @@ final class TransportOptions {
             names = "--transport",
             paramLabel = "NAME",
             defaultValue = "udp",
-            description = "The transport: udp or aeron. Default: ${DEFAULT-VALUE}.")
+            description = "The transport: udp, tcp or aeron. Default: ${DEFAULT-VALUE}.")
     private String name;
 
     @Option(

@@ -1,6 +1,7 @@
 package io.gossip.core.finding;
 
 import io.gossip.core.task.TimedTask;
+import io.gossip.spi.annotation.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +18,7 @@ public final class Findings implements TimedTask {
 
     private final List<Entry> active = new ArrayList<>();
     private volatile List<Finding> shown = List.of();
+    private volatile boolean isTcpOnly;
 
     /** Creates an empty list. */
     public Findings() {}
@@ -30,6 +32,17 @@ public final class Findings implements TimedTask {
             this.finding = finding;
             this.untilNs = untilNs;
         }
+    }
+
+    /**
+     * Selects the default remedies that suit the transport, for the findings that are reported from now on. Any thread may call it.
+     *
+     * @param isTcpOnly whether the transport uses no UDP
+     * @hidden
+     */
+    @Internal
+    public void selectRemedies(final boolean isTcpOnly) {
+        this.isTcpOnly = isTcpOnly;
     }
 
     /** {@return an immutable snapshot of the active findings, most severe first} The same object is returned until they change. */
@@ -121,9 +134,16 @@ public final class Findings implements TimedTask {
 
     private void publish() {
         shown = active.stream()
-                .map(entry -> entry.finding)
+                .map(entry -> forTransport(entry.finding))
                 .sorted(Comparator.comparing(Finding::code))
                 .toList();
+    }
+
+    private Finding forTransport(final Finding finding) {
+        final FindingCode code = finding.code();
+        return isTcpOnly && finding.remedy().equals(code.remedy())
+                ? new Finding(code, finding.subject(), finding.fact(), code.remedyOverTcp())
+                : finding;
     }
 
     @Override

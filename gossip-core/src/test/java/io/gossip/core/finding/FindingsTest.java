@@ -30,6 +30,28 @@ class FindingsTest {
     }
 
     @Test
+    void shouldNameUdpInNoRemedyWhenTheTransportIsTcpOnly() {
+        findings.selectRemedies(true);
+        for (final FindingCode code : FindingCode.values()) {
+            findings.report(new Finding(code, "x", "fact"), NOW);
+        }
+
+        assertEquals(
+                List.of(FindingCode.values()),
+                findings.shown().stream().map(Finding::code).toList());
+        findings.shown().forEach(finding -> assertFalse(finding.remedy().contains("UDP"), finding::toString));
+    }
+
+    @Test
+    void shouldKeepASpecificRemedyWhenTheTransportIsTcpOnly() {
+        final Finding specific = finding(FindingCode.NOBODY_ANSWERS, "x");
+        findings.selectRemedies(true);
+        findings.report(specific, NOW);
+
+        assertEquals(List.of(specific), findings.shown());
+    }
+
+    @Test
     void shouldShowTheSameListWhenNothingIsNew() {
         findings.report(finding(FindingCode.HIDDEN, "x"), NOW);
         final List<Finding> before = findings.shown();

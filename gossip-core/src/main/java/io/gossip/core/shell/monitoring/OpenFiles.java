@@ -3,7 +3,7 @@ package io.gossip.core.shell.monitoring;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import java.io.IOException;
-import java.nio.channels.DatagramChannel;
+import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.concurrent.NanoClock;
@@ -30,13 +30,14 @@ public final class OpenFiles implements Supplier<Finding> {
 
     /** Creates a check that uses the given monotonic clock. */
     public OpenFiles(final NanoClock clock) {
-        this(clock, new Datagrams());
+        this(clock, new UnconnectedSocket());
     }
 
-    private static final class Datagrams implements Opening {
+    /** Uses TCP, because a node on the transport {@code tcp} opens no UDP socket. */
+    private static final class UnconnectedSocket implements Opening {
         @Override
         public void run() throws IOException {
-            DatagramChannel.open().close();
+            SocketChannel.open().close();
         }
     }
 

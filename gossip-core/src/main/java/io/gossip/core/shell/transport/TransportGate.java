@@ -42,6 +42,9 @@ import org.agrona.concurrent.NanoClock;
 public final class TransportGate extends TransportLayer implements Gate {
     /** The system property that names the transport if the configuration does not. */
     private static final String PROPERTY = "io.gossip.transport";
+
+    private static final String TCP = "tcp";
+    private static final String TCP_PROVIDER = "io.gossip.transport.tcp.TcpTransportProvider";
     /** Long enough for a preparation that needs no name lookup. */
     private static final long PREPARE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -122,6 +125,7 @@ public final class TransportGate extends TransportLayer implements Gate {
             if (opened == null) {
                 throw new GossipException("the provider opened no transport, transport='" + provider.name() + "'");
             }
+            memory.openFindings().selectRemedies(TCP.equals(provider.name()));
             final Transport filtered = filterNetworks(opened);
             final Transport transport = keys.isPresent() ? keys.get().encrypt(filtered) : filtered;
             counters.onOpen(transport);
@@ -145,18 +149,26 @@ public final class TransportGate extends TransportLayer implements Gate {
         }
     }
 
-    /** Returns the provider that is named, or else the only one. */
+    /**
+     * Returns the provider that is named, or else the only one. Adding this library's TCP transport to a class path changes no program's
+     * choice: it yields to the one other transport, and to an application's own transport of the same name.
+     */
     private TransportProvider findProvider() {
         final Map<String, TransportProvider> present = new TreeMap<>();
         for (final TransportProvider provider : Providers.find(TransportProvider.class, "a transport")) {
-            present.put(provider.name(), provider);
+            if (!present.containsKey(provider.name()) || !provider.getClass().getName().equals(TCP_PROVIDER)) {
+                present.put(provider.name(), provider);
+            }
         }
         if (present.isEmpty()) {
-            throw new GossipException("no transport found, add the module io.gossip:gossip-transport-udp, or"
-                    + " io.gossip:gossip-transport-aeron");
+            throw new GossipException("no transport found, add the module io.gossip:gossip-transport-udp,"
+                    + " io.gossip:gossip-transport-tcp or io.gossip:gossip-transport-aeron");
         }
         final String name = configuration.transport().orElse(System.getProperty(PROPERTY));
         if (name == null) {
+            if (present.size() == 2) {
+                present.remove(TCP);
+            }
             if (present.size() > 1) {
                 throw new GossipException("several transports are available, choose one with transport(\"…\") or -D"
                         + PROPERTY + ", present=" + present.keySet());
