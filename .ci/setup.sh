@@ -73,12 +73,13 @@ install_gnupg() {
     fi
 }
 
-# The full run tests the live page in Chromium. Its tests also download serf and Prometheus, which needs current package lists.
+# The full run tests the live page in Chromium, and the TCP transport behind HAProxy. Its tests also download serf and Prometheus, which needs current package lists.
 prepare_full_run() {
     if ((EUID == 0)) && command -v apt-get > /dev/null; then
-        section "updating the package lists, and installing Chromium if it is missing"
+        section "updating the package lists, and installing Chromium and HAProxy if they are missing"
         apt-get update
         command -v chromium > /dev/null || DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends chromium
+        hash haproxy openssl 2> /dev/null || DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends haproxy openssl
     fi
 }
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Links an application module, the library and its UDP transport into a runtime image.
+# Links an application module, the library and its UDP or TCP transport into a runtime image.
 #
 #   link-image.sh JARS MODULES OUTPUT
 #
@@ -41,4 +41,11 @@ add_descriptor chronicle-core chronicle.core "requires java.logging; requires ja
     uses net.openhft.chronicle.core.ChronicleInitRunnable; uses net.openhft.chronicle.core.cleaner.spi.ByteBufferCleanerService;"
 add_descriptor chronicle-bytes chronicle.bytes "requires transitive chronicle.core; requires jdk.unsupported; requires org.slf4j;"
 
-"${bin}jlink" --module-path "$work/jars" --add-modules "$2,io.gossip.transport.udp,jdk.net" --output "$3"
+modules=$2,jdk.net
+for transport in udp tcp; do
+    if compgen -G "$work/jars/gossip-transport-$transport*.jar" > /dev/null; then
+        modules+=,io.gossip.transport.$transport
+    fi
+done
+[[ $modules == *io.gossip.transport.* ]] || { echo "link-image.sh: the jar of the UDP or TCP transport is missing" >&2; exit 1; }
+"${bin}jlink" --module-path "$work/jars" --add-modules "$modules" --output "$3"

@@ -43,6 +43,11 @@
     </dependency>
     <dependency>
       <groupId>io.gossip</groupId>
+      <artifactId>gossip-transport-tcp</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gossip</groupId>
       <artifactId>gossip-transport-aeron</artifactId>
       <scope>runtime</scope>
     </dependency>

@@ -43,7 +43,7 @@ jobs:
       - name: Test the library on Windows
         if: runner.os == 'Windows'
         shell: cmd
-        run: .\mvnw.cmd -B --no-transfer-progress -pl gossip-transport-udp -am verify
+        run: .\mvnw.cmd -B --no-transfer-progress -pl "gossip-transport-udp,gossip-transport-tcp" -am verify
       - name: Test whole nodes on Windows
         if: runner.os == 'Windows'
         shell: cmd

@@ -62,6 +62,11 @@
       </dependency>
       <dependency>
         <groupId>io.gossip</groupId>
+        <artifactId>gossip-transport-tcp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.gossip</groupId>
         <artifactId>gossip-transport-aeron</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -73,7 +73,7 @@ class AeronFaultsIT extends AeronScenario {
         command.addAll(List.of(
                 "-Daeron.dir=" + directory,
                 "-cp",
-                UserClassPath.bothTransports(),
+                UserClassPath.allTransports(),
                 "io.gossip.transport.aeron.MediaDriverMain"));
         final Process driver = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -26,7 +26,7 @@ class AeronLossIT extends AeronScenario {
         try (LossyRelay relay = new LossyRelay(5);
                 RemoteCluster cluster = new RemoteCluster(TransportUnderTest.AERON)) {
             final RemoteNode[] nodes = Stream.of("a", "b", "c")
-                    .map(id -> relay.launch(cluster, id, UserClassPath.bothTransports(), embedded()))
+                    .map(id -> relay.launch(cluster, id, UserClassPath.allTransports(), embedded()))
                     .toArray(RemoteNode[]::new);
             join(nodes);
             for (int i = 0; i < 5; i++) {

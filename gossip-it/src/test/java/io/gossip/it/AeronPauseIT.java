@@ -62,7 +62,7 @@ class AeronPauseIT extends AeronScenario {
                 new ArrayList<>(List.of(JavaInstallation.current().launcher()));
         command.addAll(JavaInstallation.SHORT_LIVED);
         command.addAll(TransportUnderTest.AERON.jvmFlags());
-        command.addAll(List.of("-Daeron.image.liveness.timeout=30s", "-cp", UserClassPath.bothTransports()));
+        command.addAll(List.of("-Daeron.image.liveness.timeout=30s", "-cp", UserClassPath.allTransports()));
         command.addAll(List.of(PausedReceiverProcess.class.getName(), folder.toString(), seed.toString()));
         final PrintingProcess process = new PrintingProcess(
                 "receiver",

@@ -33,7 +33,7 @@ class EpsilonIT {
                 "-XX:TieredStopAtLevel=1",
                 JavaInstallation.errorsOnly(),
                 "-cp",
-                UserClassPath.bothTransports()));
+                UserClassPath.allTransports()));
         command.addAll(transport.jvmFlags());
         command.addAll(List.of(EpsilonProcess.class.getName(), transport.transportName()));
 

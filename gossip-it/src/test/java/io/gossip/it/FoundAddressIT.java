@@ -41,7 +41,7 @@ class FoundAddressIT {
             command.addAll(List.of(
                     "-Dio.gossip.transport=" + transport.transportName(),
                     "-cp",
-                    UserClassPath.bothTransports(),
+                    UserClassPath.allTransports(),
                     FoundAddressProcess.class.getName()));
             final FinishedProcess finished = FinishedProcess.run(new ProcessBuilder(command));
             assertEquals(

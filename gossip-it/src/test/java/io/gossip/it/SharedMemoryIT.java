@@ -44,7 +44,7 @@ class SharedMemoryIT {
         java.addAll(JavaInstallation.SHORT_LIVED);
         java.addAll(TransportUnderTest.AERON.jvmFlags());
         java.addAll(
-                List.of("-cp", UserClassPath.bothTransports(), SharedMemoryProcess.class.getName(), folder.toString()));
+                List.of("-cp", UserClassPath.allTransports(), SharedMemoryProcess.class.getName(), folder.toString()));
         final FinishedProcess finished = runOnSmallFileSystem(java);
         assertEquals(0, finished.exitCode(), finished::toString);
         final List<String> lines = finished.output().lines().toList();

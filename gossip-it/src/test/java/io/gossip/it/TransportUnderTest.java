@@ -7,10 +7,11 @@ import java.util.List;
 /** The transports that the scenarios run over. A scenario knows nothing of them unless it is about one. */
 public enum TransportUnderTest {
     UDP("udp", List.of()),
+    TCP("tcp", List.of()),
     /** Aeron, each node with a driver of its own. */
     AERON("aeron", List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"));
 
-    /** For {@code @MethodSource}, where a scenario starts many processes: UDP, and with {@code -Dlong} all. */
+    /** For {@code @MethodSource}, where a scenario starts many processes: UDP, with {@code -Dlong} also Aeron, and with {@code -Dfull} all. */
     static final String OF_THIS_RUN = "io.gossip.it.TransportUnderTest#ofThisRun";
 
     private final String transportName;
@@ -22,7 +23,10 @@ public enum TransportUnderTest {
     }
 
     static List<TransportUnderTest> ofThisRun() {
-        return LongTests.areOn() ? List.of(values()) : List.of(UDP);
+        if (LongTests.areFull()) {
+            return List.of(values());
+        }
+        return LongTests.areOn() ? List.of(UDP, AERON) : List.of(UDP);
     }
 
     /** @return what a node's builder calls it */

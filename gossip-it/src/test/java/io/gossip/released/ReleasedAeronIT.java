@@ -30,7 +30,7 @@ class ReleasedAeronIT {
     void shouldAgreeUnderLossAndDetectAFreezeAndAKillOfEitherBuild(@DriverFolder final Path folder) throws IOException {
         final String released =
                 UserClassPath.aeronOf(ReleasedBuild.findOrSkip(Release.THIRD).jars());
-        final String present = UserClassPath.bothTransports();
+        final String present = UserClassPath.allTransports();
         final List<String> flags = List.of(NodeProcess.optionFlag("embeddedDirectory", folder.toString()));
         try (LossyRelay relay = new LossyRelay(5);
                 RemoteCluster cluster = new RemoteCluster(TransportUnderTest.AERON)) {

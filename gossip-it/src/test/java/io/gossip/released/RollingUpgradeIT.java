@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RollingUpgradeIT {
-    private final String current = UserClassPath.bothTransports() + File.pathSeparator + UserClassPath.duties();
+    private final String current = UserClassPath.allTransports() + File.pathSeparator + UserClassPath.duties();
     private final Map<String, Member> running = new TreeMap<>();
     private final List<Member> launched = new ArrayList<>();
 
@@ -49,7 +49,8 @@ class RollingUpgradeIT {
         final List<Release> releases = commit != null
                 ? List.of(Release.of(commit))
                 : Release.since(LongTests.areFull() ? Release.EIGHTH : Release.newest());
-        return releases.stream().flatMap(release -> Stream.of(TransportUnderTest.values())
+        // No release has the TCP transport yet.
+        return releases.stream().flatMap(release -> Stream.of(TransportUnderTest.UDP, TransportUnderTest.AERON)
                 .map(transport -> Arguments.of(release, transport)));
     }
 

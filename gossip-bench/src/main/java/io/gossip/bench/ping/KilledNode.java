@@ -28,7 +28,7 @@ final class KilledNode {
         LogManager.getLogManager().reset();
         final NodeVariant variant = NodeVariant.valueOf(arguments[0]);
         final GossiperBuilder builder = variant.builder(Integer.parseInt(arguments[1]));
-        if (variant != NodeVariant.UDP) {
+        if (variant.isAeron()) {
             builder.transportOption("embeddedDirectory", arguments[3]);
         }
         try (Gossiper node = builder.build()) {

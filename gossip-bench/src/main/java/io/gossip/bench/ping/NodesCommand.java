@@ -14,7 +14,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "nodes",
         description =
-                "Compares the transports under whole nodes in one process: the time from a write until all other nodes have it.",
+                "Compares the transports under whole nodes in one process: the time from a write until all other nodes have it, requests per second, and garbage.",
         sortOptions = false,
         footer = {"", "Exit codes: 0 done, 1 a process failed, 2 wrong usage."})
 final class NodesCommand implements Callable<Integer> {

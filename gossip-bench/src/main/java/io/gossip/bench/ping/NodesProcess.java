@@ -54,6 +54,8 @@ final class NodesProcess {
     private static final class Samples {
         final Histogram rare = new Histogram(3);
         final Histogram dense = new Histogram(3);
+        final List<Double> requestsPerSecond = new ArrayList<>();
+        final List<Double> bytesPerPacket = new ArrayList<>();
         final List<Double> idlePercent = new ArrayList<>();
         final List<Double> openFiles = new ArrayList<>();
         final List<Double> downMs = new ArrayList<>();
@@ -69,9 +71,13 @@ final class NodesProcess {
         for (final NodeVariant variant : NodeVariant.values()) {
             results.put(variant, new Samples());
             try (WriteLatency warmUp = new WriteLatency(plan.isSpinning())) {
-                warmUp.start(variant, plan.nodes());
+                final List<Gossiper> nodes = warmUp.start(variant, plan.nodes());
                 JitWarmUp.run(
                         () -> warmUp.write(0, SECOND_NS, new Histogram(3)), JitWarmUp::compilationMs, WARM_UP_LIMIT);
+                if (!plan.isSpinning()) {
+                    final ClusterLoad load = new ClusterLoad(nodes);
+                    JitWarmUp.run(() -> load.requestsPerSecond(SECOND_NS), JitWarmUp::compilationMs, WARM_UP_LIMIT);
+                }
             }
         }
         for (int round = 1; round <= plan.rounds(); round++) {
@@ -98,6 +104,13 @@ final class NodesProcess {
                 if (files != null) {
                     samples.openFiles.add((double) files.length);
                 }
+            }
+            // These loads come after the idle time, because requests open further connections. Spinning nodes leave them no core.
+            if (!plan.isSpinning()) {
+                final ClusterLoad load = new ClusterLoad(nodes);
+                samples.bytesPerPacket.add(load.garbagePerPacket(SECOND_NS));
+                load.requestsPerSecond(SECOND_NS);
+                samples.requestsPerSecond.add(load.requestsPerSecond(2 * SECOND_NS));
             }
             if (plan.isKillMeasured()) {
                 samples.downMs.add(KilledNode.timeUntilDownNs(variant, nodes) / 1e6);
@@ -126,12 +139,15 @@ final class NodesProcess {
                 "Writes: median / 90th / 99th percentile in microseconds (samples). Other columns: each round.");
         System.out.println();
         System.out.println(
-                "| transport | a write every 20 ms | writes back to back | idle CPU, percent | open files | killed until DOWN, ms |");
-        System.out.println("|---|---:|---:|---:|---:|---:|");
+                "| transport | a write every 20 ms | writes back to back | requests per second | garbage per packet, bytes"
+ + " | idle CPU, percent | open files | killed until DOWN, ms |");
+        System.out.println("|---|---:|---:|---:|---:|---:|---:|---:|");
         results.forEach((variant, samples) -> System.out.println(Stream.of(
                         variant.label(),
                         percentiles(samples.rare),
                         percentiles(samples.dense),
+                        each("%.0f", samples.requestsPerSecond),
+                        each("%.1f", samples.bytesPerPacket),
                         each("%.2f", samples.idlePercent),
                         each("%.0f", samples.openFiles),
                         each("%.0f", samples.downMs))

@@ -3,7 +3,9 @@ package io.gossip.bench.ping;
 import io.aeron.driver.Configuration;
 import io.gossip.NodeAddress;
 import io.gossip.spi.TransportConfiguration;
+import io.gossip.spi.TransportProvider;
 import io.gossip.transport.aeron.AeronTransportProvider;
+import io.gossip.transport.tcp.TcpTransportProvider;
 import io.gossip.transport.udp.UdpTransportProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +23,7 @@ import org.agrona.concurrent.IdleStrategy;
 enum PingVariant {
     CHANNEL_SELECTOR("`DatagramChannel`, selector", null, Driver.NONE, 0),
     UDP_SELECTOR("udp", CHANNEL_SELECTOR, Driver.NONE, 0),
+    TCP_SELECTOR("tcp", CHANNEL_SELECTOR, Driver.NONE, 0),
     CHANNEL_SPIN("`DatagramChannel`, busy", null, Driver.NONE, 0),
     UDP_SPIN("udp, busy", CHANNEL_SPIN, Driver.NONE, 0),
     BARE_PARK_10000("Aeron, backoff", null, Driver.EMBEDDED, 10_000),
@@ -80,7 +83,7 @@ enum PingVariant {
     /** @param directory of the driver that both ends share; not used by others */
     PingEnd open(final Path directory) {
         if (driver == Driver.NONE) {
-            return baseline == null ? channel() : udp();
+            return baseline == null ? channel() : sockets();
         }
         return baseline == null ? bareAeron(directory) : aeron(directory);
     }
@@ -105,8 +108,9 @@ enum PingVariant {
         }
     }
 
-    private PingEnd udp() {
-        return new GossipEnd(new UdpTransportProvider().open(configuration(Map.of())), idleOrNull());
+    private PingEnd sockets() {
+        final TransportProvider provider = this == TCP_SELECTOR ? new TcpTransportProvider() : new UdpTransportProvider();
+        return new GossipEnd(provider.open(configuration(Map.of())), idleOrNull());
     }
 
     private PingEnd aeron(final Path directory) {

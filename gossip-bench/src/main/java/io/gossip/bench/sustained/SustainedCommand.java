@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sustained",
         description = "Measures running nodes that all write at a fixed rate: delivered updates, staleness, CPU and"
-                + " bytes, over both transports, for bare sockets and for Hazelcast's ReplicatedMap.",
+                + " bytes, over UDP and Aeron, for bare sockets and for Hazelcast's ReplicatedMap.",
         sortOptions = false,
         footer = {"", "Exit codes: 0 done, 1 a store failed or one named by --only cannot run, 2 wrong usage."})
 public final class SustainedCommand implements Callable<Integer> {

@@ -27,7 +27,7 @@ class PingTest {
     @Tag("long")
     @Tag("full")
     @ParameterizedTest
-    @EnumSource(names = {"CHANNEL_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "BARE_SPIN", "AERON_IPC_10000"})
+    @EnumSource(names = {"CHANNEL_SELECTOR", "TCP_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "BARE_SPIN", "AERON_IPC_10000"})
     void shouldPlayBetweenTwoProcesses(final PingVariant variant) throws IOException {
         final PingResult result = PingPongCommand.once(variant, MOMENT);
         assertTrue(result.count() > 0, result::toString);
@@ -46,6 +46,17 @@ class PingTest {
             cluster.write(0, 50_000_000, latencies);
             assertTrue(latencies.getTotalCount() > 0 && latencies.getMinValue() > 0);
             assertTrue(KilledNode.timeUntilDownNs(NodeVariant.AERON_DRIVER_EACH, nodes) > 0);
+        }
+    }
+
+    @Tag("long")
+    @Tag("full")
+    @Test
+    void shouldMeasureRequestsAndGarbageOnWholeNodes() {
+        try (WriteLatency cluster = new WriteLatency(false)) {
+            final ClusterLoad load = new ClusterLoad(cluster.start(NodeVariant.TCP, 3));
+            assertTrue(load.requestsPerSecond(50_000_000) > 0);
+            assertTrue(Double.isFinite(load.garbagePerPacket(1_000_000_000)));
         }
     }
 

@@ -36,6 +36,12 @@ class DemoIT {
         assertWholeStory("aeron");
     }
 
+    @Tag("long")
+    @Test
+    void shouldDoSoOverTcp() throws IOException, InterruptedException {
+        assertWholeStory("tcp");
+    }
+
     private void assertWholeStory(final String transport) throws IOException, InterruptedException {
         // As on macOS: no XDG_RUNTIME_DIR, and a temporary folder that leaves no room for the name of a socket.
         final Path longFolder = Files.createDirectory(folder.resolve("T".repeat(80)));

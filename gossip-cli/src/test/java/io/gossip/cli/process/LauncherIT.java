@@ -36,6 +36,7 @@ class LauncherIT {
                 "gossip-store",
                 "gossip-core",
                 "gossip-transport-udp",
+                "gossip-transport-tcp",
                 "gossip-transport-aeron",
                 "extensions/gossip-http",
                 "testing/gossip-sim",

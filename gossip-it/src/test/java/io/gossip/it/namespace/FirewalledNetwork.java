@@ -72,6 +72,21 @@ public final class FirewalledNetwork implements AutoCloseable {
         return hosts.commandPrefix(name(host));
     }
 
+    /** Drops all UDP datagrams between the hosts from now on. */
+    public void dropUdp() {
+        hosts.run(ROUTER, "nft", "insert rule ip firewall tracked meta l4proto udp drop");
+    }
+
+    /** Drops all TCP segments between the hosts from now on, except those from or to one port. */
+    public void admitOnlyTcpPort(final int port) {
+        hosts.run(ROUTER, "nft", "insert rule ip firewall tracked tcp sport != " + port + " tcp dport != " + port + " drop");
+    }
+
+    /** Runs a command on a host, and throws an {@link IllegalStateException} if it fails. */
+    public void run(final int host, final String... command) {
+        hosts.run(name(host), command);
+    }
+
     /** Drops all packets between the given hosts and the others. */
     public void partition(final Collection<Integer> side) {
         final String set = side.stream().map(FirewalledNetwork::address).collect(Collectors.joining(",", "{", "}"));

@@ -16,6 +16,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ public final class NodeProcess {
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
     private static final String OPTION_PREFIX = "it.transport.";
     private static final String ADVERTISE = "it.advertise";
+    private static final String KEY_FILE = "it.keyFile";
     private static final String FILLED = "filled/";
 
     private final Gossiper node;
@@ -66,6 +68,9 @@ public final class NodeProcess {
         if (System.getProperty(ADVERTISE) != null) {
             builder.advertise(System.getProperty(ADVERTISE));
         }
+        if (System.getProperty(KEY_FILE) != null) {
+            builder.keyFile(Path.of(System.getProperty(KEY_FILE)));
+        }
         try (Gossiper node = builder.build()) {
             final NodeProcess process = new NodeProcess(node);
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
@@ -77,6 +82,11 @@ public final class NodeProcess {
     /** Returns the JVM flag that sets a transport option of the node. */
     public static String optionFlag(final String name, final String value) {
         return "-D" + OPTION_PREFIX + name + "=" + value;
+    }
+
+    /** Returns the JVM flag that gives the node a key file. */
+    public static String keyFileFlag(final Path file) {
+        return "-D" + KEY_FILE + "=" + file;
     }
 
     /** Returns the JVM flag that sets the node's advertised address. */

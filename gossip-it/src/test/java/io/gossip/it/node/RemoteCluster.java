@@ -65,7 +65,7 @@ public final class RemoteCluster implements AutoCloseable {
 
     /** Launches the same with flags of its JVM besides those that the transport needs. */
     public RemoteNode launch(final NodeSettings settings, final List<String> prefix, final List<String> jvmFlags) {
-        return launch(settings, UserClassPath.bothTransports(), prefix, jvmFlags);
+        return launch(settings, UserClassPath.allTransports(), prefix, jvmFlags);
     }
 
     /** Launches a node of another build. Its process is that of this one, and uses what both have. */

@@ -13,10 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The script of the installation page links a modular application into an image that runs a cluster. */
 @Tag("long")
@@ -56,11 +57,12 @@ class LinkedImageIT {
     @TempDir
     private Path folder;
 
-    @Test
-    void shouldReplicateInALinkedImage() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"udp", "tcp"})
+    void shouldReplicateInALinkedImage(final String transport) throws IOException {
         final String obstacle = Image.obstacleOrNull();
         assumeTrue(obstacle == null, obstacle);
-        final Path jars = copyLibraries();
+        final Path jars = copyLibraries(transport);
         final Path classes = folder.resolve("classes");
         final Path descriptor =
                 Files.writeString(folder.resolve("module-info.java"), "module shop { requires io.gossip.store; }");
@@ -97,10 +99,10 @@ class LinkedImageIT {
                         .strip());
     }
 
-    private Path copyLibraries() throws IOException {
+    private Path copyLibraries(final String transport) throws IOException {
         final Path jars = Files.createDirectory(folder.resolve("jars"));
         for (final String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            if (!entry.matches(LIBRARIES)) {
+            if (!entry.matches(LIBRARIES.replace("udp", transport))) {
                 continue;
             }
             final Path path = Path.of(entry);

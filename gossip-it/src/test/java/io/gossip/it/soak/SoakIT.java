@@ -78,6 +78,9 @@ class SoakIT {
         final Optional<String> obstacle = FirewalledNetwork.obstacle();
         assumeTrue(obstacle.isEmpty(), obstacle::orElseThrow);
         try (FirewalledNetwork network = new FirewalledNetwork(ALL.size())) {
+            if (transport == TransportUnderTest.TCP) {
+                network.dropUdp();
+            }
             try {
                 for (final int member : ALL) {
                     members.add(new SoakMember(member, transport, network, directory, drivers));

@@ -33,7 +33,7 @@ final class SoakMember {
         command.add(JavaInstallation.current().launcher());
         command.addAll(JavaInstallation.SHORT_LIVED);
         command.addAll(transport.jvmFlags());
-        command.addAll(List.of("-Xmx96m", "-XX:+ExitOnOutOfMemoryError", "-cp", UserClassPath.bothTransports()));
+        command.addAll(List.of("-Xmx96m", "-XX:+ExitOnOutOfMemoryError", "-cp", UserClassPath.allTransports()));
         command.addAll(List.of(
                 SoakProcess.class.getName(), Integer.toString(number), transport.transportName(), drivers.toString()));
         log = home.resolve("log");
