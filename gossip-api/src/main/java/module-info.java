@@ -11,6 +11,7 @@ module io.gossip.api {
             io.gossip.cli,
             io.gossip.core,
             io.gossip.transport.aeron,
+            io.gossip.transport.tcp,
             io.gossip.transport.udp;
     exports io.gossip.spi.annotation to
             io.gossip.core,
@@ -24,6 +25,7 @@ module io.gossip.api {
             io.gossip.store,
             io.gossip.testkit,
             io.gossip.transport.aeron,
+            io.gossip.transport.tcp,
             io.gossip.transport.udp;
     exports io.gossip.spi.file to
             io.gossip.cli,

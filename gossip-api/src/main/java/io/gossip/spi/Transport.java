@@ -6,6 +6,7 @@ import io.gossip.spi.annotation.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -234,6 +235,29 @@ public interface Transport extends AutoCloseable {
     default List<NodeAddress> pollOversizedSources() {
         return List.of();
     }
+
+    /**
+     * Returns the network address from which the packet that a {@link PacketHandler} is handling has arrived. It differs from the packet's
+     * source if the sender merely states that. Valid only within the call of the handler.
+     *
+     * @param source the source that the handler was given
+     * @return the address that {@code allowedNetworks} judges; the default implementation returns the source
+     * @hidden
+     */
+    @Internal
+    default NodeAddress remoteAddressOf(final NodeAddress source) {
+        return source;
+    }
+
+    /**
+     * Reports that the members may have changed, so that a transport can prefer them to unknown peers. The default implementation does
+     * nothing.
+     *
+     * @param addresses returns a new set with the addresses of the other members that have neither failed nor left; valid only during the call
+     * @hidden
+     */
+    @Internal
+    default void onMembersChanged(final Supplier<Set<NodeAddress>> addresses) {}
 
     /** Releases everything; packets that have not left yet are lost. Idempotent; callable from any thread, also in a callback. */
     @Override

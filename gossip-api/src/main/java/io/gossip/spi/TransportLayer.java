@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -160,6 +161,22 @@ public abstract class TransportLayer implements Transport {
     @Override
     public List<NodeAddress> pollOversizedSources() {
         return inner().pollOversizedSources();
+    }
+
+    /** @hidden */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    @Override
+    public NodeAddress remoteAddressOf(final NodeAddress source) {
+        return inner().remoteAddressOf(source);
+    }
+
+    /** @hidden */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    @Override
+    public void onMembersChanged(final Supplier<Set<NodeAddress>> addresses) {
+        inner().onMembersChanged(addresses);
     }
 
     @Override

@@ -1,2 +1,2 @@
-/** Network code that both transports use: name resolution, send queues and TCP probes. */
+/** Network code that the transports share: name resolution, send queues, TCP connections and TCP probes. */
 package io.gossip.core.net;

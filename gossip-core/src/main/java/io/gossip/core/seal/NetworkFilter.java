@@ -67,11 +67,12 @@ public final class NetworkFilter extends TransportLayer {
 
     private void onPacket(
             final Lane lane, final NodeAddress source, final DirectBuffer buffer, final int offset, final int length) {
-        if (isAllowed(source)) {
+        final NodeAddress remote = inner().remoteAddressOf(source);
+        if (isAllowed(remote)) {
             handler.onPacket(lane, source, buffer, offset, length);
         } else {
             counters.incrementRelease(NodeCounter.PACKETS_FROM_ELSEWHERE);
-            report(source, clock.nanoTime());
+            report(remote, clock.nanoTime());
         }
     }
 

@@ -1,20 +1,13 @@
 package io.gossip.transport.udp;
 
 import io.gossip.InvalidValueException;
-import io.gossip.NodeAddress;
+import io.gossip.core.net.stream.ClosedTransport;
 import io.gossip.spi.Arguments;
-import io.gossip.spi.Lane;
-import io.gossip.spi.PacketHandler;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportException;
 import io.gossip.spi.TransportLayer;
-import io.gossip.spi.address.NameService;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Map;
-import java.util.function.LongSupplier;
-import org.agrona.DirectBuffer;
 
 /**
  * Real sockets: one UDP socket for the best-effort lane, TCP connections for the reliable one, both on the same port and
@@ -50,25 +43,7 @@ public final class UdpTransport extends TransportLayer {
      * @throws TransportException when the address is in use (for UDP or for TCP), unknown, or not one of this machine
      */
     public static UdpTransport open(final UdpTransportConfig config) {
-        final World world = new World(System.nanoTime());
-        return open(config, new UdpLanes.Outside(world, world));
-    }
-
-    /**
-     * The clock and the names of this machine.
-     *
-     * @param originNs what counts as 0
-     */
-    private record World(long originNs) implements LongSupplier, NameService {
-        @Override
-        public long getAsLong() {
-            return System.nanoTime() - originNs;
-        }
-
-        @Override
-        public InetAddress[] lookup(final String host) throws UnknownHostException {
-            return InetAddress.getAllByName(host);
-        }
+        return open(config, UdpLanes.Outside.ofSystem());
     }
 
     static UdpTransport open(final UdpTransportConfig config, final UdpLanes.Outside outside) {
@@ -98,41 +73,11 @@ public final class UdpTransport extends TransportLayer {
     /** {@inheritDoc} At return of the first call the port is free again. */
     @Override
     public void close() {
-        replace(new Closed(localAddress(), boundAddress(), maxPacketLength(), maxReliableLength()))
-                .close();
-    }
-
-    /** What is left of one that somebody still holds: it keeps no buffers. */
-    private record Closed(
-            NodeAddress localAddress, NodeAddress boundAddress, int maxPacketLength, int maxReliableLength)
-            implements Transport {
-        @Override
-        public int send(
-                final Lane lane,
-                final NodeAddress destination,
-                final DirectBuffer buffer,
-                final int offset,
-                final int length) {
-            return CLOSED;
-        }
-
-        @Override
-        public int poll(final PacketHandler handler, final int limit) {
-            return 0;
-        }
-
-        @Override
-        public void await(final long timeoutNs) {}
-
-        @Override
-        public void wakeup() {}
-
-        @Override
-        public void close() {}
+        replace(ClosedTransport.of(this)).close();
     }
 
     @Override
     public String toString() {
-        return "UdpTransport[" + localAddress() + (inner() instanceof Closed ? ", closed]" : "]");
+        return "UdpTransport[" + localAddress() + (inner() instanceof ClosedTransport ? ", closed]" : "]");
     }
 }

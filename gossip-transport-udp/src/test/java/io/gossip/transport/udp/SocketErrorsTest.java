@@ -109,8 +109,8 @@ class SocketErrorsTest {
                 sockets.registerOrNull(ServerSocketChannel.open(), SelectionKey.OP_ACCEPT, (operations, nowNs) -> {});
         final UdpTransportConfig config =
                 UdpTransportConfig.builder(new NodeAddress("127.0.0.1", 0)).build();
-        final IncomingConnections incoming =
-                new IncomingConnections(ReliableParts.of(config.reliable(), sockets, counters), new BrokenServer());
+        final RetiringConnections incoming = new RetiringConnections(
+                UdpLanes.parts(config.reliable(), sockets, counters), new BrokenServer(), 1, counters);
         incoming.begin(key);
         assertEquals(UdpLanes.NEVER, incoming.deadlineNs());
         incoming.onReady(SelectionKey.OP_ACCEPT, 5);

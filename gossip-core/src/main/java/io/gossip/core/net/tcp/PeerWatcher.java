@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Detects the exit of a peer process from TCP events: a watched connection that ends, or a connect probe that is refused. It implements
@@ -46,6 +47,7 @@ public final class PeerWatcher {
 
     private final ArrayDeque<ConnectionEvent> events = new ArrayDeque<>();
     private long earliestNs = Long.MAX_VALUE;
+    private Supplier<Handshake> handshakesOrNull;
 
     /** Finds the TCP ports of peers. By default a peer listens on the port of its address. */
     public interface Ports {
@@ -117,6 +119,15 @@ public final class PeerWatcher {
     }
 
     /**
+     * Reports a connection as accepted only when it has completed a handshake. A handshake that fails is not a refusal.
+     *
+     * @param handshakes creates the handshake of each later connection
+     */
+    public void requireHandshake(final Supplier<Handshake> handshakes) {
+        handshakesOrNull = handshakes;
+    }
+
+    /**
      * Keeps a connection open to each destination, and closes those to all others.
      *
      * @param destinations copied
@@ -175,13 +186,17 @@ public final class PeerWatcher {
         }
         try {
             final SocketChannel channel = SocketChannel.open(family);
-            final ProbeConnection connection = new ProbeConnection(this, destination, channel, isHeld, nowNs);
-            if (sockets.registerOrNull(channel, SelectionKey.OP_CONNECT, connection) != null) {
+            final Handshake handshake = handshakesOrNull == null ? null : handshakesOrNull.get();
+            final ProbeConnection connection =
+                    new ProbeConnection(this, destination, channel, isHeld, handshake, nowNs);
+            final SelectionKey key = sockets.registerOrNull(channel, SelectionKey.OP_CONNECT, connection);
+            if (key != null) {
                 sockets.report(SocketEvent.OPENED);
                 connections.add(connection);
                 earliestNs = Math.min(earliestNs, endNs(connection));
                 // Probes are not bound: a bound port stays reserved for a minute, and there may be thousands of probes.
-                connection.begin(new InetSocketAddress(address.getAddress(), port), isHeld ? localOrNull : null, nowNs);
+                connection.begin(
+                        key, new InetSocketAddress(address.getAddress(), port), isHeld ? localOrNull : null, nowNs);
             }
         } catch (final IOException e) {
             sockets.report(SocketEvent.FAILED);

@@ -4,6 +4,7 @@ import io.gossip.NodeAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 
 /** A connection without payload: it is accepted or refused, and may be held open to detect its end. Not thread-safe. */
@@ -20,6 +21,9 @@ final class ProbeConnection implements ReadyListener {
     private final SocketChannel channel;
     private final boolean isHeld;
     private final long beganNs;
+    private final Handshake handshakeOrNull;
+    private SelectionKey key;
+    private boolean isConnected;
     private boolean isOpen;
 
     ProbeConnection(
@@ -27,7 +31,9 @@ final class ProbeConnection implements ReadyListener {
             final NodeAddress destination,
             final SocketChannel channel,
             final boolean isHeld,
+            final Handshake handshakeOrNull,
             final long beganNs) {
+        this.handshakeOrNull = handshakeOrNull;
         this.owner = owner;
         this.destination = destination;
         this.channel = channel;
@@ -47,7 +53,7 @@ final class ProbeConnection implements ReadyListener {
         return isHeld;
     }
 
-    /** Returns whether the peer has accepted the connection. */
+    /** Returns whether the peer has accepted the connection, and has completed the handshake if there is one. */
     boolean isOpen() {
         return isOpen;
     }
@@ -57,13 +63,18 @@ final class ProbeConnection implements ReadyListener {
     }
 
     /** Starts to connect. Some systems report the result at once. */
-    void begin(final InetSocketAddress address, final InetSocketAddress localOrNull, final long nowNs) {
+    void begin(
+            final SelectionKey registered,
+            final InetSocketAddress address,
+            final InetSocketAddress localOrNull,
+            final long nowNs) {
+        key = registered;
         try {
             if (localOrNull != null) {
                 channel.bind(localOrNull);
             }
             if (channel.connect(address)) {
-                onAccepted(nowNs);
+                onConnected(nowNs);
             }
         } catch (final IOException e) {
             onFailure(e, nowNs);
@@ -74,7 +85,7 @@ final class ProbeConnection implements ReadyListener {
     public void onReady(final int operations, final long nowNs) {
         try {
             if (!isOpen && channel.finishConnect()) {
-                onAccepted(nowNs);
+                onConnected(nowNs);
             } else if (isOpen && owner.hasEnded(channel)) {
                 owner.onEnded(this, nowNs);
             }
@@ -83,7 +94,12 @@ final class ProbeConnection implements ReadyListener {
         }
     }
 
-    private void onAccepted(final long nowNs) throws IOException {
+    private void onConnected(final long nowNs) throws IOException {
+        isConnected = true;
+        if (handshakeOrNull != null && !handshakeOrNull.tryComplete(channel)) {
+            key.interestOps(SelectionKey.OP_READ);
+            return;
+        }
         isOpen = true;
         if (isHeld) {
             owner.hold(channel);
@@ -95,7 +111,8 @@ final class ProbeConnection implements ReadyListener {
         if (isOpen) {
             owner.onEnded(this, nowNs);
         } else {
-            owner.onFailed(this, cause instanceof ConnectException && nowNs - beganNs < REFUSAL_NS, nowNs);
+            owner.onFailed(
+                    this, !isConnected && cause instanceof ConnectException && nowNs - beganNs < REFUSAL_NS, nowNs);
         }
     }
 }

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp.frame;
+package io.gossip.core.net.frame;
 
 import io.gossip.core.net.queue.ByteQueue;
 import io.gossip.core.net.queue.MemoryBudget;
@@ -25,7 +25,7 @@ public final class FrameWriter {
             return false;
         }
         for (int i = 0; i < FrameDescriptor.PREAMBLE_LENGTH; i++) {
-            queue.addByte(FrameDescriptor.preambleByte(i));
+            queue.addByte(FrameDescriptor.preambleByte(FrameDescriptor.PREAMBLE, i));
         }
         return true;
     }

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp.frame;
+package io.gossip.core.net.frame;
 
 import java.nio.ByteBuffer;
 
@@ -24,20 +24,26 @@ public final class FrameDescriptor {
     /** Bytes before each message. */
     public static final int HEADER_LENGTH = 4;
 
-    private static final long PREAMBLE = 0x01_00_70_69_73_73_6f_67L;
+    /** The preamble drawn above, which is that of the UDP transport, in little endian. */
+    public static final long PREAMBLE = 0x01_00_70_69_73_73_6f_67L;
 
     private FrameDescriptor() {}
 
     /** @return the same buffer, with the preamble added: all that a connection has on it which carries no messages */
     public static ByteBuffer putPreamble(final ByteBuffer target) {
+        return putPreamble(target, PREAMBLE);
+    }
+
+    /** @return the same buffer, with another preamble added */
+    public static ByteBuffer putPreamble(final ByteBuffer target, final long preamble) {
         for (int i = 0; i < PREAMBLE_LENGTH; i++) {
-            target.put(preambleByte(i));
+            target.put(preambleByte(preamble, i));
         }
         return target;
     }
 
-    /** @return the byte at that place of the preamble */
-    static byte preambleByte(final int index) {
-        return (byte) (PREAMBLE >>> index * Byte.SIZE);
+    /** @return the byte at that place of a preamble */
+    public static byte preambleByte(final long preamble, final int index) {
+        return (byte) (preamble >>> index * Byte.SIZE);
     }
 }

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp.frame;
+package io.gossip.core.net.frame;
 
 import io.gossip.core.net.queue.ByteQueue;
 import io.gossip.core.net.queue.MemoryBudget;
@@ -14,6 +14,7 @@ import org.agrona.DirectBuffer;
 public final class FrameReader {
     private final ByteQueue queue;
     private final int maxLength;
+    private final long preamble;
     private int preambleSeen;
 
     /**
@@ -21,8 +22,21 @@ public final class FrameReader {
      * @param maxLength longest message
      */
     public FrameReader(final MemoryBudget budget, final int maxLength) {
+        this(budget, maxLength, FrameDescriptor.PREAMBLE);
+    }
+
+    /** Creates a reader that expects another preamble, given in little endian. */
+    public FrameReader(final MemoryBudget budget, final int maxLength, final long preamble) {
         this.queue = new ByteQueue(budget);
         this.maxLength = maxLength;
+        this.preamble = preamble;
+    }
+
+    /** Returns a reader for a connection whose preamble has been read. */
+    public static FrameReader afterPreamble(final MemoryBudget budget, final int maxLength) {
+        final FrameReader reader = new FrameReader(budget, maxLength);
+        reader.preambleSeen = FrameDescriptor.PREAMBLE_LENGTH;
+        return reader;
     }
 
     /** @return false when there is no memory for all that remains in the source; then nothing was taken */
@@ -37,7 +51,7 @@ public final class FrameReader {
     /** @return what is there; after STRANGER and TOO_LONG nothing further makes sense */
     public FrameVerdict verdict() {
         while (preambleSeen < FrameDescriptor.PREAMBLE_LENGTH && !queue.isEmpty()) {
-            if (queue.buffer().getByte(queue.head()) != FrameDescriptor.preambleByte(preambleSeen)) {
+            if (queue.buffer().getByte(queue.head()) != FrameDescriptor.preambleByte(preamble, preambleSeen)) {
                 return FrameVerdict.STRANGER;
             }
             preambleSeen++;

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp.frame;
+package io.gossip.core.net.frame;
 
 /** What the bytes received so far amount to. */
 public enum FrameVerdict {

@@ -1,4 +1,4 @@
-package io.gossip.transport.udp.frame;
+package io.gossip.core.net.frame;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
