@@ -1,0 +1,118 @@
+package io.gossip.transport.tcp;
+
+import io.gossip.NodeAddress;
+import io.gossip.core.net.address.AddressResolver;
+import io.gossip.core.net.stream.ConnectionParts;
+import io.gossip.core.net.stream.ListenSocket;
+import io.gossip.core.net.stream.OutgoingConnection;
+import io.gossip.core.net.stream.SocketCounter;
+import io.gossip.core.net.stream.SocketTransport;
+import io.gossip.spi.NioBuffer;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
+
+/**
+ * The outgoing connections of the best-effort lane. It keeps one open to each member, because a probe that had to open a connection, and its
+ * ack another one, would take five round trips instead of one.
+ */
+final class PacketLane extends OutgoingLane {
+    /** The mean pause before an open connection that has ended is replaced, and between attempts that packets cause. */
+    private static final long SHORT_PAUSE_NS = 50_000_000L;
+
+    /** The mean pause after a failed attempt, unless a packet needs the connection sooner. */
+    private static final long LONG_PAUSE_NS = 1_000_000_000L;
+
+    /** Keeps a poll short when hundreds of members become known at once. */
+    private static final int OPENS_PER_POLL = 16;
+
+    private final AddressResolver resolver;
+    private final LongSupplier clock;
+    private final NioBuffer frame = NioBuffer.allocate(PacketConnection.PREFIX_LENGTH + TcpOptions.MAX_PACKET_LENGTH);
+    private final Map<NodeAddress, Long> pausedUntilNs = new HashMap<>();
+    private final ArrayDeque<NodeAddress> unconnected = new ArrayDeque<>();
+    /** When to search for members without a connection. */
+    private long scanNs = SocketTransport.NEVER;
+
+    PacketLane(
+            final ConnectionParts parts,
+            final ListenSocket server,
+            final int maxConnections,
+            final Peers peers,
+            final AddressResolver resolver,
+            final LongSupplier clock) {
+        super(parts, server, maxConnections, peers);
+        this.resolver = resolver;
+        this.clock = clock;
+    }
+
+    @Override
+    protected OutgoingConnection create(
+            final NodeAddress destination, final InetSocketAddress address, final SocketChannel channel) {
+        return new PacketConnection(this, destination, address, channel, peers, frame);
+    }
+
+    void onMembersChanged() {
+        pausedUntilNs.keySet().retainAll(peers.members);
+        scanNs = 0;
+    }
+
+    @Override
+    protected boolean makeRoom(final NodeAddress destination, final long nowNs) {
+        return nowNs >= pausedUntilNs.getOrDefault(destination, nowNs) && super.makeRoom(destination, nowNs);
+    }
+
+    @Override
+    public void end(final OutgoingConnection connection, final SocketCounter reasonOrNull) {
+        super.end(connection, reasonOrNull);
+        if (peers.isMember(connection.destination())) {
+            if (!connection.isOpen()) {
+                pausedUntilNs.put(connection.destination(), clock.getAsLong() + jitter(SHORT_PAUSE_NS));
+            }
+            scanAfter(connection.isOpen() ? SHORT_PAUSE_NS : LONG_PAUSE_NS);
+        }
+    }
+
+    private void scanAfter(final long pauseNs) {
+        scanNs = Math.min(scanNs, clock.getAsLong() + jitter(pauseNs));
+    }
+
+    /** Spreads the attempts of the nodes that have lost their connections at the same moment. */
+    private static long jitter(final long meanNs) {
+        return meanNs / 2 + ThreadLocalRandom.current().nextLong(meanNs);
+    }
+
+    @Override
+    public long deadlineNs() {
+        return unconnected.isEmpty() ? Math.min(scanNs, super.deadlineNs()) : 0;
+    }
+
+    @Override
+    public void runTimers(final long nowNs) {
+        super.runTimers(nowNs);
+        if (nowNs >= scanNs && unconnected.isEmpty()) {
+            scanNs = SocketTransport.NEVER;
+            for (final NodeAddress member : peers.members) {
+                if (!connections.containsKey(member)) {
+                    unconnected.add(member);
+                }
+            }
+        }
+        for (int i = 0; i < OPENS_PER_POLL && !unconnected.isEmpty(); i++) {
+            final NodeAddress member = unconnected.remove();
+            if (peers.isMember(member) && !connections.containsKey(member) && !tryOpen(member, nowNs)) {
+                scanAfter(LONG_PAUSE_NS);
+            }
+        }
+    }
+
+    private boolean tryOpen(final NodeAddress member, final long nowNs) {
+        final InetSocketAddress address =
+                member.port() == 0 ? null : resolver.resolve(member).address();
+        return address != null && makeRoom(member, nowNs) && openOrNull(member, address, nowNs) != null;
+    }
+}
