@@ -29,6 +29,7 @@ enum GossipModule {
             API,
             STORE),
     TRANSPORT_UDP(List.of("io.gossip.transport.udp.."), Set.of("io.gossip.transport.udp"), Set.of(), API, CORE),
+    TRANSPORT_TCP(List.of("io.gossip.transport.tcp.."), Set.of(), Set.of(), API, CORE),
     /** The one module that needs a JVM flag, which is Agrona's. */
     TRANSPORT_AERON(
             List.of("io.gossip.transport.aeron.."),
@@ -87,6 +88,7 @@ enum GossipModule {
             STORE,
             CORE,
             TRANSPORT_UDP,
+            TRANSPORT_TCP,
             TRANSPORT_AERON,
             SIM,
             DUTIES,
@@ -156,7 +158,7 @@ enum GossipModule {
     String[] allowedPackages() {
         final List<String> allowed = new ArrayList<>(List.of("java..", "org.agrona..", "org.jspecify.annotations"));
         allowed.addAll(packages);
-        if (this == TRANSPORT_UDP || this == TRANSPORT_AERON) {
+        if (this == TRANSPORT_UDP || this == TRANSPORT_TCP || this == TRANSPORT_AERON) {
             // A transport shares network and file code with the core, but knows nothing of the protocol.
             allowed.addAll(API.packages);
             allowed.addAll(List.of("io.gossip.core.net..", "io.gossip.store.file"));

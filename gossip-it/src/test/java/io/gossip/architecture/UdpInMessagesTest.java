@@ -20,9 +20,12 @@ class UdpInMessagesTest {
     @Test
     void shouldNameUdpOnlyInTheRemediesThatAreAdapted() throws IOException {
         final List<String> naming = new ArrayList<>();
-        for (final Map.Entry<String, Path> source : SourceFiles.in("src/main/java").entrySet()) {
+        for (final Map.Entry<String, Path> source :
+                SourceFiles.in("src/main/java").entrySet()) {
             if (OF_ANY_TRANSPORT.matcher(source.getKey()).matches()
-                    && MESSAGE_WITH_UDP.matcher(Files.readString(source.getValue())).find()) {
+                    && MESSAGE_WITH_UDP
+                            .matcher(Files.readString(source.getValue()))
+                            .find()) {
                 naming.add(source.getKey());
             }
         }

@@ -6,6 +6,8 @@ import io.gossip.transport.aeron.DriverConfig;
 import io.gossip.transport.aeron.StreamConfig;
 import io.gossip.transport.udp.ReliableLaneConfig;
 import io.gossip.transport.udp.UdpTransportConfig;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -32,6 +34,28 @@ final class OptionTable {
                 UdpTransportConfig.builder(ANY),
                 UdpTransportConfig.class,
                 ReliableLaneConfig.class);
+    }
+
+    /** The options of this transport are the components of one record, which is not public. */
+    static Table tcp() {
+        try {
+            final Class<?> type = Class.forName("io.gossip.transport.tcp.TcpOptions");
+            final Method parse = type.getDeclaredMethod("parse", Map.class);
+            parse.setAccessible(true);
+            final Object defaults = parse.invoke(null, Map.of());
+            final Javadoc javadoc = new Javadoc(type.getName());
+            final Table table = new Table("option", "default", "meaning");
+            for (final RecordComponent option : type.getRecordComponents()) {
+                final String name = option.getName();
+                table.row(
+                        Table.code(name),
+                        Hidden.field(defaults, name).toString(),
+                        javadoc.component(type.getSimpleName(), name));
+            }
+            return table;
+        } catch (final ReflectiveOperationException e) {
+            throw new IllegalStateException("the options of the TCP transport cannot be read", e);
+        }
     }
 
     static Table aeron() {

@@ -19,6 +19,7 @@ enum PagePart {
     RETENTION,
     RHYTHM,
     SETTINGS,
+    TCP_OPTIONS,
     UDP_COUNTERS,
     UDP_OPTIONS;
 
@@ -44,6 +45,7 @@ enum PagePart {
                     case RETENTION -> SettingTables.retention();
                     case RHYTHM -> SettingTables.rhythm();
                     case SETTINGS -> SettingTables.settings();
+                    case TCP_OPTIONS -> OptionTable.tcp();
                     case UDP_COUNTERS -> CounterTable.make(UdpCounter.class, "transport ");
                     case UDP_OPTIONS -> OptionTable.udp();
                 };

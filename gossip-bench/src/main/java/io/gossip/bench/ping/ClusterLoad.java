@@ -66,7 +66,8 @@ final class ClusterLoad {
         final long packets = receivedPackets();
         final long bytes = Arrays.stream(threads.getThreadAllocatedBytes(ids)).sum();
         write(durationNs);
-        final long allocated = Arrays.stream(threads.getThreadAllocatedBytes(ids)).sum() - bytes;
+        final long allocated =
+                Arrays.stream(threads.getThreadAllocatedBytes(ids)).sum() - bytes;
         return (double) allocated / (receivedPackets() - packets);
     }
 

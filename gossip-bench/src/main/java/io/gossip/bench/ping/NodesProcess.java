@@ -105,7 +105,8 @@ final class NodesProcess {
                     samples.openFiles.add((double) files.length);
                 }
             }
-            // These loads come after the idle time, because requests open further connections. Spinning nodes leave them no core.
+            // These loads come after the idle time, because requests open further connections. Spinning nodes leave
+            // them no core.
             if (!plan.isSpinning()) {
                 final ClusterLoad load = new ClusterLoad(nodes);
                 samples.bytesPerPacket.add(load.garbagePerPacket(SECOND_NS));
@@ -140,7 +141,7 @@ final class NodesProcess {
         System.out.println();
         System.out.println(
                 "| transport | a write every 20 ms | writes back to back | requests per second | garbage per packet, bytes"
- + " | idle CPU, percent | open files | killed until DOWN, ms |");
+                        + " | idle CPU, percent | open files | killed until DOWN, ms |");
         System.out.println("|---|---:|---:|---:|---:|---:|---:|---:|");
         results.forEach((variant, samples) -> System.out.println(Stream.of(
                         variant.label(),

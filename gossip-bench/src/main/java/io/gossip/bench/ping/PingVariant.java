@@ -109,7 +109,8 @@ enum PingVariant {
     }
 
     private PingEnd sockets() {
-        final TransportProvider provider = this == TCP_SELECTOR ? new TcpTransportProvider() : new UdpTransportProvider();
+        final TransportProvider provider =
+                this == TCP_SELECTOR ? new TcpTransportProvider() : new UdpTransportProvider();
         return new GossipEnd(provider.open(configuration(Map.of())), idleOrNull());
     }
 

@@ -27,7 +27,8 @@ class PingTest {
     @Tag("long")
     @Tag("full")
     @ParameterizedTest
-    @EnumSource(names = {"CHANNEL_SELECTOR", "TCP_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "BARE_SPIN", "AERON_IPC_10000"})
+    @EnumSource(
+            names = {"CHANNEL_SELECTOR", "TCP_SELECTOR", "UDP_SPIN", "BARE_PARK_50", "BARE_SPIN", "AERON_IPC_10000"})
     void shouldPlayBetweenTwoProcesses(final PingVariant variant) throws IOException {
         final PingResult result = PingPongCommand.once(variant, MOMENT);
         assertTrue(result.count() > 0, result::toString);

@@ -62,7 +62,10 @@ class TcpAloneIT {
         Files.writeString(sources.resolve("Main.java"), "package consumer;\n" + ConsumerBuild.firstJava(readme));
         Files.writeString(sources.resolveSibling("module-info.java"), "module consumer { requires io.gossip.api; }");
         final FinishedProcess build = new OutsideProject(folder)
-                .maven(goal("compiler", "compile"), goal("dependency", "build-classpath"), "-Dmdep.outputFile=libraries");
+                .maven(
+                        goal("compiler", "compile"),
+                        goal("dependency", "build-classpath"),
+                        "-Dmdep.outputFile=libraries");
         assertEquals(0, build.exitCode(), build::output);
         libraries = Files.readString(folder.resolve("libraries"));
     }
@@ -104,7 +107,9 @@ class TcpAloneIT {
         command.addAll(List.of(JavaInstallation.current().launcher(), JavaInstallation.errorsOnly()));
         command.addAll(List.of(flags));
         command.addAll(
-                isModular ? List.of("-p", path, "-m", "consumer/consumer.Main") : List.of("-cp", path, "consumer.Main"));
+                isModular
+                        ? List.of("-p", path, "-m", "consumer/consumer.Main")
+                        : List.of("-cp", path, "consumer.Main"));
         assertEquals(
                 new FinishedProcess(command, 0, "a=primary" + System.lineSeparator(), ""),
                 FinishedProcess.run(new ProcessBuilder(command).directory(folder.toFile())));

@@ -79,7 +79,10 @@ public final class FirewalledNetwork implements AutoCloseable {
 
     /** Drops all TCP segments between the hosts from now on, except those from or to one port. */
     public void admitOnlyTcpPort(final int port) {
-        hosts.run(ROUTER, "nft", "insert rule ip firewall tracked tcp sport != " + port + " tcp dport != " + port + " drop");
+        hosts.run(
+                ROUTER,
+                "nft",
+                "insert rule ip firewall tracked tcp sport != " + port + " tcp dport != " + port + " drop");
     }
 
     /** Runs a command on a host, and throws an {@link IllegalStateException} if it fails. */

@@ -29,7 +29,8 @@ public final class ChoiceProcess {
 
     /** The argument is the port. */
     public static void main(final String[] arguments) throws IOException {
-        try (Gossiper node = Gossiper.node("a").bind("127.0.0.1:" + arguments[0]).build()) {
+        try (Gossiper node =
+                Gossiper.node("a").bind("127.0.0.1:" + arguments[0]).build()) {
             node.start();
             new DatagramSocket(node.address().port(), InetAddress.getByName("127.0.0.1")).close();
             System.out.println("without UDP");

@@ -1,25 +1,36 @@
 package io.gossip.it.tcp;
 
+import io.gossip.GossipEvent;
 import io.gossip.Gossiper;
 import io.gossip.StoreKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** Runs a cluster with default settings in which each node writes once a second, and prints the sums of some counters. */
 public final class LossProcess {
     static final int NODES = 16;
 
-    private static final StoreKey<Long> KEY = StoreKey.int64("second");
+    private static final StoreKey<Long> KEY = StoreKey.int64("time");
     private static final Duration JOIN_TIMEOUT = Duration.ofMinutes(2);
 
     private LossProcess() {}
 
-    /** The arguments are the transport and the number of seconds. */
+    /** The arguments are the transport and the number of seconds. The first failure of a member ends the run early. */
     public static void main(final String[] arguments) throws InterruptedException {
         final List<Gossiper> nodes = new ArrayList<>();
+        final CountDownLatch failure = new CountDownLatch(1);
         for (int i = 0; i < NODES; i++) {
             final Gossiper node = Gossiper.node("n" + i).transport(arguments[0]).build();
+            node.subscribe(event -> {
+                if (event instanceof GossipEvent.MemberFailed) {
+                    failure.countDown();
+                }
+            });
             nodes.add(node);
             if (i == 0) {
                 node.start();
@@ -32,16 +43,19 @@ public final class LossProcess {
                 throw new IllegalStateException("the cluster has not formed, view=" + node.view());
             }
         }
-        for (long second = 0; second < Long.parseLong(arguments[1]); second++) {
-            for (final Gossiper node : nodes) {
-                node.updateSelf(KEY, second);
-                Thread.sleep(1_000 / NODES + 1);
-            }
+        final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
+        for (int i = 0; i < NODES; i++) {
+            final Gossiper node = nodes.get(i);
+            final var unused = writer.scheduleAtFixedRate(
+                    () -> node.updateSelf(KEY, System.nanoTime()), 1_000L * i / NODES, 1_000, TimeUnit.MILLISECONDS);
         }
-        for (final String label :
-                List.of("members failed", "suspicions begun", "probes", "probes that needed help", "duty cycle stalls")) {
+        final boolean unused = failure.await(Long.parseLong(arguments[1]), TimeUnit.SECONDS);
+        for (final String label : List.of(
+                "members failed", "suspicions begun", "probes", "probes that needed help", "duty cycle stalls")) {
             System.out.println(label + "="
-                    + nodes.stream().mapToLong(node -> node.counters().get(label)).sum());
+                    + nodes.stream()
+                            .mapToLong(node -> node.counters().get(label))
+                            .sum());
         }
         System.exit(0);
     }

@@ -12,11 +12,11 @@ import io.gossip.it.node.RemoteNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.stream.IntStream;
 
 /** Hosts behind a firewall, each of which runs one node. All nodes have the same key file. Not thread-safe. */
@@ -35,7 +35,7 @@ final class SealedHosts implements AutoCloseable {
         final Optional<String> obstacle = FirewalledNetwork.obstacle();
         assumeTrue(obstacle.isEmpty(), obstacle::orElseThrow);
         final byte[] secret = new byte[SealKey.SECRET_LENGTH];
-        new SecureRandom().nextBytes(secret);
+        new Random(1).nextBytes(secret);
         keyFile = Files.writeString(Files.createTempFile(directory, "keys", ""), new SealKey(secret).text());
         network = new FirewalledNetwork(COUNT);
     }
@@ -54,8 +54,9 @@ final class SealedHosts implements AutoCloseable {
 
     /** Starts a node on each host, and waits until they exchange values. */
     RemoteNode[] start(final RemoteCluster cluster) {
-        final RemoteNode[] nodes =
-                IntStream.range(0, COUNT).mapToObj(host -> launch(cluster, host)).toArray(RemoteNode[]::new);
+        final RemoteNode[] nodes = IntStream.range(0, COUNT)
+                .mapToObj(host -> launch(cluster, host))
+                .toArray(RemoteNode[]::new);
         nodes[0].start();
         for (int host = 1; host < COUNT; host++) {
             nodes[host].start(nodes[0].address());

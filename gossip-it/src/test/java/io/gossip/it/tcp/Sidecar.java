@@ -91,7 +91,8 @@ final class Sidecar implements AutoCloseable {
 
     /** Makes the proxy replace its worker process. */
     void beginReload() {
-        final FinishedProcess signal = FinishedProcess.run(new ProcessBuilder("sh", "-c", "kill -USR2 " + master.pid()));
+        final FinishedProcess signal =
+                FinishedProcess.run(new ProcessBuilder("sh", "-c", "kill -USR2 " + master.pid()));
         assertEquals(0, signal.exitCode(), signal::toString);
     }
 

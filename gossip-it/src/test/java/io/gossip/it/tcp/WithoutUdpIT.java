@@ -83,7 +83,8 @@ class WithoutUdpIT {
 
             final String result = "killed until DOWN, udp=" + overUdp + " tcp=" + overTcp;
             System.out.println(result);
-            final Duration limit = overUdp.get(KILLS / 2).plus(GossipIntervals.lan().probeTimeout());
+            final Duration limit =
+                    overUdp.get(KILLS / 2).plus(GossipIntervals.lan().probeTimeout());
             assertTrue(overTcp.get(KILLS / 2).compareTo(limit) < 0, result);
         }
     }

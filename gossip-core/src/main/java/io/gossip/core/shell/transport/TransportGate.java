@@ -156,7 +156,8 @@ public final class TransportGate extends TransportLayer implements Gate {
     private TransportProvider findProvider() {
         final Map<String, TransportProvider> present = new TreeMap<>();
         for (final TransportProvider provider : Providers.find(TransportProvider.class, "a transport")) {
-            if (!present.containsKey(provider.name()) || !provider.getClass().getName().equals(TCP_PROVIDER)) {
+            if (!present.containsKey(provider.name())
+                    || !provider.getClass().getName().equals(TCP_PROVIDER)) {
                 present.put(provider.name(), provider);
             }
         }
