@@ -77,12 +77,12 @@ public final class FirewalledNetwork implements AutoCloseable {
         hosts.run(ROUTER, "nft", "insert rule ip firewall tracked meta l4proto udp drop");
     }
 
-    /** Drops all TCP segments between the hosts from now on, except those from or to one port. */
+    /** Drops all new TCP connections between the hosts from now on, except those to one port. */
     public void admitOnlyTcpPort(final int port) {
         hosts.run(
                 ROUTER,
                 "nft",
-                "insert rule ip firewall tracked tcp sport != " + port + " tcp dport != " + port + " drop");
+                "insert rule ip firewall tracked tcp flags & (syn|ack) == syn tcp dport != " + port + " drop");
     }
 
     /** Runs a command on a host, and throws an {@link IllegalStateException} if it fails. */
