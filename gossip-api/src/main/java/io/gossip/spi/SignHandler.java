@@ -11,8 +11,8 @@ public interface SignHandler {
     default void onAccepted(final NodeAddress address) {}
 
     /**
-     * Called when a connection was accepted and the connect time is known. That time is an upper bound of the network round trip, and does
-     * not depend on the load of the peer's process.
+     * Called when a connection was accepted and the connect time is known. That time is an upper bound of the network round trip. It
+     * depends on the load of the peer's process only if the transport waits for a greeting.
      */
     default void onAccepted(final NodeAddress address, final long roundTripNs) {
         onAccepted(address);

@@ -98,16 +98,24 @@ final class AcceptedConnections extends IncomingConnections<AcceptedConnection> 
         return peers.isMember(connection.greetingOrNull().sender());
     }
 
-    /** Ends an unknown peer's incomplete message, so that unknown peers cannot take the memory that members need. */
+    /** Ends the incomplete message of an unknown peer. Failing that, a member's connection may end the newest one that is newer than itself. */
     @Override
     protected boolean tryFreeMemory(final IncomingConnection needy) {
+        AcceptedConnection victim = null;
+        boolean mayEndMembers = false;
         for (final AcceptedConnection other : byKind.get(Kind.MESSAGES)) {
-            if (!other.equals(needy) && other.isWithinFrame() && !statesMember(other)) {
-                end(other, SocketCounter.FRAMES_OUT_OF_MEMORY);
-                return true;
+            if (other.equals(needy)) {
+                mayEndMembers = statesMember(other);
+            } else if (other.isWithinFrame()
+                    && (victim == null || statesMember(victim))
+                    && (mayEndMembers || !statesMember(other))) {
+                victim = other;
             }
         }
-        return false;
+        if (victim != null) {
+            end(victim, SocketCounter.FRAMES_OUT_OF_MEMORY);
+        }
+        return victim != null;
     }
 
     void onEnded(final AcceptedConnection connection) {

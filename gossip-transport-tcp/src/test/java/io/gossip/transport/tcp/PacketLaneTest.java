@@ -1,0 +1,173 @@
+package io.gossip.transport.tcp;
+
+import static io.gossip.testkit.transport.TransportPeer.bytes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gossip.NodeAddress;
+import io.gossip.core.net.stream.SocketCounter;
+import io.gossip.spi.Lane;
+import io.gossip.spi.Transport;
+import io.gossip.testkit.transport.TransportPeer;
+import io.gossip.transport.tcp.Greeting.Kind;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The best-effort lane: what it drops, and how it replaces a dead connection. */
+class PacketLaneTest {
+    private static final byte[] PACKET = bytes(1, TcpOptions.MAX_PACKET_LENGTH);
+    private static final int FRAME_LENGTH = Integer.BYTES + 1 + PACKET.length;
+    private static final byte[] HEARTBEAT = new byte[Integer.BYTES];
+
+    @RegisterExtension
+    final Loopback loopback = new Loopback();
+
+    private final TransportPeer node = loopback.peer();
+    private final RawServer server = new RawServer(loopback);
+
+    /** Returns the far end of an open connection that has carried one packet. */
+    private RawSocket open() {
+        node.send(Lane.BEST_EFFORT, server.address(), PACKET);
+        final RawSocket socket = server.acceptGreeting();
+        socket.write(RawSocket.ANSWER);
+        socket.take(FRAME_LENGTH);
+        return socket;
+    }
+
+    private int sendUntilDropped(final Lane lane, final NodeAddress destination) {
+        int sent = 0;
+        while (node.send(lane, destination, PACKET) == Transport.SENT) {
+            assertTrue(++sent < 100_000, "nothing is dropped");
+        }
+        return sent;
+    }
+
+    private long opened() {
+        return Loopback.count(node, SocketCounter.CONNECTIONS_OPENED);
+    }
+
+    @Test
+    void shouldDeliverAPacketAheadOfABulkTransfer() {
+        final TransportPeer other = loopback.peer();
+        loopback.deliver(Lane.BEST_EFFORT, node, other);
+        loopback.deliver(Lane.RELIABLE, node, other);
+        other.received().clear();
+        final int queued = sendUntilDropped(Lane.RELIABLE, other.address());
+        assertEquals(Transport.SENT, node.send(Lane.BEST_EFFORT, other, PACKET));
+        // The sender is not polled, so its queue of messages cannot drain.
+        TransportPeer.until(
+                () -> other.received().stream().anyMatch(packet -> packet.lane() == Lane.BEST_EFFORT), other);
+        assertTrue(other.received().size() < queued);
+    }
+
+    @Test
+    void shouldHoldOnlyAFewPacketsWhileItConnects() {
+        final int held = sendUntilDropped(Lane.BEST_EFFORT, server.address());
+        assertEquals(7, held);
+        final RawSocket socket = server.acceptGreeting();
+        socket.write(RawSocket.ANSWER);
+        assertEquals(held * FRAME_LENGTH, socket.take(held * FRAME_LENGTH).length);
+    }
+
+    @Test
+    void shouldDropWholePacketsWhenThePeerDoesNotRead() {
+        final RawSocket socket = open();
+        final int sent = sendUntilDropped(Lane.BEST_EFFORT, server.address());
+        // Linux doubles both socket buffers of 32 KiB, and would let a default send buffer grow to megabytes.
+        assertTrue(sent * FRAME_LENGTH < 512 * 1024, () -> "sent=" + sent);
+        final ByteBuffer expected = ByteBuffer.allocate(sent * FRAME_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
+        while (expected.hasRemaining()) {
+            expected.putInt(1 + PACKET.length).put((byte) 0).put(PACKET);
+        }
+        assertArrayEquals(expected.array(), socket.take(expected.capacity()));
+    }
+
+    @Test
+    void shouldQueueNoMoreThanThePacketThatFilledTheSocket() {
+        open();
+        sendUntilDropped(Lane.BEST_EFFORT, server.address());
+        node.transport().moveTo(node.address());
+        assertTrue(Loopback.count(node, SocketCounter.MESSAGE_BYTES_LOST) <= FRAME_LENGTH);
+    }
+
+    @Test
+    void shouldResetAConnectionInUseWhenItsHeartbeatIsNotAcknowledged() {
+        final RawSocket socket = open();
+        loopback.advance(Duration.ofSeconds(1));
+        node.send(Lane.BEST_EFFORT, server.address(), PACKET);
+        assertEquals(FRAME_LENGTH + HEARTBEAT.length, socket.take(FRAME_LENGTH + HEARTBEAT.length).length);
+        loopback.advance(Duration.ofMillis(3_999));
+        assertEquals(0, Loopback.count(node, SocketCounter.CONNECTIONS_TIMED_OUT));
+        loopback.advance(Duration.ofMillis(1));
+        loopback.until(socket::isEnded);
+        assertTrue(socket.isReset());
+        assertEquals(1, Loopback.count(node, SocketCounter.CONNECTIONS_TIMED_OUT));
+    }
+
+    @Test
+    void shouldReplaceTheIdleConnectionToAMemberWhenItIsDead() {
+        Loopback.setMembers(node, server.address());
+        final RawSocket socket = open();
+        loopback.advance(Duration.ofSeconds(5));
+        assertArrayEquals(HEARTBEAT, socket.take(HEARTBEAT.length));
+        loopback.advance(Duration.ofSeconds(4));
+        loopback.until(socket::isReset);
+        loopback.advance(Duration.ofMillis(100));
+        server.acceptGreeting();
+    }
+
+    @Test
+    void shouldAcknowledgeAHeartbeatAndDeliverNothing() {
+        final RawSocket socket = RawSocket.greet(loopback, node.address(), Kind.PACKETS, server.address());
+        socket.write(HEARTBEAT);
+        assertArrayEquals(new byte[1], socket.take(1));
+        assertEquals(List.of(), node.received());
+    }
+
+    @Test
+    void shouldKeepOnlyTheIdleConnectionsToMembers() {
+        final TransportPeer member = loopback.peer();
+        final TransportPeer unknown = loopback.peer();
+        Loopback.setMembers(node, member.address());
+        loopback.deliver(Lane.BEST_EFFORT, node, member);
+        loopback.deliver(Lane.BEST_EFFORT, node, unknown);
+        new Cluster(loopback).run(Duration.ofSeconds(36));
+        assertEquals(0, Loopback.count(member, SocketCounter.CONNECTIONS_CLOSED));
+        assertEquals(1, Loopback.count(unknown, SocketCounter.CONNECTIONS_CLOSED));
+        assertEquals(2, opened());
+    }
+
+    @Test
+    void shouldConnectToAMemberBeforeItsFirstPacket() {
+        Loopback.setMembers(node, server.address());
+        server.acceptGreeting();
+    }
+
+    @Test
+    void shouldPauseForVaryingTimesBetweenFailedAttempts() {
+        Loopback.setMembers(node, server.address());
+        final Set<Long> pausesNs = new HashSet<>();
+        for (int attempt = 1; attempt <= 8; attempt++) {
+            server.acceptGreeting().close();
+            final int failed = attempt;
+            loopback.until(() -> Loopback.count(node, SocketCounter.CONNECTIONS_CLOSED) == failed);
+            assertEquals(Transport.BACK_PRESSURED, node.send(Lane.BEST_EFFORT, server.address(), PACKET));
+            final long failedNs = loopback.nowNs();
+            while (opened() == attempt) {
+                loopback.advance(Duration.ofMillis(10));
+                assertTrue(loopback.nowNs() - failedNs <= 1_500_000_000L, "no further attempt");
+            }
+            pausesNs.add(loopback.nowNs() - failedNs);
+        }
+        assertTrue(
+                pausesNs.size() > 1 && pausesNs.stream().allMatch(pauseNs -> pauseNs >= 500_000_000L),
+                pausesNs::toString);
+    }
+}
