@@ -82,7 +82,7 @@ final class Sidecar implements AutoCloseable {
 
     /** Creates the self-signed certificate that all sidecars present and trust. HAProxy finds its key by the file's name. */
     static void createCertificate(final Path directory) {
-        final String command = "openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=mesh -out " + CERTIFICATE
+        final String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=mesh -out " + CERTIFICATE
                 + " -keyout " + CERTIFICATE + ".key";
         final FinishedProcess created =
                 FinishedProcess.run(new ProcessBuilder(command.split(" ", -1)).directory(directory.toFile()));
