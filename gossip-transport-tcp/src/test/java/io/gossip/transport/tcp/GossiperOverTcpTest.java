@@ -75,6 +75,17 @@ class GossiperOverTcpTest {
     }
 
     @Test
+    void shouldShowALimitThatWasReachedInTheHealth() {
+        final Gossiper node = node("a", builder -> builder.transportOption("maxConnections", "2"));
+        node.start();
+        for (int i = 0; i < 3; i++) {
+            RawSocket.greet(loopback, node.address(), Kind.PACKETS, new NodeAddress("192.0.2.1", 1));
+        }
+        loopback.until(() -> node.health().problems().stream()
+                .anyMatch(problem -> problem.code().equals("transport-limit")));
+    }
+
+    @Test
     void shouldAcceptPacketsFromAnAllowedNetworkWhenTheyStateAName() {
         final UnaryOperator<GossiperBuilder> settings =
                 builder -> builder.allowedNetworks("127.0.0.0/8").advertise("localhost:0");

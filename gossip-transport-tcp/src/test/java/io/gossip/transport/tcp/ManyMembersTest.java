@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.gossip.NodeAddress;
-import io.gossip.StoreKey;
 import io.gossip.core.net.stream.SocketCounter;
 import io.gossip.core.node.GossipNode;
 import io.gossip.spi.Lane;
@@ -39,7 +38,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 class ManyMembersTest {
     private static final int OTHERS = 255;
     private static final int NEEDED_FILES = 5_000;
-    private static final StoreKey<byte[]> LARGE = StoreKey.bytes("large");
 
     @RegisterExtension
     final Loopback loopback = new Loopback();

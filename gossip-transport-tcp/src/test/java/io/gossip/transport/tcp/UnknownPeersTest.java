@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,22 @@ class UnknownPeersTest {
             greet(kindOf(lane), UNKNOWN);
         }
         assertMemberUndisturbed(lane);
+    }
+
+    @Test
+    void shouldLearnFromItsNodeWhichPeersAreMembers() {
+        final Cluster cluster = new Cluster(loopback);
+        final Transport limited = loopback.open(Optional.empty(), Map.of("maxConnections", "" + LIMIT));
+        final TransportPeer other = new TransportPeer(loopback.open(Optional.empty(), Map.of()));
+        cluster.add(limited);
+        cluster.add(other.transport());
+        cluster.runUntil(Duration.ofSeconds(10), cluster::areAllUp);
+        cluster.run(Duration.ofSeconds(1));
+        final long closed = Loopback.count(other, SocketCounter.CONNECTIONS_CLOSED);
+        for (int i = 0; i < 2 * LIMIT; i++) {
+            RawSocket.greet(loopback, limited.localAddress(), Kind.PACKETS, UNKNOWN);
+        }
+        assertEquals(closed, Loopback.count(other, SocketCounter.CONNECTIONS_CLOSED));
     }
 
     @Test
