@@ -19,7 +19,7 @@ import java.util.concurrent.locks.LockSupport;
 final class ClusterLoad {
     private static final Topic<byte[]> TOPIC = Topic.bytes("echo");
     private static final Question<byte[], byte[]> ECHO = Question.of(TOPIC, TOPIC.codec());
-    private static final StoreKey<Long> UNWATCHED = StoreKey.int64("unwatched");
+    private static final StoreKey<Long> KEY = StoreKey.int64("time");
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final int IN_FLIGHT = 64;
     private static final int PAYLOAD_LENGTH = 100;
@@ -55,7 +55,7 @@ final class ClusterLoad {
         return 1e9 * answered.get() / (System.nanoTime() - beginNs);
     }
 
-    /** Writes a key that has no listener, and returns the bytes that the nodes' threads allocate for each received packet. */
+    /** Writes about once a millisecond, and returns the bytes that the nodes' threads allocate for each received packet. */
     double garbagePerPacket(final long durationNs) {
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long[] ids = Arrays.stream(threads.dumpAllThreads(false, false))
@@ -74,7 +74,7 @@ final class ClusterLoad {
     private void write(final long durationNs) {
         final long beginNs = System.nanoTime();
         for (long nowNs = beginNs; nowNs - beginNs < durationNs; nowNs = System.nanoTime()) {
-            nodes.get(0).updateSelf(UNWATCHED, nowNs);
+            nodes.get(0).updateSelf(KEY, nowNs);
             LockSupport.parkNanos(WRITE_INTERVAL_NS);
         }
     }

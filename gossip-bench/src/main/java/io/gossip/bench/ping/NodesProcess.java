@@ -108,6 +108,7 @@ final class NodesProcess {
             // These loads come after the idle time, because requests open further connections. Spinning nodes leave
             // them no core.
             if (!plan.isSpinning()) {
+                cluster.unsubscribe();
                 final ClusterLoad load = new ClusterLoad(nodes);
                 samples.bytesPerPacket.add(load.garbagePerPacket(SECOND_NS));
                 load.requestsPerSecond(SECOND_NS);

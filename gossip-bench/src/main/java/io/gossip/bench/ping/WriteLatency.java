@@ -3,6 +3,7 @@ package io.gossip.bench.ping;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.StoreKey;
+import io.gossip.Subscription;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -23,6 +24,7 @@ final class WriteLatency implements AutoCloseable {
 
     private final Thread main = Thread.currentThread();
     private final List<Gossiper> nodes = new ArrayList<>();
+    private final List<Subscription> subscriptions = new ArrayList<>();
     private final AtomicInteger missing = new AtomicInteger();
     private final boolean isSpinning;
     private long sequence;
@@ -57,14 +59,14 @@ final class WriteLatency implements AutoCloseable {
         }
         final Gossiper first = nodes.get(0);
         final AtomicLong seen = new AtomicLong();
-        node.subscribe(
+        subscriptions.add(node.subscribe(
                 event -> {
                     final long value = node.value(first.nodeId(), KEY).orElse(0L);
                     if (seen.getAndSet(value) != value && missing.decrementAndGet() == 0) {
                         onSeenByAll();
                     }
                 },
-                KEY);
+                KEY));
         node.start(first.address());
     }
 
@@ -85,6 +87,11 @@ final class WriteLatency implements AutoCloseable {
             }
             LockSupport.parkNanos(isSpinning ? SECOND_NS / 10 : series.step());
         }
+    }
+
+    /** Removes the listeners, whose events are garbage. No further write can be measured. */
+    void unsubscribe() {
+        subscriptions.forEach(Subscription::close);
     }
 
     @Override
