@@ -164,6 +164,8 @@ public interface Transport extends AutoCloseable {
      * however it died. One that ends or does not open is tried again, 5 s later at the earliest. A transport that cannot do that does
      * nothing, as here; failures are then found by packets alone, which takes longer.
      *
+     * <p>A transport that expects proxies may instead replace an ended connection at once, and report the end only if that fails.
+     *
      * @param destinations as for {@link #send}, in place of those before; not kept
      */
     default void watch(final Set<NodeAddress> destinations) {}

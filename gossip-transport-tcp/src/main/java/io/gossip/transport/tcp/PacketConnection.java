@@ -23,7 +23,10 @@ final class PacketConnection extends OutgoingConnection {
     static final int PREFIX_LENGTH = 1;
 
     private static final int MAX_HELD_LENGTH = 8 * TcpOptions.MAX_PACKET_LENGTH;
-    private static final int SEND_BUFFER_LENGTH = 32 * 1024;
+
+    /** Just enough for the fragments of one long write, which a node sends in a burst of up to 68 KiB. */
+    private static final int SEND_BUFFER_LENGTH = 96 * 1024;
+
     private static final long SECOND_NS = 1_000_000_000L;
 
     /** With the timeout below, this replaces a dead connection within 9 s. A connection in use sends a heartbeat each second. */

@@ -22,7 +22,7 @@ import java.util.function.LongSupplier;
  */
 final class PacketLane extends OutgoingLane {
     /** The mean pause before an open connection that has ended is replaced, and between attempts that packets cause. */
-    private static final long SHORT_PAUSE_NS = 50_000_000L;
+    private static final long SHORT_PAUSE_NS = 20_000_000L;
 
     /** The mean pause after a failed attempt, unless a packet needs the connection sooner. */
     private static final long LONG_PAUSE_NS = 1_000_000_000L;

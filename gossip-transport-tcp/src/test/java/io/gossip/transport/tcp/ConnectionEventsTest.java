@@ -81,6 +81,40 @@ class ConnectionEventsTest implements SignHandler {
         assertEquals(List.of(), events());
     }
 
+    /** Opens a watch, and closes its far end when it has that age. */
+    private void endWatchAfter(final Duration age) {
+        final RawSocket socket = connect(true);
+        socket.write(RawSocket.ANSWER);
+        loopback.until(() -> !events().isEmpty());
+        events.clear();
+        loopback.advance(age);
+        socket.close();
+    }
+
+    @Test
+    void shouldNotReportTheEndOfAWatchWhenTheNodeGreetsItsReplacement() {
+        endWatchAfter(Duration.ofSeconds(1));
+        proxy.acceptGreeting().write(RawSocket.ANSWER);
+        loopback.until(() -> !events().isEmpty());
+        assertEquals(List.of("accepted after 0 ms"), events());
+    }
+
+    @Test
+    void shouldReportTheEndOfAWatchWhenItsReplacementIsClosedWithoutAGreeting() {
+        endWatchAfter(Duration.ofSeconds(1));
+        proxy.acceptGreeting().close();
+        loopback.until(() -> !events().isEmpty());
+        assertEquals(List.of("ended"), events());
+    }
+
+    @Test
+    void shouldNotReplaceAWatchAtOnceWhenItHasOnlyJustOpened() {
+        endWatchAfter(Duration.ZERO);
+        loopback.until(() -> !events().isEmpty());
+        assertEquals(List.of("ended"), events());
+        assertEquals(1, Loopback.count(node, SocketCounter.CONNECTIONS_OPENED));
+    }
+
     @Test
     void shouldKeepAWatchOpenLongerThanAnIdleLane() {
         final TransportPeer other = loopback.peer();

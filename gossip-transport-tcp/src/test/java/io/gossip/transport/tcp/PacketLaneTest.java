@@ -80,8 +80,8 @@ class PacketLaneTest {
     void shouldDropWholePacketsWhenThePeerDoesNotRead() {
         final RawSocket socket = open();
         final int sent = sendUntilDropped(Lane.BEST_EFFORT, server.address());
-        // Linux doubles both socket buffers of 32 KiB, and would let a default send buffer grow to megabytes.
-        assertTrue(sent * FRAME_LENGTH < 512 * 1024, () -> "sent=" + sent);
+        // Linux doubles the sizes of both socket buffers, and would let a default send buffer grow to megabytes.
+        assertTrue(sent * FRAME_LENGTH > 68 * 1024 && sent * FRAME_LENGTH < 512 * 1024, () -> "sent=" + sent);
         final ByteBuffer expected = ByteBuffer.allocate(sent * FRAME_LENGTH).order(ByteOrder.LITTLE_ENDIAN);
         while (expected.hasRemaining()) {
             expected.putInt(1 + PACKET.length).put((byte) 0).put(PACKET);

@@ -68,6 +68,36 @@ class ProxiedClusterTest {
         assertEquals(List.of(), cluster.accusations);
     }
 
+    /** A delay of a whole probe interval would fail a probe. */
+    @Test
+    void shouldSuspectNoLocalMemberWhenNewConnectionsAreSlowAfterAReload() {
+        cluster.addBehindProxies(4, Duration.ZERO);
+        cluster.proxies.forEach(proxy -> proxy.delayNewConnections(Duration.ofMillis(400)));
+        for (int i = 0; i < 8; i++) {
+            cluster.run(Duration.ofMillis(6_130));
+            cluster.proxies.subList(0, 1 + i % 4).forEach(Proxy::reload);
+        }
+        cluster.run(Duration.ofSeconds(5));
+        assertEquals(List.of(), cluster.accusations);
+    }
+
+    /** A single long value travels in fragments on the best-effort lane, where it competes with the probes. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 150})
+    void shouldSuspectNoMemberWhenLongValuesAreWrittenDuringAReload(final int roundTripMs) {
+        cluster.addBehindProxies(4, Duration.ofMillis(roundTripMs));
+        for (int i = 0; i < 4; i++) {
+            cluster.run(Duration.ofMillis(6_130));
+            cluster.proxies.forEach(Proxy::reload);
+            cluster.run(Duration.ofMillis(10 * i));
+            for (final GossipNode node : cluster.nodes) {
+                node.store().updateSelf(LARGE, bytes(i, 60_000));
+            }
+        }
+        cluster.run(Duration.ofSeconds(5));
+        assertEquals(List.of(), cluster.accusations);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 150})
     void shouldSuspectNoMemberWhenProxiesCloseIdleConnections(final int roundTripMs) {

@@ -19,6 +19,7 @@ final class Proxy {
     private final List<Link> links = new ArrayList<>();
     private NodeAddress backend;
     private long idleTimeoutNs = Long.MAX_VALUE;
+    private long setupNs;
     private boolean isPartitioned;
     private int idleCloses;
 
@@ -26,7 +27,7 @@ final class Proxy {
 
     private final class Link {
         final RawSocket client;
-        final long connectNs = loopback.nowNs() + 2 * delayNs;
+        final long connectNs = loopback.nowNs() + 2 * delayNs + setupNs;
         final ArrayDeque<Segment> forward = new ArrayDeque<>();
         final ArrayDeque<Segment> back = new ArrayDeque<>();
         RawSocket node;
@@ -115,6 +116,11 @@ final class Proxy {
     void reload() {
         links.forEach(Link::close);
         links.clear();
+    }
+
+    /** Makes each new connection take that much longer to reach the node, as a TLS handshake on a busy machine does. */
+    void delayNewConnections(final Duration delay) {
+        setupNs = delay.toNanos();
     }
 
     void closeIdleAfter(final Duration timeout) {

@@ -18,7 +18,7 @@ final class RawServer {
         this.loopback = loopback;
         try {
             channel = loopback.own(ServerSocketChannel.open());
-            channel.setOption(StandardSocketOptions.SO_RCVBUF, 32 * 1024);
+            channel.setOption(StandardSocketOptions.SO_RCVBUF, 8 * 1024);
             channel.bind(Loopback.socketAddress(Loopback.ANY)).configureBlocking(false);
             address = new NodeAddress(Loopback.ANY.host(), channel.socket().getLocalPort());
         } catch (final IOException e) {

@@ -14,6 +14,7 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class PeerWatcher {
     /** The system retransmits a SYN after a second. One retransmit covers a loss; more would fill a narrow link. */
     private static final long PROBE_TIMEOUT_NS = 1_900_000_000L;
 
+    /** A watch that ends sooner is not renewed at once, so that a peer that closes each one causes no loop. */
+    private static final long MIN_RENEWED_AGE_NS = 500_000_000L;
+
     private final OpenSockets sockets;
     private final AddressResolver resolver;
     private final Ports ports;
@@ -41,6 +45,9 @@ public final class PeerWatcher {
     private final Set<NodeAddress> watched = new LinkedHashSet<>();
     /** The earliest time at which each watched peer may be connected again. */
     private final Map<NodeAddress, Long> retriesNs = new HashMap<>();
+
+    /** The peers whose watch has ended, and is being renewed before that is reported. */
+    private final Set<NodeAddress> renewing = new HashSet<>();
 
     /** There are few, so they are searched linearly. */
     private final List<ProbeConnection> connections = new ArrayList<>();
@@ -121,6 +128,9 @@ public final class PeerWatcher {
     /**
      * Reports a connection as accepted only when it has completed a handshake. A handshake that fails is not a refusal.
      *
+     * <p>A proxy also ends the connections of live peers, and a check would then run just while the lanes reconnect. A watch that ends is
+     * therefore renewed at once, and its end is reported only if that fails. After an exit, that takes one round trip.
+     *
      * @param handshakes creates the handshake of each later connection
      */
     public void requireHandshake(final Supplier<Handshake> handshakes) {
@@ -137,6 +147,7 @@ public final class PeerWatcher {
         watched.clear();
         watched.addAll(destinations);
         retriesNs.keySet().retainAll(watched);
+        renewing.retainAll(watched);
         for (final ProbeConnection connection : List.copyOf(connections)) {
             if (connection.isHeld() && !watched.contains(connection.destination())) {
                 close(connection);
@@ -235,12 +246,20 @@ public final class PeerWatcher {
     }
 
     void onEnded(final ProbeConnection connection, final long nowNs) {
-        events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
         close(connection);
         pause(connection, nowNs);
+        if (handshakesOrNull != null && nowNs - connection.beganNs() >= MIN_RENEWED_AGE_NS) {
+            renewing.add(connection.destination());
+            open(connection.destination(), true, nowNs);
+        } else {
+            events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
+        }
     }
 
     void onFailed(final ProbeConnection connection, final boolean isRefusal, final long nowNs) {
+        if (connection.isHeld() && renewing.contains(connection.destination())) {
+            events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
+        }
         if (isRefusal) {
             ports.onRefused(connection.destination(), nowNs);
             events.add(new ConnectionEvent(Kind.REFUSED, connection.destination(), 0));
@@ -252,6 +271,7 @@ public final class PeerWatcher {
 
     private void reportAttempt(final ProbeConnection connection) {
         if (connection.isHeld()) {
+            renewing.remove(connection.destination());
             ports.onWatchAttempt(connection.destination(), connection.isOpen());
         }
     }
