@@ -89,7 +89,7 @@ class ProxiedClusterTest {
         for (int i = 0; i < 4; i++) {
             cluster.run(Duration.ofMillis(6_130));
             cluster.proxies.forEach(Proxy::reload);
-            cluster.run(Duration.ofMillis(10 * i));
+            cluster.run(Duration.ofMillis(10L * i));
             for (final GossipNode node : cluster.nodes) {
                 node.store().updateSelf(LARGE, bytes(i, 60_000));
             }
