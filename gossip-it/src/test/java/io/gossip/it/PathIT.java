@@ -116,6 +116,9 @@ class PathIT {
     @ParameterizedTest
     @MethodSource(TransportUnderTest.OF_THIS_RUN)
     void shouldCarryLongValuesThroughATunnelThatTellsNobody(final TransportUnderTest transport) {
+        assumeTrue(
+                transport != TransportUnderTest.TCP,
+                "TCP joins short packets into full segments, so it needs the right MTU");
         writeAfter(transport, hosts -> hosts.narrow(1_280), 5_000, "long-packets-lost");
     }
 

@@ -24,8 +24,11 @@ import io.gossip.it.TransportUnderTest;
 import io.gossip.jqwik.FreePorts;
 import io.gossip.spi.TransportException;
 import java.io.IOException;
-import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.NetworkChannel;
+import java.nio.channels.ServerSocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,9 +55,11 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LifecycleContractIT {
     private static final Duration LEAVE = Duration.ofSeconds(10);
 
+    private final TransportUnderTest transport;
     private final LiveNodes live;
 
     LifecycleContractIT(final TransportUnderTest transport) {
+        this.transport = transport;
         live = new LiveNodes(transport);
     }
 
@@ -63,10 +68,12 @@ class LifecycleContractIT {
         live.close();
     }
 
-    private static DatagramSocket occupy(final NodeAddress address) throws IOException {
-        final DatagramSocket socket = new DatagramSocket(null);
+    /** Binds the address with the protocol that the transport cannot do without. */
+    private NetworkChannel occupy(final NodeAddress address) throws IOException {
+        final NetworkChannel socket =
+                transport == TransportUnderTest.TCP ? ServerSocketChannel.open() : DatagramChannel.open();
         try {
-            socket.setReuseAddress(false);
+            socket.setOption(StandardSocketOptions.SO_REUSEADDR, false);
             socket.bind(new InetSocketAddress(address.host(), address.port()));
             return socket;
         } catch (final IOException e) {
@@ -136,11 +143,11 @@ class LifecycleContractIT {
     void point46ShouldFailToStartWhenItsAddressIsInUse() throws IOException {
         final NodeAddress address = freeAddress();
         final Gossiper a = live.open("a", builder -> builder.bind(address));
-        try (DatagramSocket other = occupy(address)) {
+        try (NetworkChannel other = occupy(address)) {
             final TransportException error =
                     assertThrows(TransportException.class, () -> a.start(GossipStartConfiguration.alone()));
             assertTrue(error.getMessage().contains(address.toString()), error.getMessage());
-            assertEquals(address.port(), other.getLocalPort());
+            assertEquals(address.port(), ((InetSocketAddress) other.getLocalAddress()).getPort());
         }
         assertTrue(a.start(GossipStartConfiguration.alone()).isJoined());
     }

@@ -82,8 +82,9 @@ final class Sidecar implements AutoCloseable {
 
     /** Creates the self-signed certificate that all sidecars present and trust. HAProxy finds its key by the file's name. */
     static void createCertificate(final Path directory) {
-        final String command = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=mesh -out " + CERTIFICATE
-                + " -keyout " + CERTIFICATE + ".key";
+        final String command =
+                "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=mesh -out "
+                        + CERTIFICATE + " -keyout " + CERTIFICATE + ".key";
         final FinishedProcess created =
                 FinishedProcess.run(new ProcessBuilder(command.split(" ", -1)).directory(directory.toFile()));
         assertEquals(0, created.exitCode(), created::toString);
