@@ -41,6 +41,7 @@ public final class Findings implements TimedTask {
      * @hidden
      */
     @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
     public void selectRemedies(final boolean isTcpOnly) {
         this.isTcpOnly = isTcpOnly;
     }

@@ -32,7 +32,7 @@ public final class ChoiceProcess {
         try (Gossiper node =
                 Gossiper.node("a").bind("127.0.0.1:" + arguments[0]).build()) {
             node.start();
-            new DatagramSocket(node.address().port(), InetAddress.getByName("127.0.0.1")).close();
+            new DatagramSocket(node.address().port(), InetAddress.getLoopbackAddress()).close();
             System.out.println("without UDP");
         } catch (final BindException e) {
             System.out.println("with UDP");
