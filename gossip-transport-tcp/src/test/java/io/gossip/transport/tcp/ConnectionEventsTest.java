@@ -81,6 +81,14 @@ class ConnectionEventsTest implements SignHandler {
         assertEquals(List.of(), events());
     }
 
+    /** A socket that connects to a free local port can be connected to itself, and then reads its own greeting. */
+    @Test
+    void shouldReportNothingWhenTheGreetingIsEchoed() {
+        connect(false).write(new Greeting(Greeting.Kind.WATCH, node.address()).encode());
+        loopback.until(() -> Loopback.count(node, SocketCounter.CONNECTIONS_CLOSED) == 1);
+        assertEquals(List.of(), events());
+    }
+
     /** Opens a watch, and closes its far end when it has that age. */
     private void endWatchAfter(final Duration age) {
         final RawSocket socket = connect(true);
@@ -104,6 +112,14 @@ class ConnectionEventsTest implements SignHandler {
         endWatchAfter(Duration.ofSeconds(1));
         proxy.acceptGreeting().close();
         loopback.until(() -> !events().isEmpty());
+        assertEquals(List.of("ended"), events());
+    }
+
+    @Test
+    void shouldReportTheEndOfAWatchWhenItsReplacementTimesOut() {
+        endWatchAfter(Duration.ofSeconds(1));
+        proxy.acceptGreeting();
+        loopback.advance(Duration.ofSeconds(5));
         assertEquals(List.of("ended"), events());
     }
 

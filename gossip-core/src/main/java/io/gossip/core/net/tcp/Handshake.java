@@ -13,7 +13,8 @@ import java.nio.channels.SocketChannel;
 public final class Handshake {
     private final ByteBuffer greeting;
     private final long expected;
-    private final ByteBuffer answer = ByteBuffer.allocate(FrameDescriptor.PREAMBLE_LENGTH);
+    /** The extra byte reveals an echo of the greeting, which begins like the answer. A socket that is connected to itself reads one. */
+    private final ByteBuffer answer = ByteBuffer.allocate(FrameDescriptor.PREAMBLE_LENGTH + 1);
 
     /**
      * Creates a handshake that has not begun.
@@ -43,10 +44,10 @@ public final class Handshake {
             throw new ProtocolException("the connection ended before the greeting");
         }
         for (int i = 0; i < answer.position(); i++) {
-            if (answer.get(i) != FrameDescriptor.preambleByte(expected, i)) {
+            if (i == FrameDescriptor.PREAMBLE_LENGTH || answer.get(i) != FrameDescriptor.preambleByte(expected, i)) {
                 throw new ProtocolException("the peer answered with an unknown greeting");
             }
         }
-        return !answer.hasRemaining();
+        return answer.position() == FrameDescriptor.PREAMBLE_LENGTH;
     }
 }

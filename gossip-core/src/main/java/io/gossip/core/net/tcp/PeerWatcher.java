@@ -257,9 +257,7 @@ public final class PeerWatcher {
     }
 
     void onFailed(final ProbeConnection connection, final boolean isRefusal, final long nowNs) {
-        if (connection.isHeld() && renewing.contains(connection.destination())) {
-            events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
-        }
+        reportFailedRenewal(connection);
         if (isRefusal) {
             ports.onRefused(connection.destination(), nowNs);
             events.add(new ConnectionEvent(Kind.REFUSED, connection.destination(), 0));
@@ -267,6 +265,12 @@ public final class PeerWatcher {
         reportAttempt(connection);
         close(connection);
         pause(connection, nowNs);
+    }
+
+    private void reportFailedRenewal(final ProbeConnection connection) {
+        if (connection.isHeld() && renewing.contains(connection.destination())) {
+            events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
+        }
     }
 
     private void reportAttempt(final ProbeConnection connection) {
@@ -322,6 +326,7 @@ public final class PeerWatcher {
         earliestNs = Long.MAX_VALUE;
         for (final ProbeConnection connection : List.copyOf(connections)) {
             if (!connection.isOpen() && nowNs >= endNs(connection)) {
+                reportFailedRenewal(connection);
                 reportAttempt(connection);
                 close(connection);
             } else if (!connection.isOpen()) {
