@@ -125,6 +125,7 @@ final class AcceptedConnections extends IncomingConnections<AcceptedConnection> 
 
     void onDelivery(final AcceptedConnection connection) {
         lastRemote = connection.remote();
+        peers.senderOrNull = connection.greetingOrNull().sender();
     }
 
     /** Returns the far end of the connection whose frame the handler has received last. */

@@ -37,7 +37,11 @@ final class PacketConnection extends OutgoingConnection {
 
     private static final long UNKNOWN_IDLE_NS = 30 * SECOND_NS;
 
+    private final PacketLane lane;
     private final Peers peers;
+    /** Whether it was opened for a reply. */
+    private final boolean isReply;
+
     private final NioBuffer frame;
     /** When the unacknowledged heartbeat was sent, if there is one. */
     private long heartbeatNs = SocketTransport.NEVER;
@@ -55,7 +59,9 @@ final class PacketConnection extends OutgoingConnection {
             final Peers peers,
             final NioBuffer frame) {
         super(owner, destination, address, channel, peers.newHandshake(Greeting.Kind.PACKETS));
+        this.lane = owner;
         this.peers = peers;
+        this.isReply = destination.equals(peers.senderOrNull);
         this.frame = frame;
     }
 
@@ -126,6 +132,10 @@ final class PacketConnection extends OutgoingConnection {
     /** After a timeout it resets the connection, so that the kernel does not deliver old packets when the path returns. */
     @Override
     protected void close(final SocketCounter reasonOrNull) {
+        if (isReply && !isOpen() && reasonOrNull != null) {
+            // The core moves a host name to its next address only if its own request fails, and never for a reply.
+            lane.resolver.onSilence(destination());
+        }
         try {
             if (reasonOrNull == SocketCounter.CONNECTIONS_TIMED_OUT) {
                 channel.setOption(StandardSocketOptions.SO_LINGER, 0);

@@ -30,7 +30,7 @@ final class PacketLane extends OutgoingLane {
     /** Keeps a poll short when hundreds of members become known at once. */
     private static final int OPENS_PER_POLL = 16;
 
-    private final AddressResolver resolver;
+    final AddressResolver resolver;
     private final LongSupplier clock;
     private final NioBuffer frame = NioBuffer.allocate(PacketConnection.PREFIX_LENGTH + TcpOptions.MAX_PACKET_LENGTH);
     private final Map<NodeAddress, Long> pausedUntilNs = new HashMap<>();

@@ -8,6 +8,8 @@ import java.util.Set;
 final class Peers {
     NodeAddress self;
     Set<NodeAddress> members = Set.of();
+    /** The address that the sender of the packet being handled has stated. Null outside a poll. */
+    NodeAddress senderOrNull;
 
     Peers(final NodeAddress self) {
         this.self = self;

@@ -146,7 +146,9 @@ final class TcpLanes extends SocketTransport {
 
     @Override
     protected int deliver(final PacketHandler handler, final int limit, final long nowNs) {
-        return incoming.poll(handler, limit, nowNs);
+        final int polled = incoming.poll(handler, limit, nowNs);
+        peers.senderOrNull = null;
+        return polled;
     }
 
     @Override

@@ -7,15 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
 import io.gossip.core.net.stream.SocketCounter;
+import io.gossip.core.net.stream.SocketTransport.Outside;
 import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
+import io.gossip.spi.TransportConfiguration;
 import io.gossip.testkit.transport.TransportPeer;
 import io.gossip.transport.tcp.Greeting.Kind;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -148,6 +154,27 @@ class PacketLaneTest {
     void shouldConnectToAMemberBeforeItsFirstPacket() {
         Loopback.setMembers(node, server.address());
         server.acceptGreeting();
+    }
+
+    @Test
+    void shouldReplyAtTheNextAddressOfANameWhenTheFirstOneFails() {
+        final InetAddress[] addresses = {
+            new InetSocketAddress("127.0.0.2", 0).getAddress(),
+            Loopback.socketAddress(Loopback.ANY).getAddress()
+        };
+        final Transport echo = loopback.own(TcpTransport.open(
+                new TransportConfiguration(Loopback.ANY, Optional.empty(), Map.of()),
+                new Outside(loopback::nowNs, host -> addresses)));
+        loopback.addDriver(() -> echo.poll(echo::send, 1));
+        final TransportPeer named =
+                new TransportPeer(loopback.open(Optional.of(new NodeAddress("two.example", 0)), Map.of()));
+        loopback.addDriver(named::poll);
+        loopback.until(() -> {
+            named.send(Lane.BEST_EFFORT, echo.localAddress(), PACKET);
+            // On some systems the first address times out instead of refusing.
+            loopback.advance(Duration.ofMillis(10));
+            return !named.received().isEmpty();
+        });
     }
 
     @Test
