@@ -14,10 +14,12 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Detects the exit of a peer process from TCP events: a watched connection that ends, or a connect probe that is refused. It implements
@@ -30,6 +32,9 @@ public final class PeerWatcher {
     /** The system retransmits a SYN after a second. One retransmit covers a loss; more would fill a narrow link. */
     private static final long PROBE_TIMEOUT_NS = 1_900_000_000L;
 
+    /** A watch that ends sooner is not renewed at once, so that a peer that closes each one causes no loop. */
+    private static final long MIN_RENEWED_AGE_NS = 500_000_000L;
+
     private final OpenSockets sockets;
     private final AddressResolver resolver;
     private final Ports ports;
@@ -41,11 +46,15 @@ public final class PeerWatcher {
     /** The earliest time at which each watched peer may be connected again. */
     private final Map<NodeAddress, Long> retriesNs = new HashMap<>();
 
+    /** The peers whose watch has ended, and is being renewed before that is reported. */
+    private final Set<NodeAddress> renewing = new HashSet<>();
+
     /** There are few, so they are searched linearly. */
     private final List<ProbeConnection> connections = new ArrayList<>();
 
     private final ArrayDeque<ConnectionEvent> events = new ArrayDeque<>();
     private long earliestNs = Long.MAX_VALUE;
+    private Supplier<Handshake> handshakesOrNull;
 
     /** Finds the TCP ports of peers. By default a peer listens on the port of its address. */
     public interface Ports {
@@ -117,6 +126,18 @@ public final class PeerWatcher {
     }
 
     /**
+     * Reports a connection as accepted only when it has completed a handshake. A handshake that fails is not a refusal.
+     *
+     * <p>A proxy also ends the connections of live peers, and a check would then run just while the lanes reconnect. A watch that ends is
+     * therefore renewed at once, and its end is reported only if that fails. After an exit, that takes one round trip.
+     *
+     * @param handshakes creates the handshake of each later connection
+     */
+    public void requireHandshake(final Supplier<Handshake> handshakes) {
+        handshakesOrNull = handshakes;
+    }
+
+    /**
      * Keeps a connection open to each destination, and closes those to all others.
      *
      * @param destinations copied
@@ -126,6 +147,7 @@ public final class PeerWatcher {
         watched.clear();
         watched.addAll(destinations);
         retriesNs.keySet().retainAll(watched);
+        renewing.retainAll(watched);
         for (final ProbeConnection connection : List.copyOf(connections)) {
             if (connection.isHeld() && !watched.contains(connection.destination())) {
                 close(connection);
@@ -175,13 +197,17 @@ public final class PeerWatcher {
         }
         try {
             final SocketChannel channel = SocketChannel.open(family);
-            final ProbeConnection connection = new ProbeConnection(this, destination, channel, isHeld, nowNs);
-            if (sockets.registerOrNull(channel, SelectionKey.OP_CONNECT, connection) != null) {
+            final Handshake handshake = handshakesOrNull == null ? null : handshakesOrNull.get();
+            final ProbeConnection connection =
+                    new ProbeConnection(this, destination, channel, isHeld, handshake, nowNs);
+            final SelectionKey key = sockets.registerOrNull(channel, SelectionKey.OP_CONNECT, connection);
+            if (key != null) {
                 sockets.report(SocketEvent.OPENED);
                 connections.add(connection);
                 earliestNs = Math.min(earliestNs, endNs(connection));
                 // Probes are not bound: a bound port stays reserved for a minute, and there may be thousands of probes.
-                connection.begin(new InetSocketAddress(address.getAddress(), port), isHeld ? localOrNull : null, nowNs);
+                connection.begin(
+                        key, new InetSocketAddress(address.getAddress(), port), isHeld ? localOrNull : null, nowNs);
             }
         } catch (final IOException e) {
             sockets.report(SocketEvent.FAILED);
@@ -220,12 +246,18 @@ public final class PeerWatcher {
     }
 
     void onEnded(final ProbeConnection connection, final long nowNs) {
-        events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
         close(connection);
         pause(connection, nowNs);
+        if (handshakesOrNull != null && nowNs - connection.beganNs() >= MIN_RENEWED_AGE_NS) {
+            renewing.add(connection.destination());
+            open(connection.destination(), true, nowNs);
+        } else {
+            events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
+        }
     }
 
     void onFailed(final ProbeConnection connection, final boolean isRefusal, final long nowNs) {
+        reportFailedRenewal(connection);
         if (isRefusal) {
             ports.onRefused(connection.destination(), nowNs);
             events.add(new ConnectionEvent(Kind.REFUSED, connection.destination(), 0));
@@ -235,8 +267,15 @@ public final class PeerWatcher {
         pause(connection, nowNs);
     }
 
+    private void reportFailedRenewal(final ProbeConnection connection) {
+        if (connection.isHeld() && renewing.contains(connection.destination())) {
+            events.add(new ConnectionEvent(Kind.ENDED, connection.destination(), 0));
+        }
+    }
+
     private void reportAttempt(final ProbeConnection connection) {
         if (connection.isHeld()) {
+            renewing.remove(connection.destination());
             ports.onWatchAttempt(connection.destination(), connection.isOpen());
         }
     }
@@ -287,6 +326,7 @@ public final class PeerWatcher {
         earliestNs = Long.MAX_VALUE;
         for (final ProbeConnection connection : List.copyOf(connections)) {
             if (!connection.isOpen() && nowNs >= endNs(connection)) {
+                reportFailedRenewal(connection);
                 reportAttempt(connection);
                 close(connection);
             } else if (!connection.isOpen()) {
