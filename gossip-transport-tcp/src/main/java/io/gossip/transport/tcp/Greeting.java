@@ -28,7 +28,7 @@ record Greeting(Kind kind, NodeAddress sender) {
     private static final int HOST_OFFSET = Byte.BYTES + Short.BYTES;
     static final int MAX_LENGTH = HOST_OFFSET + NodeAddress.MAX_HOST_LENGTH;
 
-    /** What a connection carries. */
+    /** The purpose of a connection. */
     enum Kind {
         WATCH(0),
         PACKETS(1),
