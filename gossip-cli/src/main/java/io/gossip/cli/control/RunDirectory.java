@@ -10,8 +10,10 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.UserPrincipal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -78,14 +80,25 @@ public final class RunDirectory {
                 throw new ControlException("not a directory that only its owner can enter (0700), directory='" + path
                         + "' " + OwnerOnly.describeAccess(path) + "; restrict it to its owner, or remove it");
             }
-            final Path own = Files.createTempFile(path, ".owner", "");
-            final boolean isOurs = Files.getOwner(own).equals(Files.getOwner(path));
-            Files.delete(own);
-            if (!isOurs) {
+            if (!belongsToThisUser()) {
                 throw new ControlException("belongs to another user, directory='" + path + "'");
             }
         } catch (final IOException e) {
             throw new ControlException("cannot be used for sockets, directory='" + path + "' cause=" + e, e);
+        }
+    }
+
+    /** Creates a file only if the names do not decide, because that can fail another program's removal of the directory. */
+    private boolean belongsToThisUser() throws IOException {
+        final UserPrincipal owner = Files.getOwner(path);
+        if (ProcessHandle.current().info().user().equals(Optional.of(owner.getName()))) {
+            return true;
+        }
+        final Path own = Files.createTempFile(path, ".owner", "");
+        try {
+            return Files.getOwner(own).equals(owner);
+        } finally {
+            Files.deleteIfExists(own);
         }
     }
 
@@ -116,14 +129,14 @@ public final class RunDirectory {
     }
 
     private List<Path> files(final String suffix) {
-        if (!Files.exists(path)) {
-            return List.of();
-        }
         try (Stream<Path> files = Files.list(path)) {
             return files.filter(file -> file.toString().endsWith(suffix))
                     .sorted()
                     .toList();
         } catch (final IOException e) {
+            if (!Files.exists(path)) {
+                return List.of();
+            }
             throw new ControlException("cannot be listed, directory='" + path + "' cause=" + e, e);
         }
     }

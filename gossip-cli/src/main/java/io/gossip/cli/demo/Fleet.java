@@ -4,6 +4,7 @@ import io.gossip.NodeId;
 import io.gossip.cli.control.ControlException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -18,6 +19,8 @@ import java.util.stream.Stream;
  * on {@link #close}, in its shutdown, or for want of standard input. One thread, but for the shutdown.
  */
 final class Fleet implements AutoCloseable {
+    private static final int MAX_DELETE_ATTEMPTS = 100;
+
     final Path folder;
     final List<DemoAgent> agents;
     private volatile boolean isEnding;
@@ -68,18 +71,29 @@ final class Fleet implements AutoCloseable {
     private void end() {
         isEnding = true;
         agents.forEach(DemoAgent::kill);
-        try (Stream<Path> files = Files.walk(folder)) {
-            files.sorted(Comparator.reverseOrder()).forEach(Fleet::delete);
+        try {
+            delete(folder);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static void delete(final Path file) {
-        try {
-            Files.deleteIfExists(file);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
+    /** Deletes a tree, in which a command that searches for agents may create and delete files meanwhile. */
+    private static void delete(final Path path) throws IOException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                Files.deleteIfExists(path);
+                return;
+            } catch (final DirectoryNotEmptyException e) {
+                if (attempt == MAX_DELETE_ATTEMPTS) {
+                    throw e;
+                }
+            }
+            try (Stream<Path> children = Files.list(path)) {
+                for (final Path child : children.toList()) {
+                    delete(child);
+                }
+            }
         }
     }
 

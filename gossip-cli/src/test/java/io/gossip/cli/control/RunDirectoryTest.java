@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gossip.NodeId;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
@@ -57,6 +59,19 @@ class RunDirectoryTest {
             assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(server.socket())));
         }
         assertEquals(directory.path(), open().path());
+    }
+
+    /** A new file would fail the removal of the directory by the program that has created it. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void shouldWriteNothingWhenACommandSearchesIt() throws IOException {
+        assumeTrue(ProcessHandle.current().info().user().isPresent(), "the user has no name");
+        final FileTime before = FileTime.fromMillis(1_000_000);
+        final Path path = Files.setLastModifiedTime(open().path(), before);
+
+        assertEquals(List.of(), RunDirectory.at(path).sockets());
+
+        assertEquals(before, Files.getLastModifiedTime(path));
     }
 
     @Test
