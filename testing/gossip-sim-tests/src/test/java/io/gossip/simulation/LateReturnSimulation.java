@@ -13,12 +13,17 @@ import io.gossip.GossipEvent;
 import io.gossip.MembershipMode;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
+import io.gossip.Question;
 import io.gossip.Retention;
 import io.gossip.StoreKey;
+import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -72,6 +77,47 @@ class LateReturnSimulation {
             assertEquals(NodeStatus.UP, last.store().selfStatus());
             assertTrue(cluster.views().allSeeTheLive() && cluster.views().allHold("n0", KEY, "after"));
             assertTrue(cluster.views().allHold("n4", KEY, "before"));
+        }
+    }
+
+    /** The publisher keeps its generation, so the returning node loads a record with events that it has already delivered. */
+    @Test
+    void shouldDeliverEachEventOnceOnTheReturningNode() {
+        final VirtualCluster cluster = start(MembershipMode.OPEN, 1);
+        final Topic<Long> topic = Topic.int64("numbers");
+        final List<Long> received = new ArrayList<>();
+        cluster.node("n4").messenger().subscribe(topic, message -> received.add(message.value()));
+
+        for (long number = 0; number < 24; number++) {
+            if (number == 3) {
+                cluster.partition("n4");
+            } else if (number == 15) {
+                assertTrue(cluster.node("n4").store().value(NodeId.of("n0"), KEY).isEmpty());
+                cluster.heal();
+            }
+            cluster.node("n0").messenger().publish(topic, number);
+            cluster.run(ofSeconds(10));
+        }
+
+        assertEquals(LongStream.range(0, 24).boxed().toList(), received);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"n0, n4", "n4, n0"})
+    void shouldAnswerRequestsAfterTheReturn(final String caller, final String callee) {
+        final VirtualCluster cluster = start(MembershipMode.OPEN, 1);
+        final Question<String, String> echo = Question.utf8("echo");
+        cluster.node(callee).messenger().answer(echo, asked -> asked.answer(asked.value()));
+
+        for (final String text : List.of("before", "after", "after the second return")) {
+            final CompletableFuture<String> answer =
+                    cluster.node(caller).messenger().ask(NodeId.of(callee), echo, text, ofSeconds(1));
+            cluster.run(ofSeconds(1));
+            assertEquals(text, answer.getNow(null));
+            cluster.partition("n4");
+            cluster.run(REAP_AFTER.multipliedBy(2));
+            cluster.heal();
+            cluster.run(ofSeconds(60));
         }
     }
 
