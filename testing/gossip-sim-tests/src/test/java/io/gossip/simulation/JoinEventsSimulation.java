@@ -210,6 +210,64 @@ class JoinEventsSimulation {
         assertEquals(List.of("missed 1"), log.lines);
     }
 
+    /** Lets a node join while n2, which has published an event, is cut off and considered failed. */
+    private Log joinWhileThePublisherIsCutOff() {
+        start(3, LinkModel.lan(), 1);
+        publish("n2", "skipped");
+        cluster.run(Duration.ofSeconds(1));
+        cluster.interfaceDown("n2");
+        cluster.await("the failure", () -> !seesUp("n0", "n2") && !seesUp("n1", "n2"), LIMIT);
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.run(Duration.ofSeconds(1));
+        assertEquals(List.of(), log.lines);
+        return log;
+    }
+
+    @Test
+    void shouldReportSkippedEventsFirstWhenTheNextOneArrivesBeforeItsPublisherIsUpAgain() {
+        final Log log = joinWhileThePublisherIsCutOff();
+        publish("n2", "next");
+        // The joiner needs longer to validate the publisher's address than the others to pass on its record.
+        cluster.link("joiner", "n2", LinkModel.fixed(Duration.ofSeconds(1)));
+        cluster.link("joiner", "n0", LinkModel.fixed(Duration.ofMillis(40)));
+        cluster.link("joiner", "n1", LinkModel.fixed(Duration.ofMillis(40)));
+
+        cluster.interfaceUp("n2");
+        cluster.await("the event", () -> log.lines.contains("next"), LIMIT);
+        assertFalse(seesUp("joiner", "n2"));
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("missed 1", "next"), log.lines);
+    }
+
+    @Test
+    void shouldReportSkippedEventsWhenTheirPublisherReturnsInANewGeneration() {
+        final Log log = joinWhileThePublisherIsCutOff();
+        final Generation first = cluster.node("n2").node().generation();
+        assertTrue(cluster.node("n0").gossiper().forget(NodeId.of("n2")));
+        cluster.run(Duration.ofSeconds(1));
+
+        cluster.interfaceUp("n2");
+        cluster.run(LIMIT);
+
+        assertNotEquals(first, cluster.node("n2").node().generation());
+        assertEquals(List.of("missed 1"), log.lines);
+    }
+
+    @Test
+    void shouldReportOnlyTheRestartWhenThePublisherOfSkippedEventsHadCrashed() {
+        final Log log = joinWhileThePublisherIsCutOff();
+        cluster.crash("n2");
+
+        cluster.interfaceUp("n2");
+        cluster.restart("n2");
+        cluster.run(LIMIT);
+        publish("n2", "next");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("missed 0", "next"), log.lines);
+    }
+
     @Test
     void shouldReportNothingWhenThePublisherLeftBeforeTheJoin() {
         start(3, LinkModel.lan(), 1);
