@@ -51,6 +51,7 @@ public final class MessageWorkload implements Workload {
     private final BitSet awaited = new BitSet();
     private final Map<NodeId, Long> lastEvents = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
+    private Optional<BusyHost> busyHost = Optional.empty();
     private int nextId;
     private int faultSteps;
     private int allowance;
@@ -114,18 +115,18 @@ public final class MessageWorkload implements Workload {
         if (phase == Phase.PROGRESS) {
             firstCheckedEvent = published + 1;
         }
-        if (isDescheduling && (phase == Phase.PROGRESS || phase == Phase.DRAIN)) {
-            run.cluster()
-                    .deschedule(
-                            run.repaired().get(1).id().value(),
-                            phase == Phase.PROGRESS ? 0.5 : 0,
-                            Duration.ofMillis(Draw.oneOf(random, 2, 15)));
+        busyHost.ifPresent(BusyHost::end);
+        busyHost = Optional.empty();
+        if (isDescheduling && phase == Phase.PROGRESS) {
+            final Duration pause = Duration.ofMillis(Draw.oneOf(random, 2, 15));
+            busyHost = Optional.of(new BusyHost(run.cluster(), run.repaired().get(1), pause));
         }
     }
 
     @Override
     public void onStep() {
         violations.forEach(run::fail);
+        busyHost.ifPresent(BusyHost::onStep);
         if (!run.phase().isActive() || run.isMeasuringDetection) {
             return;
         }
