@@ -123,8 +123,41 @@ class IdentitySimulation {
         }
     }
 
+    /** The paused member can never validate the clone's address, so as a relay it pings the original, which answers. */
+    @Test
+    void shouldDetectTheFailureOfACloneWhenARelayKnowsOnlyTheProcessThatYielded() {
+        final VirtualCluster cluster = settled(VirtualCluster.builder().nodes(4).seed(1));
+        final NodeAddress original = cluster.node("n3").address();
+        final NodeAddress other = NodeAddress.parse("10.9.9.9:7946");
+        // Members that have just started would accept the clone's address without validation.
+        cluster.run(Duration.ofSeconds(15));
+        // Of two new processes, the one that is the first to outbid yields.
+        cluster.crash("n3");
+        cluster.restart("n3");
+        awaitEqual(cluster, 10);
+        cluster.pause("n2");
+        final Stranger clone = Stranger.in(cluster, "n3", other.toString()).start();
+        cluster.await(
+                "the clone takes the id",
+                () -> hasConflict(clone.events())
+                        && placeOfN3(cluster, "n0").equals(other)
+                        && placeOfN3(cluster, "n1").equals(other),
+                ticks(CONFLICT_TICKS));
+
+        cluster.network().faults().interfaceDown(other);
+        cluster.resume("n2");
+
+        cluster.await(
+                "the original takes the id back", () -> placeOfN3(cluster).equals(original), Duration.ofMinutes(1));
+        awaitEqual(cluster, 100);
+    }
+
     private static NodeAddress placeOfN3(final VirtualCluster cluster) {
-        return cluster.node("n0")
+        return placeOfN3(cluster, "n0");
+    }
+
+    private static NodeAddress placeOfN3(final VirtualCluster cluster, final String observer) {
+        return cluster.node(observer)
                 .store()
                 .view()
                 .members()
