@@ -92,7 +92,8 @@ class LateReturnSimulation {
             if (number == 3) {
                 cluster.partition("n4");
             } else if (number == 15) {
-                assertTrue(cluster.node("n4").store().value(NodeId.of("n0"), KEY).isEmpty());
+                assertTrue(
+                        cluster.node("n4").store().value(NodeId.of("n0"), KEY).isEmpty());
                 cluster.heal();
             }
             cluster.node("n0").messenger().publish(topic, number);
