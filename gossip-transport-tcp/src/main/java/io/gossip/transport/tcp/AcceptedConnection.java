@@ -6,17 +6,33 @@ import io.gossip.core.net.frame.FrameReader;
 import io.gossip.core.net.stream.ConnectionParts;
 import io.gossip.core.net.stream.IncomingConnection;
 import io.gossip.core.net.stream.SocketCounter;
+import io.gossip.core.net.stream.SocketCounters;
+import io.gossip.core.net.stream.SocketTransport;
 import io.gossip.spi.PacketHandler;
 import io.gossip.transport.tcp.Greeting.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 
 /** An incoming connection. It answers the greeting and the heartbeats, and writes nothing else. */
 final class AcceptedConnection extends IncomingConnection {
+    /** A message up to this length needs no reservation. The number of connections bounds that memory. */
+    private static final int SHORT_LENGTH = 8 * 1024;
+
+    /** A partition can leave many paused connections dead, and each would otherwise hold its reservation for a whole frame timeout. */
+    private static final long OVERDUE_SILENCE_NS = 2_000_000_000L;
+
     private final AcceptedConnections owner;
+    private final SocketCounters counters;
     private final ByteBuffer staging;
     private Greeting greetingOrNull;
+    /** The length of the message for which it holds or awaits a reservation, or 0. */
+    private int claimedLength;
+
+    private boolean isPaused;
+    /** When the current message would have timed out if it had not been paused. */
+    private long overdueNs = SocketTransport.NEVER;
 
     AcceptedConnection(
             final AcceptedConnections owner,
@@ -25,12 +41,75 @@ final class AcceptedConnection extends IncomingConnection {
             final NodeAddress remote) {
         super(owner, parts, channel, remote, Greeting.PREAMBLE);
         this.owner = owner;
+        this.counters = parts.counters();
         this.staging = parts.staging();
     }
 
     /** Returns the greeting, or null until it has been accepted. */
     Greeting greetingOrNull() {
         return greetingOrNull;
+    }
+
+    /** Returns whether its greeting states the address of a member. */
+    boolean statesMember() {
+        return owner.peers.isMember(greetingOrNull.sender());
+    }
+
+    int claimedLength() {
+        return claimedLength;
+    }
+
+    /** A long message is read exactly to its end, so that its buffer is freed with its reservation. */
+    @Override
+    protected int readLimit(final FrameReader frame) {
+        final int length = frame.bufferedLength() < FrameDescriptor.HEADER_LENGTH ? 0 : frame.length();
+        if (length > SHORT_LENGTH && claimedLength == 0) {
+            if (!owner.reservations.tryReserve(this, length)) {
+                if (!statesMember()) {
+                    evict();
+                    return 0;
+                }
+                pause();
+            }
+            claimedLength = length;
+        }
+        return isPaused ? 0 : FrameDescriptor.HEADER_LENGTH + Math.max(length, SHORT_LENGTH) - frame.bufferedLength();
+    }
+
+    /** Ends the connection for lack of memory. */
+    void evict() {
+        owner.end(this, SocketCounter.FRAMES_OUT_OF_MEMORY);
+    }
+
+    private void pause() {
+        overdueNs = deadlineNs();
+        isPaused = true;
+        setInterest(0);
+        counters.increment(SocketCounter.FRAMES_OUT_OF_MEMORY);
+        owner.reservations.enqueue(this);
+    }
+
+    /** Continues to read, because its message has a reservation now. */
+    void resume(final long nowNs) {
+        isPaused = false;
+        setInterest(SelectionKey.OP_READ);
+        restartTimeout(nowNs);
+    }
+
+    private void release() {
+        final int length = claimedLength;
+        claimedLength = 0;
+        overdueNs = SocketTransport.NEVER;
+        if (length > 0) {
+            owner.reservations.release(this, length);
+        }
+    }
+
+    /** A pause does not count against the peer. If the message is overdue because of it, the peer must only keep sending. */
+    @Override
+    public long deadlineNs() {
+        final long silentNs = Math.max(activeNs(), frameSinceNs()) + OVERDUE_SILENCE_NS;
+        return isPaused ? SocketTransport.NEVER : Math.min(super.deadlineNs(), Math.max(overdueNs, silentNs));
     }
 
     @Override
@@ -47,6 +126,7 @@ final class AcceptedConnection extends IncomingConnection {
         } else if (greetingOrNull.kind() == Kind.PACKETS && frame.length() == 0) {
             reply(staging.clear().put((byte) 0));
         } else {
+            release();
             owner.onDelivery(this);
             deliver(
                     handler,
@@ -88,5 +168,6 @@ final class AcceptedConnection extends IncomingConnection {
     protected void onEnded() {
         super.onEnded();
         owner.onEnded(this);
+        release();
     }
 }

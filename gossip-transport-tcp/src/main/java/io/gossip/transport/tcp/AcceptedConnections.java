@@ -2,7 +2,6 @@ package io.gossip.transport.tcp;
 
 import io.gossip.NodeAddress;
 import io.gossip.core.net.stream.ConnectionParts;
-import io.gossip.core.net.stream.IncomingConnection;
 import io.gossip.core.net.stream.IncomingConnections;
 import io.gossip.core.net.stream.SocketCounter;
 import io.gossip.transport.tcp.Greeting.Kind;
@@ -12,6 +11,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * The incoming connections. Those that have not greeted, the watches and each lane have a limit of their own. At a limit, the oldest
@@ -21,10 +21,11 @@ final class AcceptedConnections extends IncomingConnections<AcceptedConnection> 
     /** A node greets as soon as it has connected. A longer grace period would let a flood of silent connections fill the backlog. */
     private static final long GREETING_GRACE_NS = 250_000_000L;
 
+    final Peers peers;
+    final MessageReservations reservations;
     private final ConnectionParts packetParts;
     private final ConnectionParts messageParts;
     private final int maxConnections;
-    private final Peers peers;
     private final Set<AcceptedConnection> ungreeted = new LinkedHashSet<>();
     private final Map<Kind, Set<AcceptedConnection>> byKind = new EnumMap<>(Kind.class);
     private NodeAddress lastRemote;
@@ -34,15 +35,19 @@ final class AcceptedConnections extends IncomingConnections<AcceptedConnection> 
             final ConnectionParts parts,
             final ServerSocketChannel server,
             final TcpOptions options,
-            final Peers peers) {
+            final Peers peers,
+            final LongSupplier clock) {
         super(parts, server);
         this.packetParts = ConnectionParts.of(TcpOptions.packetLimits(), parts.sockets(), parts.counters());
-        this.messageParts = ConnectionParts.of(options.messageLimits(), parts.sockets(), parts.counters());
+        // The reservations bound this memory, so that a read never fails for lack of it.
+        this.messageParts =
+                ConnectionParts.of(options.messageLimits(Long.MAX_VALUE), parts.sockets(), parts.counters());
         this.maxConnections = options.maxConnections();
         this.peers = peers;
         for (final Kind kind : Kind.values()) {
             byKind.put(kind, new LinkedHashSet<>());
         }
+        this.reservations = new MessageReservations(options, byKind.get(Kind.MESSAGES), clock);
     }
 
     ConnectionParts partsOf(final Kind kind) {
@@ -86,36 +91,12 @@ final class AcceptedConnections extends IncomingConnections<AcceptedConnection> 
 
     private boolean tryEvictUnknown(final Set<AcceptedConnection> candidates) {
         for (final AcceptedConnection candidate : candidates) {
-            if (!statesMember(candidate)) {
+            if (!candidate.statesMember()) {
                 end(candidate, SocketCounter.CONNECTIONS_REFUSED);
                 return true;
             }
         }
         return false;
-    }
-
-    private boolean statesMember(final AcceptedConnection connection) {
-        return peers.isMember(connection.greetingOrNull().sender());
-    }
-
-    /** Ends the incomplete message of an unknown peer. Failing that, a member's connection may end the newest one that is newer than itself. */
-    @Override
-    protected boolean tryFreeMemory(final IncomingConnection needy) {
-        AcceptedConnection victim = null;
-        boolean mayEndMembers = false;
-        for (final AcceptedConnection other : byKind.get(Kind.MESSAGES)) {
-            if (other.equals(needy)) {
-                mayEndMembers = statesMember(other);
-            } else if (other.isWithinFrame()
-                    && (victim == null || statesMember(victim))
-                    && (mayEndMembers || !statesMember(other))) {
-                victim = other;
-            }
-        }
-        if (victim != null) {
-            end(victim, SocketCounter.FRAMES_OUT_OF_MEMORY);
-        }
-        return victim != null;
     }
 
     void onEnded(final AcceptedConnection connection) {

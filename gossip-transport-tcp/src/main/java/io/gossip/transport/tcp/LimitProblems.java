@@ -37,7 +37,7 @@ final class LimitProblems {
                     "raise the transport option maxConnections to twice the number of members, or keep other hosts off the port"),
             new Limit(
                     SocketCounter.FRAMES_OUT_OF_MEMORY,
-                    "this node has closed connections for lack of memory for their messages, memoryLength="
+                    "this node has delayed or dropped incoming messages for lack of memory, memoryLength="
                             + options.memoryLength(),
                     "raise the transport option memoryLength, or keep other hosts off the port"),
             new Limit(

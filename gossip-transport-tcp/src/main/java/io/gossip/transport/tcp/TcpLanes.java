@@ -61,9 +61,16 @@ final class TcpLanes extends SocketTransport {
                     resolver,
                     clock);
             this.messages = new OutgoingLane(
-                    ConnectionParts.of(options.messageLimits(), sockets, events), server, limit, peers);
+                    ConnectionParts.of(options.messageLimits(options.memoryLength()), sockets, events),
+                    server,
+                    limit,
+                    peers);
             this.incoming = new AcceptedConnections(
-                    ConnectionParts.of(TcpOptions.greetingLimits(), sockets, events), server.channel(), options, peers);
+                    ConnectionParts.of(TcpOptions.greetingLimits(), sockets, events),
+                    server.channel(),
+                    options,
+                    peers,
+                    clock);
             watcher.requireHandshake(() -> peers.newHandshake(Greeting.Kind.WATCH));
             incoming.begin(sockets.registerOrNull(server.channel(), SelectionKey.OP_ACCEPT, incoming));
         } catch (final IOException | RuntimeException | Error e) {

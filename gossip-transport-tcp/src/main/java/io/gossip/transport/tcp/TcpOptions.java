@@ -13,7 +13,7 @@ import java.util.Map;
  *
  * @param maxConnections the limit on connections for each lane and direction. Allow two for each member
  * @param maxReliableLength the longest message of the reliable lane. Use the same value on all nodes
- * @param memoryLength the limit on bytes in all send queues of the reliable lane together. Partly received messages have a separate limit of the same size
+ * @param memoryLength the limit on bytes in all send queues of the reliable lane together. Partly received messages above 8 KiB have an equal limit
  */
 record TcpOptions(int maxConnections, int maxReliableLength, long memoryLength) {
     /** As with UDP, so that a packet fits one TCP segment. */
@@ -58,12 +58,12 @@ record TcpOptions(int maxConnections, int maxReliableLength, long memoryLength) 
         }
     }
 
-    ConnectionLimits messageLimits() {
+    ConnectionLimits messageLimits(final long budgetLength) {
         return new ConnectionLimits(
                 Lane.RELIABLE,
                 maxReliableLength,
                 2 * maxReliableLength,
-                memoryLength,
+                budgetLength,
                 CONNECT_TIMEOUT,
                 STALL_TIMEOUT,
                 IDLE_TIMEOUT,

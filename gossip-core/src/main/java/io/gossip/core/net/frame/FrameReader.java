@@ -75,6 +75,11 @@ public final class FrameReader {
         return !queue.isEmpty() || preambleSeen < FrameDescriptor.PREAMBLE_LENGTH;
     }
 
+    /** Returns the number of bytes that it holds, including headers. */
+    public int bufferedLength() {
+        return queue.length();
+    }
+
     /** Returns whether the whole preamble has arrived. */
     public boolean hasPreamble() {
         return preambleSeen == FrameDescriptor.PREAMBLE_LENGTH;
@@ -90,7 +95,7 @@ public final class FrameReader {
         return queue.head() + FrameDescriptor.HEADER_LENGTH;
     }
 
-    /** @return bytes of the complete message */
+    /** @return bytes of the message, once its header has arrived */
     public int length() {
         return queue.buffer().getInt(queue.head(), ByteOrder.LITTLE_ENDIAN);
     }

@@ -24,10 +24,13 @@ public abstract class IncomingConnection implements ReadyListener {
     private final NodeAddress remote;
     private ConnectionParts parts;
     private FrameReader reader;
+    private SelectionKey key;
     private boolean isWaiting;
     private boolean isEnded;
     private long sinceNs;
     private long activeNs;
+    /** The bytes that may still be read before the next select. */
+    private int readQuota;
 
     /** Creates a connection that must begin with the given preamble. */
     protected IncomingConnection(
@@ -55,11 +58,21 @@ public abstract class IncomingConnection implements ReadyListener {
                 * parts.limits().idleTimeout().toNanos();
     }
 
+    /** Returns how many more bytes the reader may take now. If none, the connection has been paused or ended. */
+    protected int readLimit(final FrameReader frame) {
+        return Integer.MAX_VALUE;
+    }
+
     /** Starts the timeouts, and reads what has arrived while the connection waited to be admitted. */
-    final void begin(final long nowNs) {
+    final void begin(final SelectionKey registered, final long nowNs) {
+        key = registered;
         activeNs = nowNs;
         restartTimeout(nowNs);
         tryRead(nowNs);
+    }
+
+    protected final void setInterest(final int operations) {
+        key.interestOps(operations);
     }
 
     protected final void restartTimeout(final long nowNs) {
@@ -98,7 +111,7 @@ public abstract class IncomingConnection implements ReadyListener {
     }
 
     /** Returns when it times out. Only a complete frame extends that time, so a peer cannot hold memory by sending single bytes. */
-    public final long deadlineNs() {
+    public long deadlineNs() {
         return sinceNs + (reader.isWithinFrame() ? parts.limits().frameTimeout().toNanos() : idleTimeoutNs());
     }
 
@@ -109,13 +122,23 @@ public abstract class IncomingConnection implements ReadyListener {
         }
     }
 
-    /** Reads once, and returns whether bytes or the end of the connection had arrived. */
+    /** Reads at most one staging buffer, and returns whether bytes or the end of the connection had arrived. */
     public final boolean tryRead(final long nowNs) {
-        if (isEnded || isWaiting) {
+        if (isWaiting) {
             return false;
         }
-        final ByteBuffer staging = parts.staging().clear();
+        readQuota = parts.staging().capacity();
+        return continueReading(nowNs);
+    }
+
+    private boolean continueReading(final long nowNs) {
+        final int limit = isEnded || isWaiting || readQuota == 0 ? 0 : Math.min(readQuota, readLimit(reader));
+        if (limit == 0) {
+            return false;
+        }
+        final ByteBuffer staging = parts.staging().clear().limit(limit);
         final int count = read(staging);
+        readQuota = count == limit ? readQuota - count : 0;
         if (count <= 0) {
             return count < 0;
         }
@@ -123,14 +146,12 @@ public abstract class IncomingConnection implements ReadyListener {
         if (!reader.isWithinFrame()) {
             sinceNs = nowNs;
         }
-        staging.flip();
-        while (!reader.tryAdd(staging)) {
-            if (!owner.tryFreeMemory(this)) {
-                owner.end(this, SocketCounter.FRAMES_OUT_OF_MEMORY);
-                return true;
-            }
+        if (reader.tryAdd(staging.flip())) {
+            judge();
+            continueReading(nowNs);
+        } else {
+            owner.end(this, SocketCounter.FRAMES_OUT_OF_MEMORY);
         }
-        judge();
         return true;
     }
 
@@ -171,6 +192,7 @@ public abstract class IncomingConnection implements ReadyListener {
                     frame.removeFrame();
                 }
                 judge();
+                continueReading(nowNs);
             }
         }
     }

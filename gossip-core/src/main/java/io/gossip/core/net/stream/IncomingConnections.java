@@ -58,11 +58,6 @@ public abstract class IncomingConnections<C extends IncomingConnection> implemen
     /** Called when a connection has been admitted, before it is read. */
     protected void onAdmitted(final C connection) {}
 
-    /** Called when a connection's memory budget is exhausted. Returns whether another connection was ended to free some. */
-    protected boolean tryFreeMemory(final IncomingConnection needy) {
-        return false;
-    }
-
     /** Starts to accept connections, given the key of the server socket. */
     public final void begin(final SelectionKey key) {
         serverKey = key;
@@ -135,7 +130,7 @@ public abstract class IncomingConnections<C extends IncomingConnection> implemen
         parts.counters().increment(SocketCounter.CONNECTIONS_ACCEPTED);
         connections.add(newcomer);
         onAdmitted(newcomer);
-        newcomer.begin(nowNs);
+        newcomer.begin(newcomerKey, nowNs);
     }
 
     void onComplete(final IncomingConnection connection) {

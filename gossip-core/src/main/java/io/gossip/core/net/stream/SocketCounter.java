@@ -44,7 +44,7 @@ public enum SocketCounter implements LabelledCounters.Labelled {
     CONNECTIONS_REFUSED("connections refused, too many"),
     /** Connections from programs that do not speak this protocol, such as a node with another transport. */
     STRANGERS_REFUSED("connections of strangers"),
-    /** Incoming frames that exceed the limit of their lane or {@code memoryLength}. Each closes a connection. */
+    /** Incoming frames that exceed the limit of their lane or {@code memoryLength}. Each closes its connection, unless it waits for memory. */
     FRAMES_TOO_LONG("messages announced over-long"),
     /** The same, without memory for them. */
     FRAMES_OUT_OF_MEMORY("messages over the memory for incoming ones"),
