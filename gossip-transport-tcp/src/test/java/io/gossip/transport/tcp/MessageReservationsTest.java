@@ -41,6 +41,10 @@ class MessageReservationsTest {
         return RawSocket.greet(loopback, node.address(), Kind.MESSAGES, member.address());
     }
 
+    private RawSocket greetAsUnknown() {
+        return RawSocket.greet(loopback, node.address(), Kind.MESSAGES, new NodeAddress("unknown.example", 1));
+    }
+
     /** Begins a long message behind an empty one in the same segment, whose delivery shows that the node has seen the header. */
     private RawSocket begin(final RawSocket socket) {
         socket.write(RawSocket.frame(0, RawSocket.frame(MAX_LENGTH, new byte[BEGUN_LENGTH])));
@@ -146,10 +150,19 @@ class MessageReservationsTest {
     }
 
     @Test
+    void shouldEvictAnUnknownPeerWhenAMemberNeedsItsMemory() {
+        greet();
+        begin(greet());
+        final RawSocket unknown = begin(greetAsUnknown());
+        finish(begin(greet()));
+        loopback.until(unknown::isEnded);
+        assertEquals(1, count(SocketCounter.CONNECTIONS_CLOSED));
+    }
+
+    @Test
     void shouldCloseAnUnknownPeerWhenMembersHoldTheMemory() {
         beginMessages(2);
-        final RawSocket unknown =
-                RawSocket.greet(loopback, node.address(), Kind.MESSAGES, new NodeAddress("unknown.example", 1));
+        final RawSocket unknown = greetAsUnknown();
         loopback.until(begin(unknown)::isEnded);
         assertEquals(1, count(SocketCounter.CONNECTIONS_CLOSED));
     }
