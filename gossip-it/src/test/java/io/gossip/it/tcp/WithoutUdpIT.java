@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class WithoutUdpIT {
     private static final Duration HEALING_LIMIT = Duration.ofSeconds(15);
     private static final int KILLS = 3;
+    private static final String PROBES = "probes";
 
     @TempDir
     private Path directory;
@@ -107,7 +109,18 @@ class WithoutUdpIT {
         return times;
     }
 
+    /** After changes of the membership, a node may take a probe interval to watch a new member. Until then only probes detect a kill. */
+    private static void awaitWatches(final RemoteNode... nodes) {
+        final Map<RemoteNode, Long> before = new HashMap<>();
+        for (final RemoteNode node : nodes) {
+            before.put(node, node.counter(PROBES));
+        }
+        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> Stream.of(nodes)
+                .allMatch(node -> node.counter(PROBES) >= before.get(node) + 3));
+    }
+
     private static Duration timeUntilDown(final RemoteNode victim, final RemoteNode... others) {
+        awaitWatches(others);
         final long beginNs = System.nanoTime();
         victim.kill();
         await().pollInSameThread()
