@@ -9,6 +9,8 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,8 +19,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Recognises this node's own addresses, and chooses the one to advertise when it is bound to a wildcard. Only {@link #find} blocks. */
+/** Recognises this node's own addresses, and chooses the one to advertise when it is bound to a wildcard. Only the {@code find} methods block. */
 public final class OwnAddress {
+    /** With the timeout below, this bounds the delay of a start by seeds that are down. */
+    private static final int MAX_CONNECTS = 4;
+
+    private static final int CONNECT_TIMEOUT_MS = 1_000;
+
     public final NodeAddress bind;
     private final Optional<NodeAddress> advertise;
     /** The bind address, or null if it is a host name. */
@@ -67,6 +74,7 @@ public final class OwnAddress {
      */
     public Optional<NodeAddress> find(final Collection<NodeAddress> seeds) {
         final List<InetAddress> own = new ArrayList<>();
+        final List<InetSocketAddress> others = new ArrayList<>();
         for (final NodeAddress seed : lookedUp(seeds)) {
             final InetAddress address = IpLiteral.parseOrNull(seed.host());
             if (address != null && canReach(seed)) {
@@ -76,12 +84,55 @@ public final class OwnAddress {
                     if (found.isPresent()) {
                         return found;
                     }
+                    others.add(new InetSocketAddress(address, seed.port()));
                 } else if (!address.isLoopbackAddress()) {
                     own.add(address);
                 }
             }
         }
+        final Optional<NodeAddress> connected = isUdpForbidden() ? byConnecting(others) : Optional.empty();
+        if (connected.isPresent()) {
+            return connected;
+        }
         return own.isEmpty() ? only() : Optional.of(toNodeAddress(own.get(0)));
+    }
+
+    /** A sandbox may allow only TCP. The JDK can then neither look up a route nor list the interfaces. */
+    private static boolean isUdpForbidden() {
+        try {
+            new DatagramSocket().close();
+            return false;
+        } catch (final SocketException e) {
+            return true;
+        }
+    }
+
+    /** The JDK reveals the local address of a TCP socket only when it has connected, so this needs a seed that is running. */
+    private static Optional<NodeAddress> byConnecting(final List<InetSocketAddress> seeds) {
+        for (final InetSocketAddress seed : seeds.subList(0, Math.min(seeds.size(), MAX_CONNECTS))) {
+            if (BindAddress.isLocal(seed.getAddress())) {
+                return Optional.of(toNodeAddress(seed.getAddress()));
+            }
+            try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+                socket.connect(seed, CONNECT_TIMEOUT_MS);
+                return Optional.of(toNodeAddress(socket.getLocalAddress()));
+            } catch (final IOException e) {
+                // The next seed may be running.
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The host name of a container resolves to its address. */
+    private Optional<NodeAddress> byHostName() {
+        try {
+            return Optional.of(InetAddress.getLocalHost())
+                    .filter(address -> !address.isLoopbackAddress() && BindAddress.isLocal(address))
+                    .map(OwnAddress::toNodeAddress)
+                    .filter(this::canReach);
+        } catch (final IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the machine's only address, or else the one on the route to the first peer that {@link #towards} accepts. */
@@ -142,7 +193,7 @@ public final class OwnAddress {
                 }
             }
         } catch (final SocketException e) {
-            return Optional.empty();
+            return isUdpForbidden() ? byHostName() : Optional.empty();
         }
         // A dual-stack socket is reachable by either family, so prefer IPv4.
         final List<InetAddress> all = ipv4.isEmpty() ? ipv6 : ipv4;
