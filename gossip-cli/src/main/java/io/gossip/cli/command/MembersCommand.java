@@ -71,7 +71,8 @@ final class MembersCommand implements Callable<Integer> {
         for (final MemberRow member : members) {
             table.row(
                     member.node(),
-                    status(member) + (member.link().equals(PeerLink.State.RELIABLE_ONLY.name()) ? " (no UDP)" : ""),
+                    status(member)
+                            + (member.link().equals(PeerLink.State.RELIABLE_ONLY.name()) ? " (reliable only)" : ""),
                     DurationText.roughly(Duration.between(Instant.ofEpochMilli(member.sinceMs()), now)),
                     member.address().map(NodeAddress::toString).orElse("-"),
                     Table.cut(values.getOrDefault(member.node(), "-"), MOST_OF_VALUES));
