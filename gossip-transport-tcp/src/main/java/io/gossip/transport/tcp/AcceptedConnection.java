@@ -20,7 +20,7 @@ final class AcceptedConnection extends IncomingConnection {
     /** A message up to this length needs no reservation. The number of connections bounds that memory. */
     private static final int SHORT_LENGTH = 8 * 1024;
 
-    /** A partition can leave many paused connections dead, and each would otherwise hold its reservation for a whole frame timeout. */
+    /** A partition can leave many paused connections dead, and each would otherwise hold its reservation for a whole stall timeout. */
     private static final long OVERDUE_SILENCE_NS = 2_000_000_000L;
 
     private final AcceptedConnections owner;
@@ -105,11 +105,19 @@ final class AcceptedConnection extends IncomingConnection {
         }
     }
 
-    /** A pause does not count against the peer. If the message is overdue because of it, the peer must only keep sending. */
+    /**
+     * A peer that falls silent within a frame times out as a stalled sender does, so that a dead connection frees its reservation in time.
+     * A pause does not count against the peer. If the message is overdue because of it, the peer must only keep sending.
+     */
     @Override
     public long deadlineNs() {
-        final long silentNs = Math.max(activeNs(), frameSinceNs()) + OVERDUE_SILENCE_NS;
-        return isPaused ? SocketTransport.NEVER : Math.min(super.deadlineNs(), Math.max(overdueNs, silentNs));
+        if (!isWithinFrame()) {
+            return super.deadlineNs();
+        }
+        final long heardNs = Math.max(activeNs(), frameSinceNs());
+        final long silentNs = Math.min(
+                heardNs + TcpOptions.STALL_TIMEOUT.toNanos(), Math.max(overdueNs, heardNs + OVERDUE_SILENCE_NS));
+        return isPaused ? SocketTransport.NEVER : Math.min(super.deadlineNs(), silentNs);
     }
 
     @Override

@@ -25,7 +25,7 @@ record TcpOptions(int maxConnections, int maxReliableLength, long memoryLength) 
     /** It includes the greetings. A longer one would leave the reconnect after a partition to the backoff of the SYN. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration STALL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FRAME_TIMEOUT = Duration.ofSeconds(30);
 

@@ -149,6 +149,19 @@ class MessageReservationsTest {
         assertEquals(4, count(SocketCounter.CONNECTIONS_TIMED_OUT));
     }
 
+    /** Two of the cut connections hold the memory, and two more are ahead in the queue. */
+    @Test
+    void shouldDeliverAMessageWithin15SecondsWhenAFirewallHasCutOthersInMidMessage() {
+        beginMessages(4);
+        member.send(Lane.RELIABLE, node, new byte[BEGUN_LENGTH]);
+        loopback.until(() -> count(SocketCounter.FRAMES_OUT_OF_MEMORY) == 3);
+        for (int second = 0; second < 15; second++) {
+            loopback.advance(Duration.ofSeconds(1));
+        }
+        assertEquals(4, count(SocketCounter.CONNECTIONS_TIMED_OUT));
+        awaitMessage(BEGUN_LENGTH);
+    }
+
     @Test
     void shouldEvictAnUnknownPeerWhenAMemberNeedsItsMemory() {
         greet();
