@@ -142,11 +142,12 @@ class UnknownPeersTest {
         final NodeAddress name =
                 new NodeAddress("member.example", member.address().port());
         final NodeAddress stated = new RawServer(loopback).address();
-        loopback.until(() -> node.transport().addressesOf(name).contains(member.address()));
+        // The lookup thread publishes a name's addresses before it can be sent to.
+        loopback.until(() -> node.send(Lane.BEST_EFFORT, name, new byte[1]) == Transport.SENT);
         assertFalse(node.transport().isElsewhere(name, stated));
         node.transport().redirect(name, stated);
-        node.send(Lane.BEST_EFFORT, name, new byte[1]);
-        loopback.until(() -> !member.received().isEmpty());
+        assertEquals(Transport.SENT, node.send(Lane.BEST_EFFORT, name, new byte[1]));
+        loopback.until(() -> member.received().size() == 2);
     }
 
     @ParameterizedTest
