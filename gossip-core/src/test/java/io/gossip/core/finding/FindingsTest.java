@@ -43,6 +43,14 @@ class FindingsTest {
     }
 
     @Test
+    void shouldOfferTheTcpTransportWhenDatagramsAreLost() {
+        findings.report(new Finding(FindingCode.DATAGRAMS_LOST, "x", "fact"), NOW);
+
+        final String remedy = findings.shown().get(0).remedy();
+        assertTrue(remedy.contains("the transport tcp"), remedy);
+    }
+
+    @Test
     void shouldKeepASpecificRemedyWhenTheTransportIsTcpOnly() {
         final Finding specific = finding(FindingCode.NOBODY_ANSWERS, "x");
         findings.selectRemedies(true);

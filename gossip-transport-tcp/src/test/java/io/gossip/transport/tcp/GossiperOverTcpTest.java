@@ -1,6 +1,7 @@
 package io.gossip.transport.tcp;
 
 import static io.gossip.testkit.transport.TransportPeer.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.GossipKeys;
@@ -72,6 +73,17 @@ class GossiperOverTcpTest {
         RawSocket.greet(loopback, node.address(), kind, new NodeAddress("192.0.2.1", 1))
                 .write(RawSocket.frame(2, new byte[2]));
         loopback.until(() -> node.counters().get(NodeCounter.PACKETS_FROM_ELSEWHERE.label()) == 1);
+    }
+
+    /** A local proxy is the far end of every connection. */
+    @Test
+    void shouldReadPacketsFromAnAllowedNetworkWhenTheyStateAnAddressOutsideIt() {
+        final Gossiper node = node("a", builder -> builder.allowedNetworks("127.0.0.0/8"));
+        node.start();
+        RawSocket.greet(loopback, node.address(), Kind.PACKETS, new NodeAddress("192.0.2.1", 1))
+                .write(RawSocket.frame(2, new byte[2]));
+        loopback.until(() -> node.counters().get(NodeCounter.PACKETS_TOO_SHORT.label()) == 1);
+        assertEquals(0, node.counters().get(NodeCounter.PACKETS_FROM_ELSEWHERE.label()));
     }
 
     @Test

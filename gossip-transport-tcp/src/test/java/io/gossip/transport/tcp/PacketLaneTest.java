@@ -6,18 +6,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
+import io.gossip.core.net.stream.ListenSocket;
 import io.gossip.core.net.stream.SocketCounter;
+import io.gossip.core.net.stream.SocketTransport;
 import io.gossip.core.net.stream.SocketTransport.Outside;
+import io.gossip.core.net.tcp.OpenSockets;
+import io.gossip.spi.LabelledCounters;
 import io.gossip.spi.Lane;
 import io.gossip.spi.Transport;
 import io.gossip.spi.TransportConfiguration;
 import io.gossip.testkit.transport.TransportPeer;
 import io.gossip.transport.tcp.Greeting.Kind;
+import java.io.IOException;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -57,6 +68,30 @@ class PacketLaneTest {
 
     private long opened() {
         return Loopback.count(node, SocketCounter.CONNECTIONS_OPENED);
+    }
+
+    /** It inspects the socket, because the far end could tell only by timing whether packets are held back. */
+    @Test
+    void shouldDisableNaglesAlgorithm() throws IOException, ReflectiveOperationException {
+        final TcpLanes lanes = loopback.own(new TcpLanes(
+                ListenSocket.bind(InetAddress.getByName(Loopback.ANY.host()), 0),
+                Loopback.ANY,
+                TcpOptions.parse(Map.of()),
+                new LabelledCounters<>(SocketCounter.class),
+                Outside.ofSystem()));
+        final Field sockets = SocketTransport.class.getDeclaredField("sockets");
+        sockets.setAccessible(true);
+        final Selector selector = ((OpenSockets) sockets.get(lanes)).selector();
+
+        new TransportPeer(lanes).send(Lane.BEST_EFFORT, server.address(), PACKET);
+
+        final List<Boolean> noDelay = new ArrayList<>();
+        for (final SelectionKey key : selector.keys()) {
+            if (key.channel() instanceof SocketChannel channel) {
+                noDelay.add(channel.getOption(StandardSocketOptions.TCP_NODELAY));
+            }
+        }
+        assertEquals(List.of(true), noDelay);
     }
 
     @Test
