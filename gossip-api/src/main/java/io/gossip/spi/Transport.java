@@ -261,6 +261,19 @@ public interface Transport extends AutoCloseable {
     @Internal
     default void onMembersChanged(final Supplier<Set<NodeAddress>> addresses) {}
 
+    /**
+     * Returns whether best-effort packets to or from a member wait for a connection that is expected to open. Its silence then says
+     * nothing about its health. The default implementation returns false.
+     *
+     * @param member the member's address
+     * @return whether the member cannot have answered yet
+     * @hidden
+     */
+    @Internal
+    default boolean isConnecting(final NodeAddress member) {
+        return false;
+    }
+
     /** Releases everything; packets that have not left yet are lost. Idempotent; callable from any thread, also in a callback. */
     @Override
     void close();

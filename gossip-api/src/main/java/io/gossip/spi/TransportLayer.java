@@ -179,6 +179,14 @@ public abstract class TransportLayer implements Transport {
         inner().onMembersChanged(addresses);
     }
 
+    /** @hidden */
+    @Internal
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+    @Override
+    public boolean isConnecting(final NodeAddress member) {
+        return inner().isConnecting(member);
+    }
+
     @Override
     public List<NodeHealth.Problem> currentProblems() {
         return inner().currentProblems();

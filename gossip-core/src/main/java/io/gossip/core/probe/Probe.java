@@ -30,6 +30,8 @@ final class Probe {
     boolean isDatagramAnswered;
     boolean isReliableSent;
     boolean isReliableAnswered;
+    /** Whether the pings were waiting for a connection when the indirect phase began. */
+    boolean wasConnecting;
 
     final long[] sentNs = new long[MAX_DATAGRAMS];
     int datagrams;
@@ -58,6 +60,7 @@ final class Probe {
         isDatagramAnswered = false;
         isReliableSent = false;
         isReliableAnswered = false;
+        wasConnecting = false;
         isPostponed = false;
     }
 

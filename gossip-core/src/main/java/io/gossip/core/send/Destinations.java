@@ -48,6 +48,11 @@ public final class Destinations {
         transport.onSilence(destination);
     }
 
+    /** Returns whether packets to or from a member wait for a connection, see {@link Transport#isConnecting}. */
+    public boolean isConnecting(final NodeAddress member) {
+        return transport.isConnecting(member);
+    }
+
     /** Asks for a new connection of the reliable lane, see {@link Transport#reconnect}. */
     public void reconnect(final NodeAddress destination) {
         transport.reconnect(destination);

@@ -99,6 +99,16 @@ final class AcceptedConnections extends IncomingConnections<AcceptedConnection> 
         return false;
     }
 
+    /** Returns whether a connection of the best-effort lane states this address. */
+    boolean hasPacketConnection(final NodeAddress sender) {
+        for (final AcceptedConnection connection : byKind.get(Kind.PACKETS)) {
+            if (connection.greetingOrNull().sender().equals(sender)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void onEnded(final AcceptedConnection connection) {
         final Greeting greeting = connection.greetingOrNull();
         (greeting == null ? ungreeted : byKind.get(greeting.kind())).remove(connection);

@@ -74,6 +74,12 @@ final class PacketConnection extends OutgoingConnection {
     @Override
     protected void onOpened(final long nowNs) {
         ackNs = nowNs;
+        lane.onOpened(destination());
+    }
+
+    /** Returns whether the TCP handshake is complete. The greetings follow it. */
+    boolean isAccepted() {
+        return channel.isConnected();
     }
 
     @Override

@@ -12,7 +12,9 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 
@@ -34,6 +36,9 @@ final class PacketLane extends OutgoingLane {
     private final LongSupplier clock;
     private final NioBuffer frame = NioBuffer.allocate(PacketConnection.PREFIX_LENGTH + TcpOptions.MAX_PACKET_LENGTH);
     private final Map<NodeAddress, Long> pausedUntilNs = new HashMap<>();
+    /** The members whose last connection has failed to open, or has timed out. */
+    private final Set<NodeAddress> failed = new HashSet<>();
+
     private final ArrayDeque<NodeAddress> unconnected = new ArrayDeque<>();
     /** When to search for members without a connection. */
     private long scanNs = SocketTransport.NEVER;
@@ -58,7 +63,24 @@ final class PacketLane extends OutgoingLane {
 
     void onMembersChanged() {
         pausedUntilNs.keySet().retainAll(peers.members);
+        failed.retainAll(peers.members);
         scanNs = 0;
+    }
+
+    /**
+     * Returns the connection to a member if the member or a proxy has accepted it. After a failure it returns null until a greeting has
+     * come back, because the ports of a proxy and of a frozen process accept every attempt.
+     */
+    OutgoingConnection acceptedOrNull(final NodeAddress member) {
+        return connections.get(member) instanceof PacketConnection connection
+                        && connection.isAccepted()
+                        && !failed.contains(member)
+                ? connection
+                : null;
+    }
+
+    void onOpened(final NodeAddress destination) {
+        failed.remove(destination);
     }
 
     @Override
@@ -72,6 +94,9 @@ final class PacketLane extends OutgoingLane {
         if (peers.isMember(connection.destination())) {
             if (!connection.isOpen()) {
                 pausedUntilNs.put(connection.destination(), clock.getAsLong() + jitter(SHORT_PAUSE_NS));
+            }
+            if (!connection.isOpen() || reasonOrNull == SocketCounter.CONNECTIONS_TIMED_OUT) {
+                failed.add(connection.destination());
             }
             scanAfter(connection.isOpen() ? SHORT_PAUSE_NS : LONG_PAUSE_NS);
         }

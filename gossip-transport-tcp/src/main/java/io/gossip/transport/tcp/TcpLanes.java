@@ -4,6 +4,7 @@ import io.gossip.NodeAddress;
 import io.gossip.NodeHealth.Problem;
 import io.gossip.core.net.stream.ConnectionParts;
 import io.gossip.core.net.stream.ListenSocket;
+import io.gossip.core.net.stream.OutgoingConnection;
 import io.gossip.core.net.stream.SocketCounter;
 import io.gossip.core.net.stream.SocketCounters;
 import io.gossip.core.net.stream.SocketTransport;
@@ -102,6 +103,13 @@ final class TcpLanes extends SocketTransport {
     public void onMembersChanged(final Supplier<Set<NodeAddress>> addresses) {
         peers.members = addresses.get();
         packets.onMembersChanged();
+    }
+
+    /** A ping needs this node's connection, and its ack that of the member. */
+    @Override
+    public boolean isConnecting(final NodeAddress member) {
+        final OutgoingConnection connection = packets.acceptedOrNull(member);
+        return connection != null && !(connection.isOpen() && incoming.hasPacketConnection(member));
     }
 
     @Override

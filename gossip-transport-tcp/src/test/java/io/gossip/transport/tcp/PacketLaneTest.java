@@ -3,6 +3,7 @@ package io.gossip.transport.tcp;
 import static io.gossip.testkit.transport.TransportPeer.bytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NodeAddress;
@@ -36,6 +37,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The best-effort lane: what it drops, and how it replaces a dead connection. */
 class PacketLaneTest {
@@ -162,6 +165,43 @@ class PacketLaneTest {
         loopback.until(socket::isReset);
         loopback.advance(Duration.ofMillis(100));
         server.acceptGreeting();
+    }
+
+    @Test
+    void shouldBeConnectingUntilBothDirectionsHaveGreeted() {
+        Loopback.setMembers(node, server.address());
+        final RawSocket outgoing = server.acceptGreeting();
+        assertTrue(isConnecting());
+        node.send(Lane.BEST_EFFORT, server.address(), PACKET);
+        outgoing.write(RawSocket.ANSWER);
+        outgoing.take(FRAME_LENGTH);
+        assertTrue(isConnecting());
+        RawSocket.greet(loopback, node.address(), Kind.PACKETS, server.address());
+        assertFalse(isConnecting());
+    }
+
+    /** A proxy closes the connection if its node has been killed, and a frozen node lets it time out. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNotBeConnectingAfterAFailureUntilAGreetingHasComeBack(final boolean isKilled) {
+        Loopback.setMembers(node, server.address());
+        if (isKilled) {
+            server.acceptGreeting().close();
+        } else {
+            open();
+            loopback.advance(Duration.ofSeconds(5));
+            loopback.advance(Duration.ofSeconds(4));
+        }
+        loopback.until(() -> Loopback.count(node, SocketCounter.CONNECTIONS_CLOSED) == 1);
+        loopback.advance(Duration.ofSeconds(2));
+        final RawSocket next = server.acceptGreeting();
+        assertFalse(isConnecting());
+        next.write(RawSocket.ANSWER);
+        loopback.until(this::isConnecting);
+    }
+
+    private boolean isConnecting() {
+        return node.transport().isConnecting(server.address());
     }
 
     @Test

@@ -8,13 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.core.node.GossipNode;
+import io.gossip.spi.Transport;
+import io.gossip.testkit.transport.TransportPeer;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes behind proxies. The times are those of the test's clock. */
@@ -68,11 +72,14 @@ class ProxiedClusterTest {
         assertEquals(List.of(), cluster.accusations);
     }
 
-    /** A delay of a whole probe interval would fail a probe. */
-    @Test
-    void shouldSuspectNoLocalMemberWhenNewConnectionsAreSlowAfterAReload() {
+    /** The delays differ, so that a ping can arrive long before its ack has a connection. */
+    @ParameterizedTest
+    @CsvSource({"400, 400", "0, 700", "1000, 4500"})
+    void shouldSuspectNoLocalMemberWhenNewConnectionsAreSlowAfterAReload(final int evenMs, final int oddMs) {
         cluster.addBehindProxies(4, Duration.ZERO);
-        cluster.proxies.forEach(proxy -> proxy.delayNewConnections(Duration.ofMillis(400)));
+        for (int i = 0; i < 4; i++) {
+            cluster.proxies.get(i).delayNewConnections(Duration.ofMillis(i % 2 == 0 ? evenMs : oddMs));
+        }
         for (int i = 0; i < 8; i++) {
             cluster.run(Duration.ofMillis(6_130));
             cluster.proxies.subList(0, 1 + i % 4).forEach(Proxy::reload);
@@ -134,7 +141,27 @@ class ProxiedClusterTest {
         final GossipNode victim = cluster.nodes.remove(3);
         victim.stop();
         cluster.transports.get(3).close();
-        cluster.runUntil(Duration.ofSeconds(4), () -> cluster.nodes.stream()
+        assertDownWithin(Duration.ofSeconds(4), victim);
+    }
+
+    /** Its transport still greets, and each reload renews the reason to wait. */
+    @Test
+    void shouldDetectAStoppedNodeWhenItsConnectionsNeverOpenInBothDirections() {
+        cluster.addBehindProxies(4, Duration.ZERO);
+        final GossipNode victim = cluster.nodes.remove(3);
+        victim.stop();
+        final Transport transport = cluster.transports.get(3);
+        transport.onMembersChanged(Set::of);
+        loopback.addDriver(new TransportPeer(transport)::poll);
+        for (int i = 0; i < 8; i++) {
+            cluster.proxies.forEach(Proxy::reload);
+            cluster.run(Duration.ofSeconds(1));
+        }
+        assertDownWithin(Duration.ofSeconds(1), victim);
+    }
+
+    private void assertDownWithin(final Duration limit, final GossipNode victim) {
+        cluster.runUntil(limit, () -> cluster.nodes.stream()
                 .allMatch(node -> node.status(victim.config().nodeId()) == NodeStatus.DOWN));
     }
 }
