@@ -270,7 +270,7 @@ public interface Transport extends AutoCloseable {
      * @hidden
      */
     @Internal
-    default boolean isConnecting(final NodeAddress member) {
+    default boolean isOpeningPacketConnections(final NodeAddress member) {
         return false;
     }
 

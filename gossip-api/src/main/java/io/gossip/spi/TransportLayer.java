@@ -183,8 +183,8 @@ public abstract class TransportLayer implements Transport {
     @Internal
     @SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
     @Override
-    public boolean isConnecting(final NodeAddress member) {
-        return inner().isConnecting(member);
+    public boolean isOpeningPacketConnections(final NodeAddress member) {
+        return inner().isOpeningPacketConnections(member);
     }
 
     @Override

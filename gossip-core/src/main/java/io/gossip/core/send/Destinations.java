@@ -48,9 +48,9 @@ public final class Destinations {
         transport.onSilence(destination);
     }
 
-    /** Returns whether packets to or from a member wait for a connection, see {@link Transport#isConnecting}. */
+    /** Returns whether packets to or from a member wait for a connection, see {@link Transport#isOpeningPacketConnections}. */
     public boolean isConnecting(final NodeAddress member) {
-        return transport.isConnecting(member);
+        return transport.isOpeningPacketConnections(member);
     }
 
     /** Asks for a new connection of the reliable lane, see {@link Transport#reconnect}. */

@@ -107,7 +107,7 @@ final class TcpLanes extends SocketTransport {
 
     /** A ping needs this node's connection, and its ack that of the member. */
     @Override
-    public boolean isConnecting(final NodeAddress member) {
+    public boolean isOpeningPacketConnections(final NodeAddress member) {
         final OutgoingConnection connection = packets.acceptedOrNull(member);
         return connection != null && !(connection.isOpen() && incoming.hasPacketConnection(member));
     }

@@ -201,7 +201,7 @@ class PacketLaneTest {
     }
 
     private boolean isConnecting() {
-        return node.transport().isConnecting(server.address());
+        return node.transport().isOpeningPacketConnections(server.address());
     }
 
     @Test
