@@ -13,6 +13,7 @@ import io.gossip.StoreKey;
 import io.gossip.Topic;
 import io.gossip.duties.DistributedLock;
 import io.gossip.duties.Duties;
+import io.gossip.duties.Term;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -33,8 +34,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A durable member of three that writes, publishes, sends requests and takes a lock until its input ends. It uses only the API of
- * release 7, and reports by lines that begin with the constants of this class.
+ * A durable member of three that writes, publishes, sends requests, takes a lock and runs a {@link ShardedService} until its input ends.
+ * It uses only the API of release 7, and reports by lines that begin with the constants of this class.
  */
 public final class LoadProgram {
     static final List<String> IDS = List.of("a", "b", "c");
@@ -45,7 +46,10 @@ public final class LoadProgram {
     /** Precedes the node's address. */
     static final String STARTED = "STARTED ";
 
-    /** The node is ready, has held the lock, and has received many events and answers from each peer since the last such line. */
+    /**
+     * The node is ready, and its shards and services have settled. Since the last such line it has held the lock, and has received many
+     * events and answers from each peer.
+     */
     static final String PROGRESS = "PROGRESS ";
 
     /** A request has failed, although its recipient has not left. */
@@ -69,6 +73,7 @@ public final class LoadProgram {
     private final Gossiper node;
     private final DistributedLock lock;
     private final RandomAccessFile lastToken;
+    private final ShardedService service;
     private final List<NodeId> peers;
     private final long process = ProcessHandle.current().pid();
     private final Semaphore permits = new Semaphore(IN_FLIGHT);
@@ -78,8 +83,9 @@ public final class LoadProgram {
     private long written;
     private int asked;
 
-    private LoadProgram(final Gossiper node, final Duties duties, final RandomAccessFile lastToken) {
+    private LoadProgram(final Gossiper node, final Duties duties, final RandomAccessFile lastToken, final Path folder) {
         this.node = node;
+        service = new ShardedService(node, duties, folder);
         this.lastToken = lastToken;
         lock = duties.lock("job", TIMEOUT);
         peers = IDS.stream()
@@ -106,7 +112,7 @@ public final class LoadProgram {
                         .messageLimits(limits)
                         .build();
                 Duties duties = Duties.of(node, IDS.toArray(String[]::new))) {
-            final LoadProgram program = new LoadProgram(node, duties, lastToken);
+            final LoadProgram program = new LoadProgram(node, duties, lastToken, folder);
             program.listen();
             if (arguments.length > 3) {
                 node.start(NodeAddress.parse(arguments[3]));
@@ -114,6 +120,7 @@ public final class LoadProgram {
                 node.start();
             }
             System.out.println(STARTED + node.address());
+            program.service.offer();
             program.run();
             node.stop(TIMEOUT);
         }
@@ -192,13 +199,7 @@ public final class LoadProgram {
     private void takeLock() {
         lock.acquireAsync(Duration.ofSeconds(1)).join().lock().ifPresent(held -> {
             try (held) {
-                lastToken.seek(0);
-                final long previous = lastToken.length() == 0 ? 0 : lastToken.readLong();
-                // A holder whose lease has expired during a pause may find the token of its successor.
-                if (held.holds()) {
-                    check(held.number() > previous, "the fencing token did not rise");
-                    lastToken.seek(0);
-                    lastToken.writeLong(held.number());
+                if (storeToken(held, lastToken)) {
                     counts.merge("locks", 1, Integer::sum);
                 }
             } catch (final IOException e) {
@@ -207,17 +208,34 @@ public final class LoadProgram {
         });
     }
 
+    /** Checks that the term's token exceeds the one in the file, and stores it. Returns false if the lease has expired. */
+    static boolean storeToken(final Term term, final RandomAccessFile lastToken) throws IOException {
+        lastToken.seek(0);
+        final long previous = lastToken.length() == 0 ? 0 : lastToken.readLong();
+        // A holder whose lease has expired during a pause may find the token of its successor.
+        if (!term.holds()) {
+            return false;
+        }
+        check(term.number() > previous, "the fencing token did not rise");
+        lastToken.seek(0);
+        lastToken.writeLong(term.number());
+        return true;
+    }
+
     private void reportProgress() {
         final boolean hasQuota = peers.stream()
                 .flatMap(peer -> Stream.of("events of " + peer, "answers of " + peer))
                 .allMatch(name -> counts.getOrDefault(name, 0) >= QUOTA);
-        if (hasQuota && counts.containsKey("locks") && node.health().ready()) {
+        if (hasQuota
+                && counts.containsKey("locks")
+                && service.isSettled()
+                && node.health().ready()) {
             System.out.println(PROGRESS + counts);
             counts.clear();
         }
     }
 
-    private static void check(final boolean condition, final String violation) {
+    static void check(final boolean condition, final String violation) {
         if (!condition) {
             System.out.println(VIOLATION + violation);
         }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class RollingUpgradeIT {
-    private final String current = UserClassPath.allTransports() + File.pathSeparator + UserClassPath.duties();
+    private final String current = UserClassPath.allTransports() + File.pathSeparator + UserClassPath.image();
     private final Map<String, Member> running = new TreeMap<>();
     private final List<Member> launched = new ArrayList<>();
 
@@ -59,11 +60,11 @@ class RollingUpgradeIT {
     void shouldKeepWorkingDuringAnUpgradeAndARollback(final Release release, final TransportUnderTest transport)
             throws IOException, InterruptedException {
         final List<Path> jars = ReleasedBuild.findOrSkip(release).jars();
-        final Path duties = jars.stream()
-                .filter(jar -> jar.getFileName().toString().startsWith("gossip-duties"))
-                .findFirst()
-                .orElseThrow();
-        final String released = UserClassPath.aeronOf(jars) + File.pathSeparator + duties;
+        final String modules = jars.stream()
+                .filter(jar -> jar.getFileName().toString().matches("gossip-(duties|services)-.*"))
+                .map(Path::toString)
+                .collect(Collectors.joining(File.pathSeparator));
+        final String released = UserClassPath.aeronOf(jars) + File.pathSeparator + modules;
 
         for (final String id : LoadProgram.IDS) {
             launch(id, transport, released);
