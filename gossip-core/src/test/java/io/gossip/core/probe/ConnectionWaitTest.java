@@ -3,6 +3,7 @@ package io.gossip.core.probe;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gossip.core.fixture.Cluster;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,5 +40,20 @@ class ConnectionWaitTest extends FailureDetectorCase {
         }
 
         assertEquals(suspectedAtMs, nowMs);
+    }
+
+    /** The ping is then answered as soon as the connections are open, and it tells a suspect of its suspicion. */
+    @Test
+    void shouldSendAPingBeforeItWaits() {
+        parts.transport.setConnecting(true);
+
+        accuse(suspect);
+        runUntil(0);
+
+        assertEquals(
+                1,
+                parts.transport.take().stream()
+                        .filter(packet -> packet.destination().equals(suspect.address()))
+                        .count());
     }
 }
