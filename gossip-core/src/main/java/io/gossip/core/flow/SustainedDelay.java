@@ -50,14 +50,18 @@ final class SustainedDelay {
         }
     }
 
-    /** Returns whether the peer's last answer was late, or the peer may be remote and has not answered since the delay began. */
+    /** Returns whether the peer's last answer was late, or its path is in doubt and it has not answered since the delay began. */
     boolean mayAffect(final LinkTracker link) {
-        return link.isDelayed() || !(link.isNear() || link.hasAnsweredSince(sinceNs));
+        return link.isDelayed() || (isPathInDoubt(link) && !link.hasAnsweredSince(sinceNs));
+    }
+
+    private static boolean isPathInDoubt(final LinkTracker link) {
+        return !link.isNear() && !link.isZoneOnTime();
     }
 
     /** Returns until when a second late answer may show a queue, if the first one has arrived since the given time. */
     long undecidedUntilNs(final LinkTracker link, final long fromNs) {
-        return firstLateNs >= fromNs && (link.isDelayed() || !link.isNear()) ? firstLateNs + MAX_GAP_NS : fromNs;
+        return firstLateNs >= fromNs && (link.isDelayed() || isPathInDoubt(link)) ? firstLateNs + MAX_GAP_NS : fromNs;
     }
 
     /** Returns the highest recent delay, which decays exponentially. */

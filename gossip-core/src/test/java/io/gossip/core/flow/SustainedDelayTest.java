@@ -68,6 +68,28 @@ class SustainedDelayTest {
     }
 
     @Test
+    void shouldNotApplyAQueueToARemotePeerWhileItsZoneAnswersOnTime() {
+        otherFar.onZoneAnswered(80 * MS);
+        queue(far, 1_080);
+        assertEquals(80, answerMillis(otherFar));
+        assertEquals(0, estimator.undecidedUntilNs(otherFar, 0));
+
+        otherFar.onZoneAnswered(1_080 * MS);
+
+        assertEquals(1_080, answerMillis(otherFar));
+    }
+
+    @Test
+    void shouldForgetTheZonesAnswerWhenThePeerAnswers() {
+        otherFar.onZoneAnswered(80 * MS);
+        answer(otherFar, 80, 100);
+
+        queue(far, 1_080);
+
+        assertEquals(1_080, answerMillis(otherFar));
+    }
+
+    @Test
     void shouldApplyAQueueToALocalPeerOnlyIfItWasLateOrTheRegionIsOverloaded() {
         queue(far, 1_080);
         assertEquals(0, answerMillis(near));

@@ -188,6 +188,24 @@ class SlowPathSimulation {
         });
     }
 
+    @Test
+    void shouldDetectAsUsualWhenAQueueFormsOnTheLinkOfAnotherRegion() {
+        for (final long seed : Seeds.dear(12)) {
+            final SlowPath path = new SlowPath(80, seed);
+            final VirtualNode frozen = path.cluster.node("r1/n1");
+
+            path.inbound.bandwidth(
+                    Bandwidth.ofKilobits(10_000).withQueue(ofMillis(1_250)).filled());
+            path.cluster.pause(frozen.id().value());
+
+            path.cluster.await(
+                    "the member is DOWN in the first region",
+                    () -> path.zones("0").stream()
+                            .allMatch(id -> path.cluster.node(id).node().status(frozen.id()) == NodeStatus.DOWN),
+                    FROZEN_LIMIT.plus(REMOTE_CHECK));
+        }
+    }
+
     private static void assertDetectedWithin(
             final int roundTripMillis, final Duration limit, final Consumer<SlowPath> fault) {
         for (final long seed : Seeds.dear(12)) {
