@@ -144,8 +144,7 @@ public sealed interface GossipEvent extends PlainData {
      * needs the room.
      *
      * @param node the node
-     * @param generation the one that cannot come back, unless this node was itself cut off from the majority when it declared the
-     *     member dead
+     * @param generation the one that cannot come back
      */
     record MemberRemoved(NodeId node, Generation generation) implements GossipEvent {
         /** @throws InvalidValueException when a component is null */

@@ -50,7 +50,7 @@ final class Doorkeeper {
     Optional<JoinReply> decide(
             final JoinRequest join, final MemberClaim claim, final boolean isReached, final long nowNs) {
         final long hash = claim.idHash();
-        final Incarnation known = knownIncarnation(join, claim);
+        final Incarnation known = knownIncarnation(join, hash);
 
         // After a validation the request's version is stale, because later writes arrive through other members.
         if (isBehind(join, known) || (!isReached && hasLostWrites(join, hash))) {
@@ -80,10 +80,9 @@ final class Doorkeeper {
     }
 
     /** A life that is over for good is known in its last possible incarnation: only another life is above it. */
-    private Incarnation knownIncarnation(final JoinRequest join, final MemberClaim claim) {
-        final long hash = claim.idHash();
+    private Incarnation knownIncarnation(final JoinRequest join, final long hash) {
         final Generation life = join.incarnation().generation();
-        if (gone.excludes(claim)) {
+        if (gone.covers(hash, life)) {
             return new Incarnation(gone.lifeOf(hash), Incarnation.MAX_REFUTATION);
         }
         final Member held = table.find(hash);

@@ -22,9 +22,8 @@ public final class Gone implements TimedTask {
      * @param last its last state, which is DEAD or LEFT
      * @param reapedNs when its retention ends, which is after its removal if it was evicted
      * @param deadlineNs when it stops counting, or when the tombstone expires if it does not count
-     * @param isUnconfirmed whether it was declared dead while this node could not reach a majority
      */
-    private record Tombstone(MemberClaim last, long departedNs, long reapedNs, long deadlineNs, boolean isUnconfirmed)
+    private record Tombstone(MemberClaim last, long departedNs, long reapedNs, long deadlineNs)
             implements Comparable<Tombstone> {
         Generation generation() {
             return last.incarnation().generation();
@@ -61,26 +60,11 @@ public final class Gone implements TimedTask {
 
     /** Adds a tombstone, in place of any other of the same id. */
     void bury(final MemberClaim last, final boolean counts, final long departedNs, final long reapedNs) {
-        bury(last, counts, false, departedNs, reapedNs);
-    }
-
-    /** Adds the tombstone of a member that is being reaped. */
-    void bury(final Member member, final long nowNs) {
-        final MemberSnapshot last = member.snapshot();
-        bury(member.toClaim(true), last.counts(), last.isFailureUnconfirmed(), member.goneSinceNs(), nowNs);
-    }
-
-    private void bury(
-            final MemberClaim last,
-            final boolean counts,
-            final boolean isUnconfirmed,
-            final long departedNs,
-            final long reapedNs) {
         forget(last.idHash());
         final long expiryNs = TimedTask.after(reapedNs, forgetAfterNs);
         final long deadlineNs =
                 counts ? Math.min(expiryNs, TimedTask.after(departedNs, forgetFailedAfterNs)) : expiryNs;
-        final Tombstone tombstone = new Tombstone(last, departedNs, reapedNs, deadlineNs, isUnconfirmed);
+        final Tombstone tombstone = new Tombstone(last, departedNs, reapedNs, deadlineNs);
         byHash.put(last.idHash(), tombstone);
         if (counts) {
             counted.add(tombstone);
@@ -97,25 +81,11 @@ public final class Gone implements TimedTask {
      * Returns whether this generation or a later one has been removed. A generation that is too high to be superseded is forged, and
      * would lock the node out, so it does not cover the real ones.
      */
-    boolean covers(final long hash, final Generation generation) {
+    public boolean covers(final long hash, final Generation generation) {
         final Tombstone tombstone = byHash.get(hash);
         return tombstone != null
                 && generation.compareTo(tombstone.generation()) <= 0
                 && !Membership.isBeyondBelief(tombstone.generation().counter(), generation.counter());
-    }
-
-    /**
-     * Returns whether a claim is about a generation that must not return. One that this node has removed while it was itself cut off may
-     * have been a member all along. A claim that it is alive is validated like that of an unknown node.
-     */
-    public boolean excludes(final MemberClaim claim) {
-        final Generation generation = claim.incarnation().generation();
-        final Tombstone tombstone = byHash.get(claim.idHash());
-        final boolean mayReturn = tombstone != null
-                && tombstone.isUnconfirmed()
-                && tombstone.generation().equals(generation)
-                && (claim.state() == MemberState.ALIVE || claim.state() == MemberState.SUSPECT);
-        return !mayReturn && covers(claim.idHash(), generation);
     }
 
     /** Returns the removed generation, or {@link Generation#NONE} if there is no tombstone. */
@@ -200,7 +170,7 @@ public final class Gone implements TimedTask {
     public void run(final long nowNs) {
         while (firstDeadlineNs(counted) <= nowNs) {
             final Tombstone first = counted.first();
-            bury(first.last(), false, first.isUnconfirmed(), first.departedNs(), first.reapedNs());
+            bury(first.last(), false, first.departedNs(), first.reapedNs());
         }
         while (firstDeadlineNs(discounted) <= nowNs) {
             forget(discounted.first().last().idHash());

@@ -72,7 +72,7 @@ public final class Reaper implements TimedTask {
     }
 
     private void reap(final Member member, final long nowNs) {
-        gone.bury(member, nowNs);
+        gone.bury(member.toClaim(true), member.snapshot().counts(), member.goneSinceNs(), nowNs);
         forget(member);
     }
 

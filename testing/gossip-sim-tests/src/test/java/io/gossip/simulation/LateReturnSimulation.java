@@ -1,6 +1,5 @@
 package io.gossip.simulation;
 
-import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,14 +20,16 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Members return from a partition after both sides have removed each other. Only those that were cut off have to catch up. */
+/** Members return from a partition after both sides have removed each other. */
 class LateReturnSimulation {
     private static final StoreKey<String> KEY = StoreKey.utf8("value");
     private static final Duration REAP_AFTER = ofMinutes(1);
@@ -44,43 +45,41 @@ class LateReturnSimulation {
         return cluster;
     }
 
-    private static List<Generation> generations(final List<VirtualNode> nodes) {
-        return nodes.stream().map(node -> node.node().generation()).toList();
-    }
-
+    /** An application may fence a removed generation for good, also on the side that was cut off. */
     @ParameterizedTest
     @CsvSource({"OPEN, 1", "OPEN, 2", "MANAGED, 1", "MANAGED, 2"})
-    void shouldLeaveTheMajorityUndisturbed(final MembershipMode mode, final int cutOff) {
+    void shouldAdmitRemovedMembersOnlyInNewGenerations(final MembershipMode mode, final int cutOff) {
         for (final long seed : Seeds.dear(8)) {
             final VirtualCluster cluster = start(mode, seed);
-            final List<VirtualNode> majority = List.copyOf(cluster.nodes()).subList(0, 5 - cutOff);
-            final List<Generation> before = generations(majority);
-            final VirtualNode last = cluster.node("n4");
-            final Generation removed = last.node().generation();
             cluster.partition(cutOff == 1 ? new String[] {"n4"} : new String[] {"n3", "n4"});
             cluster.run(REAP_AFTER.multipliedBy(2));
-            assertTrue(last.store().value(NodeId.of("n0"), KEY).isEmpty());
-            assertEquals(NodeStatus.NOT_IN_QUORUM, last.store().selfStatus());
+            assertTrue(cluster.node("n4").store().value(NodeId.of("n0"), KEY).isEmpty());
             cluster.write("n0", KEY, "after");
 
             cluster.heal();
-            for (int step = 0; step < 6_000; step++) {
-                cluster.run(ofMillis(10));
-                for (final VirtualNode node : majority) {
-                    assertTrue(node.store().value(NodeId.of("n1"), KEY).isPresent(), "seed=" + seed);
-                    assertEquals(NodeStatus.UP, node.store().selfStatus());
-                }
-            }
+            cluster.run(ofSeconds(60));
 
-            assertEquals(before, generations(majority), "seed=" + seed);
-            assertNotEquals(removed, last.node().generation());
-            assertEquals(NodeStatus.UP, last.store().selfStatus());
+            for (final VirtualNode node : cluster.nodes()) {
+                assertEquals(NodeStatus.UP, node.store().selfStatus(), "seed=" + seed);
+                assertNoRemovedGenerationReturns(node, seed);
+            }
             assertTrue(cluster.views().allSeeTheLive() && cluster.views().allHold("n0", KEY, "after"));
             assertTrue(cluster.views().allHold("n4", KEY, "before"));
         }
     }
 
-    /** The publisher keeps its generation, so the returning node loads a record with events that it has already delivered. */
+    private static void assertNoRemovedGenerationReturns(final VirtualNode node, final long seed) {
+        final Map<NodeId, Generation> removed = new HashMap<>();
+        for (final var seen : node.events()) {
+            if (seen.event() instanceof GossipEvent.MemberRemoved event) {
+                removed.put(event.node(), event.generation());
+            } else if (seen.event() instanceof GossipEvent.MemberJoined event) {
+                assertNotEquals(removed.get(event.node()), event.incarnation().generation(), "seed=" + seed);
+            }
+        }
+        assertFalse(removed.isEmpty());
+    }
+
     @Test
     void shouldDeliverEachEventOnceOnTheReturningNode() {
         final VirtualCluster cluster = start(MembershipMode.OPEN, 1);
