@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.AgentMode;
+import io.gossip.ClusterDomainState;
 import io.gossip.GossipEvent;
 import io.gossip.Gossiper;
 import io.gossip.GossiperBuilder;
 import io.gossip.NodeStatus;
 import io.gossip.Question;
+import io.gossip.QuorumProvider;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.Topic;
@@ -315,6 +317,19 @@ class ListenerThreadsTest {
             assertTrue(duties.election("leader").awaitLeadership(Duration.ofSeconds(30)));
         } finally {
             executor.shutdown();
+        }
+    }
+
+    @Test
+    void shouldGiveTheFirstThreadToTheProtocolWhenTheNodeWarnsOfAnInactiveDomain() {
+        try (Gossiper node = builder("a")
+                .quorumProvider(QuorumProvider.failureDomains())
+                .clusterDomain("east")
+                .threadFactory(limitedTo(1))
+                .build()) {
+            node.updateClusterDomainsActiveMap(
+                    Map.of("east", ClusterDomainState.ACTIVE, "west", ClusterDomainState.INACTIVE));
+            start(node);
         }
     }
 
