@@ -47,6 +47,16 @@ class ServicesTest {
         cluster.await("all are known", () -> services.instances("billing").size() == count, Duration.ofSeconds(10));
     }
 
+    /** Java prints an interface's IPv6 address with its name, and Docker names its bridges like this. */
+    @Test
+    void shouldListAnAddressWhenItsScopeIsNotValidInAUri() {
+        final String host = "fd00:0:0:0:0:0:0:1%br-3f2a9c";
+        at(1).offer("billing", Endpoint.at(80).host(host));
+        final Services services = at(0);
+        awaitInstances(services, 1);
+        assertEquals(host, services.choose("billing").orElseThrow().address().host());
+    }
+
     @Test
     void shouldSayWhereAndWhat() {
         at(1).zone("eu-1").offer("Billing", Endpoint.at(8443).https().version("2.3"));

@@ -65,7 +65,10 @@ class ServiceOfferProperties {
         assertEquals(
                 List.of(host, zone, value, Map.of(name, value)),
                 List.of(instance.address().host(), instance.zone(), instance.version(), instance.metadata()));
-        assertEquals("http://" + instance.address(), instance.uri().toString());
+        // A URI cannot contain the name of every interface.
+        if (!host.matches(".*:.*%.*[-:%].*")) {
+            assertEquals("http://" + instance.address(), instance.uri().toString());
+        }
         services.withdraw(service);
     }
 
