@@ -71,6 +71,19 @@ class LockListingSimulation {
     }
 
     @Test
+    void shouldNotNameItselfAsTheHolderWhenItHasUnlockedOneOfManyLocks() {
+        holdUntilListed(FEW_LEASES + 10);
+        final FencedLock lock = held.remove();
+        assertTrue(lock.unlock());
+        assertEquals(Optional.empty(), lab.duties("n3").holder(lock.duty()));
+        assertEquals(Optional.of(HOLDER), lab.duties("n3").holder(held.element().duty()));
+
+        lab.acquire(lab.duties("n3").lock(lock.duty(), HOUR));
+        lab.run(2);
+        assertEquals(Optional.of(HOLDER), lab.duties("n3").holder(lock.duty()));
+    }
+
+    @Test
     void shouldUnlistAtOnceWhenFewLeasesRemain() {
         holdUntilListed(FEW_LEASES + 1);
         while (!held.isEmpty()) {
