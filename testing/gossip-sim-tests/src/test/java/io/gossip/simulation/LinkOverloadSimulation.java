@@ -108,6 +108,22 @@ class LinkOverloadSimulation {
         assertEquals(Map.of(), load.sample(letters / 2 / servers).failures);
     }
 
+    /** The open requests wait for 80 % of their timeout, so all can arrive in time if none overtakes another. */
+    @ParameterizedTest(name = "requests of {0}, answers of {1}")
+    @CsvSource({"2000, 1", "100, 2000"})
+    void shouldAnswerAllRequestsWhenTheBacklogIsShorterThanTheTimeout(final int length, final int answerLength) {
+        start(5, NARROW);
+        final RequestLoad load = new RequestLoad(cluster).serve("n1", answerLength, 0);
+        for (int millis = 0; millis < 5_000; millis += 5) {
+            while (load.open() < 115) {
+                load.ask("n0", "n1", length, 1_300);
+            }
+            cluster.run(ofMillis(5));
+        }
+
+        load.assertAllAnswered();
+    }
+
     /** The path and the transport take more than half of the timeout, so a request that has waited for long would arrive too late. */
     @Test
     void shouldSendOnlyRequestsThatCanStillArriveOnALongPath() {
