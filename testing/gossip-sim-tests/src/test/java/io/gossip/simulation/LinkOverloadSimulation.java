@@ -2,6 +2,7 @@ package io.gossip.simulation;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -292,6 +293,19 @@ class LinkOverloadSimulation {
         final SteadyLoad.Outcome outcome = load.sample(34);
         assertEquals(Map.of(), outcome.failures);
         assertTrue(outcome.longestMillis < 500, "longestMillis=" + outcome.longestMillis);
+    }
+
+    /** The default slots hold the events of 640 ms, and each request takes 80 ms to pass the link. */
+    @Test
+    void shouldLetAPublisherKeepItsRateWhenLongRequestsFillTheLink() {
+        start(0, Bandwidth.ofKilobits(6_000));
+        new RequestLoad(cluster).serve("n1", 1, 0).keepOpen("n0", "n1", 60_000, 4);
+        cluster.run(ofSeconds(3));
+
+        for (int i = 0; i < 1_000; i++) {
+            assertDoesNotThrow(() -> caller().publish(NOTE, "note"));
+            cluster.run(ofMillis(10));
+        }
     }
 
     /** The link has room for the default rate, so only credit can fill it. It earns nothing after 15 ms, and a request takes 16 ms. */
