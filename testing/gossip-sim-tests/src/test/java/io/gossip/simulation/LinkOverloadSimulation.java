@@ -2,6 +2,7 @@ package io.gossip.simulation;
 
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -106,6 +107,22 @@ class LinkOverloadSimulation {
 
         load.run(letters / 2 / servers, ofSeconds(10));
         assertEquals(Map.of(), load.sample(letters / 2 / servers).failures);
+    }
+
+    /** The open requests wait for 80 % of their timeout, so all can arrive in time if none overtakes another. */
+    @ParameterizedTest(name = "requests of {0}, answers of {1}")
+    @CsvSource({"2000, 1", "100, 2000"})
+    void shouldAnswerAllRequestsWhenTheBacklogIsShorterThanTheTimeout(final int length, final int answerLength) {
+        start(5, NARROW);
+        final RequestLoad load = new RequestLoad(cluster).serve("n1", answerLength, 0);
+        for (int millis = 0; millis < 5_000; millis += 5) {
+            while (load.open() < 115) {
+                load.ask("n0", "n1", length, 1_300);
+            }
+            cluster.run(ofMillis(5));
+        }
+
+        load.assertAllAnswered();
     }
 
     /** The path and the transport take more than half of the timeout, so a request that has waited for long would arrive too late. */
@@ -276,6 +293,19 @@ class LinkOverloadSimulation {
         final SteadyLoad.Outcome outcome = load.sample(34);
         assertEquals(Map.of(), outcome.failures);
         assertTrue(outcome.longestMillis < 500, "longestMillis=" + outcome.longestMillis);
+    }
+
+    /** The default slots hold the events of 640 ms, and each request takes 80 ms to pass the link. */
+    @Test
+    void shouldLetAPublisherKeepItsRateWhenLongRequestsFillTheLink() {
+        start(0, Bandwidth.ofKilobits(6_000));
+        new RequestLoad(cluster).serve("n1", 1, 0).keepOpen("n0", "n1", 60_000, 4);
+        cluster.run(ofSeconds(3));
+
+        for (int i = 0; i < 1_000; i++) {
+            assertDoesNotThrow(() -> caller().publish(NOTE, "note"));
+            cluster.run(ofMillis(10));
+        }
     }
 
     /** The link has room for the default rate, so only credit can fill it. It earns nothing after 15 ms, and a request takes 16 ms. */
