@@ -295,16 +295,18 @@ class LinkOverloadSimulation {
         assertTrue(outcome.longestMillis < 500, "longestMillis=" + outcome.longestMillis);
     }
 
-    /** The default slots hold the events of 640 ms, and each request takes 80 ms to pass the link. */
-    @Test
-    void shouldLetAPublisherKeepItsRateWhenLongRequestsFillTheLink() {
-        start(0, Bandwidth.ofKilobits(6_000));
+    /** Each request takes 80 or 48 ms to pass the link, and the default slots hold the events of 640 or 256 ms. */
+    @ParameterizedTest(name = "{0} ms, {1} kbit/s, {2} events a second")
+    @CsvSource({"0, 6000, 100", "10, 10000, 250"})
+    void shouldLetAPublisherKeepItsRateBesideRequestsThatAreSlowToPassTheLink(
+            final int latencyMillis, final int kilobits, final int rate) {
+        start(latencyMillis, Bandwidth.ofKilobits(kilobits));
         new RequestLoad(cluster).serve("n1", 1, 0).keepOpen("n0", "n1", 60_000, 4);
         cluster.run(ofSeconds(3));
 
-        for (int i = 0; i < 1_000; i++) {
+        for (int i = 0; i < 10 * rate; i++) {
             assertDoesNotThrow(() -> caller().publish(NOTE, "note"));
-            cluster.run(ofMillis(10));
+            cluster.run(ofSeconds(1).dividedBy(rate));
         }
     }
 
