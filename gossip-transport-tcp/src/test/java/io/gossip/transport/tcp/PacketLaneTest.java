@@ -180,6 +180,18 @@ class PacketLaneTest {
         assertFalse(isConnecting());
     }
 
+    /** A machine that is down leaves the attempt pending, and that must not delay the suspicion. */
+    @Test
+    void shouldNotBeConnectingBeforeTheConnectionIsAccepted() {
+        Loopback.setMembers(node, server.address());
+        // This poll begins to connect, and only a later one could complete that.
+        node.poll();
+        assertEquals(1, opened());
+        assertFalse(isConnecting());
+        server.acceptGreeting();
+        assertTrue(isConnecting());
+    }
+
     /** A proxy closes the connection if its node has been killed, and a frozen node lets it time out. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
