@@ -229,7 +229,6 @@ public final class PeerWatcher {
     void hold(final SocketChannel channel) throws IOException {
         KeepAlive.begin(channel);
         channel.write(greeting.clear());
-        channel.keyFor(sockets.selector()).interestOps(SelectionKey.OP_READ);
     }
 
     /** Returns whether the peer has closed a watched connection, or has sent data, which a node never does. */

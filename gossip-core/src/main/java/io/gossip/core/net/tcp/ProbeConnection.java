@@ -103,6 +103,7 @@ final class ProbeConnection implements ReadyListener {
         isOpen = true;
         if (isHeld) {
             owner.hold(channel);
+            key.interestOps(SelectionKey.OP_READ);
         }
         owner.onAccepted(this, nowNs - beganNs);
     }
