@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.NoAnswer;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.sim.swarm.SteadyLoad;
@@ -24,7 +25,11 @@ class LoadRecoverySimulation {
     private VirtualCluster cluster;
 
     private SteadyLoad start(final int servers, final LinkModel link, final SteadyLoad.Shape shape) {
-        cluster = RequestLoad.start(VirtualCluster.builder().nodes(6).link(link));
+        return start(VirtualCluster.builder().link(link), servers, shape);
+    }
+
+    private SteadyLoad start(final VirtualClusterBuilder builder, final int servers, final SteadyLoad.Shape shape) {
+        cluster = RequestLoad.start(builder.nodes(6));
         cluster.network().modelTcp();
         return new SteadyLoad(
                 cluster,
@@ -81,6 +86,23 @@ class LoadRecoverySimulation {
         cluster.resume("n1");
 
         assertRecovers(load, rate);
+    }
+
+    /** The members that the pause has put ahead must not fall behind in turn, or the rate warnings would never end. */
+    @Test
+    void shouldEndTheRateWarningsAfterAShortPause() {
+        final SteadyLoad.Shape shape = new SteadyLoad.Shape(SteadyLoad.Call.FIRST, 100, 20_000, 20);
+        for (final long seed : Seeds.few(4)) {
+            final SteadyLoad load =
+                    start(VirtualCluster.builder().link(LinkModel.lan()).seed(seed), 5, shape);
+            load.run(100, ofSeconds(3));
+
+            cluster.pause("n1");
+            load.run(100, ofMillis(300));
+            cluster.resume("n1");
+
+            assertRecovers(load, 100);
+        }
     }
 
     /** The answers fill 72 % of the link, and one late round trip must not cost all credit. */
