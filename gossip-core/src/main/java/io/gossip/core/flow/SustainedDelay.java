@@ -40,9 +40,10 @@ final class SustainedDelay {
             // A queue keeps the order of pings, so an answer that has been overtaken waited for another reason.
             if (nowNs >= lastLateNs + MAX_GAP_NS || delayNs - lastDelayNs > nowNs - lastLateNs) {
                 firstLateNs = nowNs;
-            } else if (delayNs > currentNs) {
+            } else if (delayNs > currentNs / 2) {
+                // The next halving would take the estimate below this answer, so the decay starts again.
                 sinceNs = currentNs < LinkTracker.LATE_NS ? nowNs : sinceNs;
-                peakDelayNs = delayNs;
+                peakDelayNs = Math.max(delayNs, currentNs);
                 peakNs = nowNs;
             }
             lastLateNs = nowNs;

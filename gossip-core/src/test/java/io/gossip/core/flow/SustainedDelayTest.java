@@ -138,6 +138,28 @@ class SustainedDelayTest {
     }
 
     @Test
+    void shouldDecayFromTheLastAnswerThatConfirmsTheDelay() {
+        queue(near, 1_000);
+        nowNs += 5_000 * MS;
+        queue(near, 800);
+
+        nowNs += 7_000 * MS;
+
+        assertEquals(1_000, answerMillis(near));
+    }
+
+    @Test
+    void shouldLetTheDelayDecayWhileAnswersShowAMuchShorterQueue() {
+        queue(near, 1_000);
+        nowNs += 5_000 * MS;
+        queue(near, 400);
+
+        nowNs += 7_000 * MS;
+
+        assertEquals(500, answerMillis(near));
+    }
+
+    @Test
     void shouldAwaitASecondAnswerOnlyIfTheFirstCameAfterTheGivenTime() {
         final long beforeNs = nowNs;
         answer(far, 1_000, 1_000);
