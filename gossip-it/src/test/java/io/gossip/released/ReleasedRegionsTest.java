@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Half of the members are of a release that floods a link once it was full, in three regions, 80 ms apart. Members of release 2 do not
- * back off, so the flood ends only when the queue happens to drain. That usually takes under 20 s, but over 50 s for about one seed in twenty.
+ * back off, so the flood ends only when the queue happens to drain. That usually takes about 30 s, but over 50 s for three seeds in ten.
  * The manual therefore promises no time. Each flood must end without a loss of data, and only the median has a tight limit.
  */
 @Tag("long")
