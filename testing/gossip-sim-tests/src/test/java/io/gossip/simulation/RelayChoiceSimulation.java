@@ -10,6 +10,7 @@ import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +159,28 @@ class RelayChoiceSimulation {
             copies += cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
         }
         assertTrue(copies < seeds().length * 400L / 4, "copies=" + copies);
+    }
+
+    /** The queues of the slow relays reduce the congestion window. The default rate carries about 2,300 of these requests in five seconds. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldReturnToTheDefaultRateOnAFasterRelay(final long seed) {
+        start(seed);
+        load.serve("n1", 1, 0);
+        for (final String slow : List.of("n3", "n4")) {
+            cluster.bandwidth(slow, Bandwidth.ofKilobits(2_000));
+            cluster.link(slow, LinkModel.fixed(Duration.ofMillis(150)));
+        }
+        cluster.cut("n0", "n2");
+        load.keepOpen("n0", "n1", 1_000, 200);
+        cluster.run(Duration.ofSeconds(2));
+        final int before = load.count(RequestLoad.ANSWERED);
+
+        cluster.mend("n0", "n2");
+        cluster.run(Duration.ofSeconds(5));
+
+        final int answered = load.count(RequestLoad.ANSWERED) - before;
+        assertTrue(answered > 2_300 / 2, "answered=" + answered);
     }
 
     @ParameterizedTest
