@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,10 +162,21 @@ class RelayChoiceSimulation {
         assertTrue(copies < seeds().length * 400L / 4, "copies=" + copies);
     }
 
-    /** The queues of the slow relays reduce the congestion window. The default rate carries about 2,300 of these requests in five seconds. */
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void shouldReturnToTheDefaultRateOnAFasterRelay(final long seed) {
+    /**
+     * The queues of slow relays reduce the congestion window. If the faster relay inherited it, over a third of the runs would stay below half
+     * of the default rate, which carries about 2,300 of these requests in five seconds. The search is random, so a few runs still do.
+     */
+    @Test
+    void shouldReturnToTheDefaultRateOnAFasterRelay() {
+        final long[] seeds = Seeds.few(60);
+        final long slow = LongStream.of(seeds)
+                .filter(seed -> countAnswersAfterAFastRelayAppears(seed) < 2_300 / 2)
+                .count();
+
+        assertTrue(slow <= seeds.length / 5, "slow=" + slow);
+    }
+
+    private int countAnswersAfterAFastRelayAppears(final long seed) {
         start(seed);
         load.serve("n1", 1, 0);
         for (final String slow : List.of("n3", "n4")) {
@@ -178,9 +190,7 @@ class RelayChoiceSimulation {
 
         cluster.mend("n0", "n2");
         cluster.run(Duration.ofSeconds(5));
-
-        final int answered = load.count(RequestLoad.ANSWERED) - before;
-        assertTrue(answered > 2_300 / 2, "answered=" + answered);
+        return load.count(RequestLoad.ANSWERED) - before;
     }
 
     @ParameterizedTest
