@@ -13,8 +13,8 @@ package io.gossip.core.flow;
  * RELIABLE        a bucket that fills at four times byteBudget; bulk transfers are exempt unless a budget is set
  * </pre>
  *
- * <p>Pulls may overdraw the datagram bucket by the budget of one tick, so that the gossip round cannot starve replication. The notices
- * of a graceful leave have a bucket outside these classes, which fills at 1 MB/s.
+ * <p>Pulls and the pings to new members may overdraw the datagram bucket by the budget of one tick, so that the gossip round cannot
+ * starve them. The notices of a graceful leave have a bucket outside these classes, which fills at 1 MB/s.
  */
 public enum TrafficClass {
     /** The rumors, membership updates and digest of a gossip round. */

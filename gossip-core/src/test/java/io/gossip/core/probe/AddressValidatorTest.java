@@ -8,6 +8,8 @@ import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
+import io.gossip.core.flow.FlowControl;
+import io.gossip.core.flow.TrafficClass;
 import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.PacketOrigin;
 import io.gossip.core.wire.sbe.AckDecoder;
@@ -92,6 +94,24 @@ class AddressValidatorTest {
             addressValidator.run(addressValidator.deadlineNs());
         }
         assertEquals(AddressValidator.NEVER, addressValidator.deadlineNs());
+    }
+
+    @Test
+    void shouldPingOneMemberASecondWhenGossipUsesUpTheBudget() {
+        final FlowControl flow = parts.outbox.flow();
+        final List<Integer> pings = new ArrayList<>();
+        addressValidator.ask(PendingMember.of(Cluster.alive(2)), 0);
+        flow.onSent(TrafficClass.GOSSIP, (int) flow.available(TrafficClass.GOSSIP), 0);
+        addressValidator.ask(PendingMember.of(Cluster.alive(3)), 0);
+        parts.transport.take();
+
+        for (final long millis : new long[] {900, 1_000, 1_900, 2_000}) {
+            addressValidator.run(millis * Cluster.MS);
+            pings.add(Packets.all(parts.transport.take(), Heard.Ping.class).size());
+        }
+
+        assertEquals(0, pings.get(0) + pings.get(2), "pings=" + pings);
+        assertTrue(pings.get(1) > 0 && pings.get(3) > 0, "pings=" + pings);
     }
 
     @Test
