@@ -7,6 +7,7 @@ import io.gossip.core.membership.Member;
 import io.gossip.core.membership.MemberTable;
 import io.gossip.core.membership.Zones;
 import io.gossip.spi.name.ZoneRecord;
+import io.gossip.store.OwnerDigest;
 import io.gossip.store.OwnerStore;
 import org.agrona.DirectBuffer;
 
@@ -21,6 +22,7 @@ final class ZoneWatch implements ValueVisitor {
     private final OwnerStore store;
     private final LocalIdentity self;
     private final MemberTable table;
+    private final OwnerDigest visible = new OwnerDigest();
     private boolean hasZone;
     private short zone;
 
@@ -32,7 +34,14 @@ final class ZoneWatch implements ValueVisitor {
 
     /** Updates a member's zone and returns whether it has changed. */
     boolean look(final Member member) {
+        if (!member.isZoneKnown() && isRecordVisible(member)) {
+            member.onRecord();
+        }
         return table.move(member, zoneOf(member.id()));
+    }
+
+    private boolean isRecordVisible(final Member member) {
+        return store.replica().visible(member.hash(), visible) && (visible.counter() != 0 || visible.nonce() != 0);
     }
 
     /** Updates this node's zone and returns whether it has changed. */

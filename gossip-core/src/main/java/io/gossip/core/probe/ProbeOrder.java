@@ -13,10 +13,12 @@ import java.util.random.RandomGenerator;
  * more than two probes for each member.
  *
  * <p>With successors every second probe goes to the first of them. So each member is probed by somebody in every second interval for
- * certain, and not only on average.
+ * certain, and not only on average. A successor whose zone is not known yet probably places itself elsewhere on the ring, and does not
+ * probe the one that follows it here. This node therefore probes that one too.
  */
 public final class ProbeOrder {
     private static final int MAX_PER_MEMBER = 2;
+    private static final int ROUND = -1;
 
     private final MemberTable table;
     private final RandomGenerator random;
@@ -24,7 +26,9 @@ public final class ProbeOrder {
     private final Successors successors;
 
     private int probes;
-    private boolean isSuccessorNext;
+
+    /** The index of the successor that is probed next, or {@link #ROUND}. */
+    private int position;
 
     /**
      * @param table whose members are probed
@@ -39,12 +43,15 @@ public final class ProbeOrder {
 
     /** @return the next present member, or null when alone */
     Member next() {
-        isSuccessorNext = successors != null && !isSuccessorNext;
-        if (isSuccessorNext) {
-            final List<Member> next = successors.next();
-            return next.isEmpty() ? null : next.get(0);
+        if (successors == null || position == ROUND) {
+            position = 0;
+            return nextOfRound();
         }
-        return nextOfRound();
+        final List<Member> next = successors.next();
+        final Member successor = next.isEmpty() ? null : next.get(Math.min(position, next.size() - 1));
+        final boolean hasMore = position + 1 < next.size();
+        position = hasMore && table.isZoned() && !successor.isZoneKnown() ? position + 1 : ROUND;
+        return successor;
     }
 
     private Member nextOfRound() {

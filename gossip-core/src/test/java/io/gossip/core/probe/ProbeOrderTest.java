@@ -9,6 +9,7 @@ import io.gossip.Incarnation;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.membership.Member;
+import io.gossip.core.membership.Successors;
 import io.gossip.core.wire.MemberState;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -132,6 +133,38 @@ class ProbeOrderTest {
                 probed.add(order.next());
             }
             assertEquals(20, probed.size());
+        }
+    }
+
+    @Test
+    void shouldAlsoProbeTheSuccessorBehindOneWhoseZoneIsNotKnown() {
+        parts.withMembers(4).table.moveSelf((short) 2);
+        for (int i = 2; i <= 4; i++) {
+            parts.table.move(parts.member(i), (short) 1);
+        }
+        final Successors successors = new Successors(parts.table, parts.identity.hash(), 3);
+        final ProbeOrder ring = new ProbeOrder(parts.table, parts.random, successors);
+        final Member unknown = parts.member(1);
+        final Member behind = successors.next().get(1);
+
+        for (int i = 0; i < 10; i++) {
+            assertEquals(List.of(unknown, behind), List.of(ring.next(), ring.next()));
+            ring.next();
+        }
+        unknown.onRecord();
+        for (int i = 0; i < 10; i++) {
+            assertEquals(unknown, ring.next());
+            ring.next();
+        }
+    }
+
+    @Test
+    void shouldProbeOnlyTheFirstSuccessorWithoutZones() {
+        final Successors successors = new Successors(parts.withMembers(4).table, parts.identity.hash(), 3);
+        final ProbeOrder ring = new ProbeOrder(parts.table, parts.random, successors);
+        for (int i = 0; i < 10; i++) {
+            assertEquals(successors.next().get(0), ring.next());
+            ring.next();
         }
     }
 
