@@ -96,6 +96,32 @@ class RelayCopiesSimulation {
         assertCopiesOfAtMost(8);
     }
 
+    /** Two relays deliver a single request in half the time of the third, but lose three of five. */
+    @Test
+    void shouldNotReturnToALossyRelayWhenItDeliversOneRequestQuickly() {
+        for (final long seed : Seeds.few(8)) {
+            start(3, seed);
+            for (final String lossy : List.of("n2", "n3")) {
+                linkBothWays("n0", lossy, LinkModel.lan().withLoss(0.2));
+                linkBothWays("n1", lossy, latency(40).withLoss(0.2));
+            }
+            linkBothWays("n0", "n1", latency(40));
+            linkBothWays("n0", "n4", latency(20));
+            linkBothWays("n1", "n4", latency(60));
+            cluster.run(ofSeconds(5));
+            cutAndAsk(1_000, 20);
+            cluster.run(ofSeconds(4));
+
+            measure(ofSeconds(8));
+        }
+        assertCopiesOfAtMost(5);
+    }
+
+    private void linkBothWays(final String one, final String other, final LinkModel link) {
+        cluster.link(one, other, link);
+        cluster.link(other, one, link);
+    }
+
     /** Twenty open requests get about 30 answers a second through a slow relay, and over 300 through the fast one. */
     @ParameterizedTest
     @ValueSource(ints = {1_000, 1_500})

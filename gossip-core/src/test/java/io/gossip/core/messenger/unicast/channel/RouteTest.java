@@ -56,6 +56,22 @@ class RouteTest {
         assertEquals(isReplaced ? other : current, route.relay());
     }
 
+    @ParameterizedTest
+    @CsvSource({"9, false", "10, true"})
+    void shouldNotReturnToARelayThatHasLostLettersForTenSeconds(final int seconds, final boolean isReplaced) {
+        final SentLetter repeated = new SentLetter(peer, current, nowNs - 100 * MS);
+        repeated.firstRelay = other;
+        repeated.firstSentNs = nowNs - 300 * MS;
+        route.onAcknowledged(repeated, current, nowNs);
+        for (int i = 0; i < 10 * seconds; i++) {
+            acknowledge(current, 100, 100);
+        }
+
+        acknowledge(other, 1, 10);
+
+        assertEquals(isReplaced ? other : current, route.relay());
+    }
+
     @Test
     void shouldOfferItsOwnRelayWhenALetterWaitsAtASlowerOne() {
         context.link(current).onAnswered(MS, nowNs);
