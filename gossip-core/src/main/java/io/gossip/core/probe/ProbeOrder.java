@@ -13,8 +13,10 @@ import java.util.random.RandomGenerator;
  * more than two probes for each member.
  *
  * <p>With successors every second probe goes to the first of them. So each member is probed by somebody in every second interval for
- * certain, and not only on average. A successor whose zone is not known yet probably places itself elsewhere on the ring, and does not
- * probe the one that follows it here. This node therefore probes that one too.
+ * certain, and not only on average.
+ *
+ * <p>The exception is a successor whose zone is not known yet. It probably places itself elsewhere on the ring, so no other node probes
+ * the member that follows it here. This node then probes both in turn, which lengthens its cycle by one interval for each such successor.
  */
 public final class ProbeOrder {
     private static final int MAX_PER_MEMBER = 2;
@@ -33,7 +35,7 @@ public final class ProbeOrder {
     /**
      * @param table whose members are probed
      * @param random shuffles them
-     * @param successorsOrNull of which the first gets every second probe
+     * @param successorsOrNull of which the first usually gets every second probe
      */
     public ProbeOrder(final MemberTable table, final RandomGenerator random, final Successors successorsOrNull) {
         this.table = table;

@@ -117,6 +117,27 @@ class RelayCopiesSimulation {
         assertCopiesOfAtMost(5);
     }
 
+    /** Twenty open requests get about 60 answers a second through the slow relay, and over 400 through the fast one. */
+    @Test
+    void shouldReturnToAFastRelayAfterItsOutage() {
+        for (final long seed : Seeds.few(6)) {
+            start(2, seed);
+            cluster.link("n2", latency(10));
+            cluster.link("n3", latency(80));
+            cluster.run(ofSeconds(3));
+            cutAndAsk(1_000, 20);
+            cluster.run(ofSeconds(3));
+            cluster.cut("n2", "n1");
+            cluster.run(ofMillis(1_500));
+            cluster.mend("n2", "n1");
+            cluster.run(ofSeconds(5));
+
+            answers = 0;
+            measure(ofSeconds(1));
+            assertTrue(answers > 250, "seed=" + seed + " answers=" + answers);
+        }
+    }
+
     private void linkBothWays(final String one, final String other, final LinkModel link) {
         cluster.link(one, other, link);
         cluster.link(other, one, link);

@@ -56,20 +56,39 @@ class RouteTest {
         assertEquals(isReplaced ? other : current, route.relay());
     }
 
-    @ParameterizedTest
-    @CsvSource({"9, false", "10, true"})
-    void shouldNotReturnToARelayThatHasLostLettersForTenSeconds(final int seconds, final boolean isReplaced) {
-        final SentLetter repeated = new SentLetter(peer, current, nowNs - 100 * MS);
-        repeated.firstRelay = other;
-        repeated.firstSentNs = nowNs - 300 * MS;
-        route.onAcknowledged(repeated, current, nowNs);
-        for (int i = 0; i < 10 * seconds; i++) {
-            acknowledge(current, 100, 100);
-        }
+    private void acknowledgeRepeated(final long firstRelay, final long totalMs) {
+        final SentLetter repeated = new SentLetter(peer, firstRelay, nowNs - 100 * MS);
+        repeated.firstRelay = firstRelay;
+        repeated.firstSentNs = nowNs - totalMs * MS;
+        route.onAcknowledged(repeated, firstRelay, nowNs);
+    }
 
+    /** Keeps the other relay as the route for a time, and returns the route after one fast letter of the former relay. */
+    private long routeAfterFastLetter(final int seconds) {
+        for (int i = 0; i < 10 * seconds; i++) {
+            acknowledge(other, 100, 100);
+        }
+        assertEquals(other, route.relay());
+        acknowledge(current, 1, 10);
+        return route.relay();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 9, false", "300, 10, true", "999, 3, false", "1000, 3, true"})
+    void shouldAvoidALossyRelayForTenSecondsButNotOneThatHadAnOutage(
+            final int totalMs, final int seconds, final boolean returns) {
+        acknowledgeRepeated(current, totalMs);
         acknowledge(other, 1, 10);
 
-        assertEquals(isReplaced ? other : current, route.relay());
+        assertEquals(returns ? current : other, routeAfterFastLetter(seconds));
+    }
+
+    @Test
+    void shouldNotBlameARelayForLettersThatArriveAfterTheRouteHasLeftIt() {
+        acknowledge(other, 1, 10);
+        acknowledgeRepeated(current, 300);
+
+        assertEquals(current, routeAfterFastLetter(3));
     }
 
     @Test
