@@ -15,6 +15,9 @@ import java.util.List;
 final class DedicatedSegments {
     static final int MIN_SIZE = 64 << 10;
 
+    /** Segments below {@link #MIN_SIZE} are multiples of this, so that a growing record can use one again. */
+    private static final int SMALL_STEP = 2 << 10;
+
     private static final int CLASSES = 29;
     private static final int MIN_SIZE_TIMES_ROOT_OF_TWO = 92_688;
 
@@ -26,6 +29,11 @@ final class DedicatedSegments {
     /** Returns the size of the smallest class that holds that many bytes, up to 1 GiB. */
     static int roundUp(final int size) {
         return sizeOf(classOf(size));
+    }
+
+    /** Returns the capacity of a new segment for that many bytes. */
+    static int capacityFor(final int size) {
+        return size < MIN_SIZE ? (size + SMALL_STEP - 1) & -SMALL_STEP : roundUp(size);
     }
 
     private static int sizeOf(final int sizeClass) {

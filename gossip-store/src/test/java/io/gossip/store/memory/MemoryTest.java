@@ -280,6 +280,15 @@ final class MemoryTest {
     }
 
     @Test
+    void shouldUseTheSegmentOfAMediumBlockAgainForASlightlyLongerOne() {
+        final Memory memory = new Memory(1 << 20, true);
+        memory.allocate(17_000);
+        memory.free(memory.allocate(19_000));
+
+        assertTrue(memory.hasFree(20_000));
+    }
+
+    @Test
     void shouldNotGiveTheSegmentOfAMediumBlockToAMuchShorterOne() {
         final Memory memory = new Memory(1 << 20, true);
         memory.allocate(20_000);
