@@ -38,6 +38,10 @@ class SlowDownloadSimulation {
                 .start();
         cluster.network().modelTcp();
         cluster.run(ofSeconds(10));
+        startDownload(values, length, kilobits);
+    }
+
+    private void startDownload(final int values, final int length, final int kilobits) {
         ownerHash = KeyedHash.of("virtual", cluster.node("n0").node().config().gossipVersion())
                 .of(OWNER);
         cluster.bandwidth("n2", Bandwidth.ofKilobits(kilobits));
@@ -55,6 +59,18 @@ class SlowDownloadSimulation {
         return digest.frontier();
     }
 
+    private void awaitWithoutStartingOver(final Duration timeout, final String detail) {
+        final long[] reached = {0};
+        cluster.await(
+                "the record arrives" + detail,
+                () -> {
+                    assertTrue(position() >= reached[0], () -> "the download has started over" + detail);
+                    reached[0] = position();
+                    return hasRecord();
+                },
+                timeout);
+    }
+
     /** The rows with values of 64 KiB are the limits of docs/operations.md. The timeout is twice the longest time that it gives. */
     @ParameterizedTest
     @CsvSource({"3, 3, 30000, 128", "3, 3, 1000000, 1300", "3, 9, 65536, 180", "10, 6, 65536, 600", "30, 6, 65536, 1000"
@@ -63,16 +79,8 @@ class SlowDownloadSimulation {
         for (final long seed : Seeds.dear(8)) {
             start(nodes, values, length, kilobits, seed);
             final Duration onLink = ofMillis(8L * values * length / kilobits);
-            final long[] reached = {0};
 
-            cluster.await(
-                    "the record arrives, seed=" + seed,
-                    () -> {
-                        assertTrue(position() >= reached[0], () -> "the download has started over, seed=" + seed);
-                        reached[0] = position();
-                        return hasRecord();
-                    },
-                    onLink.multipliedBy(20));
+            awaitWithoutStartingOver(onLink.multipliedBy(20), ", seed=" + seed);
         }
     }
 
@@ -149,6 +157,27 @@ class SlowDownloadSimulation {
         writeValuesOfTenKilobytes(small, "n1", 124);
 
         small.await("n2 has the live record", () -> hasRecord(small, "n2", "n1"), Duration.ofSeconds(30));
+    }
+
+    /** The reader lacks the memory for the record of n1, but the stage that it would free is too small for that anyway. */
+    @Test
+    void shouldNotStartOverWhileAnotherRecordLacksMemory() {
+        final StoreLimits[] limits = {StoreLimits.defaults()};
+        cluster = VirtualCluster.builder()
+                .nodes(2)
+                .keepsEvents(false)
+                .configure(node -> node.limits(limits[0]))
+                .start();
+        cluster.network().modelTcp();
+        limits[0] = limits[0].withMaxMemory(3 << 20);
+        cluster.add("n2");
+        cluster.run(ofSeconds(10));
+        writeValuesOfTenKilobytes(cluster, "n1", 340);
+        cluster.run(ofMinutes(5));
+
+        startDownload(9, 65_536, 180);
+
+        awaitWithoutStartingOver(ofMinutes(9), "");
     }
 
     private static void writeValuesOfTenKilobytes(final VirtualCluster nodes, final String owner, final int count) {
