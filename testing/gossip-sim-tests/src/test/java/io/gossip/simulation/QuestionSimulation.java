@@ -16,6 +16,7 @@ import io.gossip.NodeCounter;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.Question;
+import io.gossip.Retention;
 import io.gossip.Spread;
 import io.gossip.StoreKey;
 import io.gossip.Topic;
@@ -329,6 +330,29 @@ class QuestionSimulation {
             valueOf(checked);
             assertTrue(spread.missing().isEmpty());
         }
+    }
+
+    @Test
+    void shouldNotReportASpreadAsReachedWhenAnIsolatedNodeDiscardsItsMembers() {
+        final Duration second = Duration.ofSeconds(1);
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(3)
+                .configure(node -> node.retention(new Retention(second, second.multipliedBy(3), second)))
+                .start();
+        cluster.run(Duration.ofSeconds(3));
+        cluster.partition("n0");
+        cluster.write("n0", StoreKey.int64("last"), 1L);
+        final Spread spread = cluster.node("n0").messenger().spread(Duration.ofMinutes(1));
+        final CompletableFuture<Boolean> isReached = spread.reached(1);
+        cluster.run(Duration.ofMillis(100));
+
+        cluster.pause("n0");
+        cluster.run(Duration.ofSeconds(4));
+        cluster.resume("n0");
+        cluster.run(second);
+
+        assertFalse(valueOf(isReached));
+        assertEquals(Set.of(id("n1"), id("n2")), spread.missing());
     }
 
     @Test
