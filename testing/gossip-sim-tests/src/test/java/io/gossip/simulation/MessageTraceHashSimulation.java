@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
-        assertEquals("0ce1927baf98b195", hashOf(0, 6));
+        assertEquals("acc7cd8b7637eaac", hashOf(0, 6));
     }
 
     @Test
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("e63b2c8ef2a7be6f", hashOf(6, 36));
+        assertEquals("812ce093e4321c14", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {

@@ -31,9 +31,11 @@ final class ResponseCache {
     }
 
     /** Adds a response that has not been sent. The caller stores it in the query. */
-    void add(final InboundQuery query, final Letter reply) {
+    void add(final InboundQuery query, final Letter reply, final long nowNs) {
         isOverloaded &= !unsent.isEmpty();
-        query.asker.unsentCount += unsent.add(query) ? 1 : 0;
+        if (unsent.add(query)) {
+            query.asker.backlog.onAdded(query.reverseLength(), reply.value().length, nowNs);
+        }
         bytes += reply.value().length;
     }
 
@@ -44,7 +46,9 @@ final class ResponseCache {
 
     private boolean removeUnsent(final InboundQuery query) {
         final boolean wasUnsent = unsent.remove(query);
-        query.asker.unsentCount -= wasUnsent ? 1 : 0;
+        if (wasUnsent) {
+            query.asker.backlog.onRemoved();
+        }
         return wasUnsent;
     }
 
