@@ -46,6 +46,28 @@ class RequestOverflowSimulation {
         assertTrue(copies < load.count(RequestLoad.ANSWERED) / 4, "copies=" + copies);
     }
 
+    /** Among this many members, the requests usually begin before the first probe of their recipient. */
+    @Test
+    void shouldStopOverflowingALongQueueOnAPathThatNoProbeHasMeasured() {
+        final LinkModel link = LinkModel.lan().withLatency(Duration.ofMillis(20), Duration.ofMillis(21));
+        for (final long seed : Seeds.few(6)) {
+            final VirtualCluster large =
+                    VirtualCluster.builder().nodes(24).seed(seed).link(link).start();
+            large.run(Duration.ofSeconds(3));
+            large.bandwidth("n7", Bandwidth.ofKilobits(2_000));
+            final RequestLoad steady = new RequestLoad(large).serve("n1", 1, 0);
+            steady.keepOpen("n7", "n1", 1_000, 200);
+            large.run(Duration.ofSeconds(4));
+            final long before = large.node("n7").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
+            steady.reset();
+
+            large.run(Duration.ofSeconds(8));
+
+            final long copies = large.node("n7").node().counters().value(NodeCounter.QUESTIONS_REPEATED) - before;
+            assertTrue(copies < steady.count(RequestLoad.ANSWERED) / 10, "seed=" + seed + " copies=" + copies);
+        }
+    }
+
     @Test
     void shouldAnswerAllRequestsOverALongLossyPathThatNoProbeHasMeasured() {
         final LinkModel distant = LinkModel.fixed(Duration.ofMillis(40));
