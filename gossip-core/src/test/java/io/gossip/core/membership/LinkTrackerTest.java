@@ -72,6 +72,19 @@ class LinkTrackerTest {
     }
 
     @Test
+    void shouldLengthenChecksOnlyOnceThePeerHasAnsweredDirectlyOrThroughARelay() {
+        link.onCheckUnanswered();
+        link.onRefuted(0);
+        assertEquals(0, link.checkDoublings(0));
+        link.onAck();
+        assertEquals(1, link.checkDoublings(0));
+
+        link.onCheckUnanswered();
+        link.onRelayed(7);
+        assertEquals(1, link.checkDoublings(0));
+    }
+
+    @Test
     void shouldTryADatagramNowAndThenOnly() {
         assertTrue(link.tryBeginDatagram());
         loseDatagrams();
