@@ -23,6 +23,9 @@ import java.util.List;
  * <p>Protocol thread only.
  */
 public final class RelayTracker implements TimedTask {
+    /** A relay forwards an ack for this many probe intervals. Its path may be slow, and even a late ack lengthens the next check. */
+    private static final int RELAY_WAIT_INTERVALS = 4;
+
     private final ProbeParts parts;
     private final CheckPinger pinger;
     private final long intervalNs;
@@ -74,7 +77,7 @@ public final class RelayTracker implements TimedTask {
     void ask(final Member target) {
         final Member relay = relayOrNull(target);
         if (relay != null) {
-            pinger.pingThrough(relay, target, intervalNs);
+            pinger.pingThrough(relay, target, RELAY_WAIT_INTERVALS * intervalNs);
         }
     }
 
@@ -148,7 +151,7 @@ public final class RelayTracker implements TimedTask {
         final Member relay = target == null ? null : nextCandidateOrNull();
         if (relay != null && relay != target) {
             // One request per step is too little to need tokens, which the checks of so many members have spent.
-            pinger.pingThrough(relay, target, intervalNs);
+            pinger.pingThrough(relay, target, RELAY_WAIT_INTERVALS * intervalNs);
         }
         final boolean mayRefute = silent != null && silent.state() == MemberState.SUSPECT;
         nextSearchNs = relay != null || mayRefute ? nowNs + stepNs : NEVER;
