@@ -86,6 +86,17 @@ class DownloadTrackerTest {
         assertFalse(keepsStage());
     }
 
+    /** A source without a transfer snapshot may never complete the stage, so the store must get to request the whole record. */
+    @Test
+    void shouldKeepTheStageUntilItsTargetHasMovedAwayThreeTimes() {
+        downloads.onStaged(chunk(20, 40), LENGTH, parts.member(1), TICK_NS, nowNs);
+        downloads.onStaged(chunk(50, 70), LENGTH, parts.member(1), TICK_NS, nowNs);
+        assertTrue(keepsStage());
+
+        downloads.onStaged(chunk(80, 100), LENGTH, parts.member(1), TICK_NS, nowNs);
+        assertFalse(keepsStage());
+    }
+
     @Test
     void shouldRequestAgainWhenAWriteIsAnnouncedAfterTheStall() {
         runUntil(10 * SECOND_NS);

@@ -45,6 +45,10 @@ class SlowDownloadSimulation {
         ownerHash = KeyedHash.of("virtual", cluster.node("n0").node().config().gossipVersion())
                 .of(OWNER);
         cluster.bandwidth("n2", Bandwidth.ofKilobits(kilobits));
+        write(values, length);
+    }
+
+    private void write(final int values, final int length) {
         cluster.node("n0").store().updateSelf(batch -> IntStream.range(0, values)
                 .forEach(i -> batch.put(StoreKey.bytes("v" + i), new byte[length])));
     }
@@ -81,6 +85,26 @@ class SlowDownloadSimulation {
             final Duration onLink = ofMillis(8L * values * length / kilobits);
 
             awaitWithoutStartingOver(onLink.multipliedBy(20), ", seed=" + seed);
+        }
+    }
+
+    /** Each value needs more than 6 s on the link. The source must keep its transfer snapshot meanwhile, and the reader its stage. */
+    @Test
+    void shouldNeverStartOverWhileTheOwnerRewritesItsRecord() {
+        for (final long seed : Seeds.few(3)) {
+            start(3, 8, 400_000, 500, seed);
+            cluster.leave("n1");
+            final Duration onLink = ofMillis(8L * 8 * 400_000 / 500);
+            long reached = 0;
+
+            // The first value is sent twice, because the snapshot is taken with the second.
+            for (long second = 0; !hasRecord(); second++) {
+                assertTrue(second < onLink.toSeconds() * 3 / 2, "the record has not arrived, seed=" + seed);
+                assertTrue(position() >= reached, "the download has started over, seed=" + seed);
+                reached = position();
+                write(8, 400_000);
+                cluster.run(ofSeconds(1));
+            }
         }
     }
 
