@@ -36,6 +36,7 @@ class JoinEventsSimulation {
     private static final Topic<String> TOPIC = Topic.utf8("topic");
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
+    private Retention usualRetention = Retention.defaults();
     private VirtualCluster cluster;
 
     /** Records each event as its value, marks earlier ones, and records each call of {@code onMissed}. */
@@ -61,6 +62,7 @@ class JoinEventsSimulation {
                 .link(link)
                 .checkInterval(Duration.ofNanos(100_000))
                 .membershipMode(MembershipMode.OPEN)
+                .configure(node -> node.retention(usualRetention))
                 .start();
         cluster.run(Duration.ofSeconds(15));
     }
@@ -251,6 +253,19 @@ class JoinEventsSimulation {
         cluster.run(LIMIT);
 
         assertNotEquals(first, cluster.node("n2").node().generation());
+        assertEquals(List.of("missed 1"), log.lines);
+    }
+
+    @Test
+    void shouldReportSkippedEventsWhenTheirPublisherReturnsAfterItsRemoval() {
+        usualRetention = new Retention(LIMIT, Duration.ofMinutes(5), LIMIT);
+        final Log log = joinWhileThePublisherIsCutOff();
+        cluster.run(LIMIT);
+
+        cluster.interfaceUp("n2");
+        cluster.run(Duration.ofSeconds(40));
+
+        assertTrue(seesUp("joiner", "n2"));
         assertEquals(List.of("missed 1"), log.lines);
     }
 
