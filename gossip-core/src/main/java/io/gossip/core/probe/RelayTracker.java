@@ -150,8 +150,11 @@ public final class RelayTracker implements TimedTask {
         }
         final Member relay = target == null ? null : nextCandidateOrNull();
         if (relay != null && relay != target) {
+            // The search ends with the first relay that answers, so a slow one is accepted only after repeated
+            // failures.
+            final boolean acceptsSlow = target.link().refutedLately(nowNs) == LinkTracker.MAX_REFUTED;
             // One request per step is too little to need tokens, which the checks of so many members have spent.
-            pinger.pingThrough(relay, target, RELAY_WAIT_INTERVALS * intervalNs);
+            pinger.pingThrough(relay, target, acceptsSlow ? RELAY_WAIT_INTERVALS * intervalNs : intervalNs);
         }
         final boolean mayRefute = silent != null && silent.state() == MemberState.SUSPECT;
         nextSearchNs = relay != null || mayRefute ? nowNs + stepNs : NEVER;

@@ -72,16 +72,16 @@ class LinkTrackerTest {
     }
 
     @Test
-    void shouldLengthenChecksOnlyOnceThePeerHasAnsweredDirectlyOrThroughARelay() {
+    void shouldLackAnAckUntilThePeerHasAnsweredDirectlyOrThroughARelay() {
         link.onCheckUnanswered();
         link.onRefuted(0);
-        assertEquals(0, link.checkDoublings(0));
+        assertTrue(link.lacksAck());
         link.onAck();
-        assertEquals(1, link.checkDoublings(0));
+        assertFalse(link.lacksAck());
 
         link.onCheckUnanswered();
         link.onRelayed(7);
-        assertEquals(1, link.checkDoublings(0));
+        assertFalse(link.lacksAck());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gossip.core.probe;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.RecordingTransport.Sent;
@@ -63,6 +64,24 @@ class CheckDurationTest extends FailureDetectorCase {
 
     @Test
     void shouldTakeAMemberForRemoteAfterItsFirstSlowAnswer() {
+        startCheck(80);
+
+        assertEquals(1_900, suspectedAtMs());
+    }
+
+    @Test
+    void shouldWaitLongerAfterARefutationWhileAMajorityAnswers() {
+        suspect.link().onCheckUnanswered();
+        suspect.link().onRefuted(0);
+        startCheck(80);
+
+        assertTrue(suspectedAtMs() > 1_900);
+    }
+
+    @Test
+    void shouldNotWaitLongerAfterARefutationWhileNeitherTheMemberNorAMajorityAnswers() {
+        parts.table.peers().forEach(member -> member.link().onCheckUnanswered());
+        suspect.link().onRefuted(0);
         startCheck(80);
 
         assertEquals(1_900, suspectedAtMs());

@@ -25,7 +25,7 @@ class MessageTraceHashSimulation {
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("388682b98a0fe485", hashOf(6, 36));
+        assertEquals("3a793cd260d235fa", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {
