@@ -86,15 +86,30 @@ class DownloadTrackerTest {
         assertFalse(keepsStage());
     }
 
+    private boolean convergesWith(final ChunkBuffer chunk, final long intervalNs) {
+        nowNs += intervalNs;
+        downloads.onStaged(chunk, LENGTH, parts.member(1), TICK_NS, nowNs);
+        return keepsStage();
+    }
+
     /** A source without a transfer snapshot may never complete the stage, so the store must get to request the whole record. */
     @Test
-    void shouldKeepTheStageUntilItsTargetHasMovedAwayThreeTimes() {
-        downloads.onStaged(chunk(20, 40), LENGTH, parts.member(1), TICK_NS, nowNs);
-        downloads.onStaged(chunk(50, 70), LENGTH, parts.member(1), TICK_NS, nowNs);
-        assertTrue(keepsStage());
+    void shouldTolerateTwoSetbacksOnASlowLink() {
+        assertTrue(convergesWith(chunk(20, 40), 2 * SECOND_NS));
+        assertTrue(convergesWith(chunk(50, 70), 2 * SECOND_NS));
 
-        downloads.onStaged(chunk(80, 100), LENGTH, parts.member(1), TICK_NS, nowNs);
-        assertFalse(keepsStage());
+        assertFalse(convergesWith(chunk(80, 100), 2 * SECOND_NS));
+        assertTrue(convergesWith(chunk(81, 100), 2 * SECOND_NS));
+    }
+
+    @Test
+    void shouldNotTrustARestingTargetOnAFastLinkAfterThreeSetbacks() {
+        assertFalse(convergesWith(chunk(20, 40), Cluster.MS));
+        assertFalse(convergesWith(chunk(50, 70), Cluster.MS));
+        assertTrue(convergesWith(chunk(51, 70), Cluster.MS));
+
+        assertFalse(convergesWith(chunk(80, 100), Cluster.MS));
+        assertFalse(convergesWith(chunk(81, 100), Cluster.MS));
     }
 
     @Test
