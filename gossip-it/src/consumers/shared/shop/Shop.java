@@ -25,7 +25,7 @@ public class Shop implements SmartLifecycle {
     @EventListener
     void on(final ApplicationReadyEvent ready) {
         System.out.println(
-                "port=" + ready.getApplicationContext().getEnvironment().getProperty("local.server.port") + ".");
+                "webPort=" + ready.getApplicationContext().getEnvironment().getProperty("local.server.port") + ".");
     }
 
     @EventListener

@@ -34,6 +34,6 @@ public class CloudApplication {
     @EventListener
     void on(final ApplicationStartedEvent event) {
         final Environment environment = event.getApplicationContext().getEnvironment();
-        System.out.println("port=" + environment.getRequiredProperty("local.server.port"));
+        System.out.println("webPort=" + environment.getRequiredProperty("local.server.port"));
     }
 }

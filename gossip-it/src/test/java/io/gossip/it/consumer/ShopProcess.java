@@ -50,8 +50,8 @@ final class ShopProcess {
 
     /** Waits until the application is ready, and returns the port of its web server. */
     static int port(final PrintingProcess shop) {
-        shop.await("port=");
-        return Integer.parseInt(shop.printed("port=").get(0).replaceAll("\\D", ""));
+        shop.await("webPort=");
+        return Integer.parseInt(shop.printed("webPort=").get(0).replaceAll("\\D", ""));
     }
 
     /** Opens a stream of server-sent events, and waits for its first byte. */

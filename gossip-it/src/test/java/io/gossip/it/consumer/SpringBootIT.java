@@ -95,8 +95,10 @@ class SpringBootIT {
             try {
                 shop.await("joined peer");
                 shop.await("now UP.");
-                assertShown(port(shop));
+                assertShown(ShopProcess.port(shop));
                 loseAndFindQuorum(peer, shop);
+                // A node begins to log one second after its start.
+                shop.await("started, node=shop");
                 events.clear();
             } finally {
                 shop.terminate();
@@ -113,13 +115,13 @@ class SpringBootIT {
         }
     }
 
-    private void assertShown(final String port) throws IOException, InterruptedException {
+    private void assertShown(final int port) throws IOException, InterruptedException {
         awaitAnswer(port, "health", answer -> answer.statusCode() == 200);
         awaitAnswer(port, "prometheus", answer -> answer.body().contains(BOTH_MEMBERS_UP));
     }
 
     /** Repeats a request, because a node that misses a probe on a busy machine suspects its peer for a moment. */
-    private void awaitAnswer(final String port, final String path, final Predicate<HttpResponse<String>> expected)
+    private void awaitAnswer(final int port, final String path, final Predicate<HttpResponse<String>> expected)
             throws IOException, InterruptedException {
         final long deadlineNs = System.nanoTime() + PATIENCE.toNanos();
         HttpResponse<String> answer = get(port, path);
@@ -133,20 +135,20 @@ class SpringBootIT {
     private void loseAndFindQuorum(final Gossiper peer, final PrintingProcess shop)
             throws IOException, InterruptedException {
         final NodeAddress address = peer.view().members().get(SHOP).address().orElseThrow();
-        final HttpResponse<String> refused = forget(port(shop), "peer");
+        final HttpResponse<String> refused = forget(ShopProcess.port(shop), "peer");
         assertEquals(400, refused.statusCode());
         assertTrue(refused.body().contains("peer"), refused.body());
         peer.stop(PATIENCE);
         shop.await("now SUSPECT_NOT_IN_QUORUM.");
-        final HttpResponse<String> forgotten = forget(port(shop), "peer");
+        final HttpResponse<String> forgotten = forget(ShopProcess.port(shop), "peer");
         assertEquals(200, forgotten.statusCode(), forgotten.body());
         assertTrue(forgotten.body().contains("\"inQuorum\":false"), forgotten.body());
-        final HttpResponse<String> health = get(port(shop), "health");
+        final HttpResponse<String> health = get(ShopProcess.port(shop), "health");
         assertEquals(503, health.statusCode());
         assertTrue(health.body().contains("\"gossip\":{"), health.body());
         assertTrue(health.body().contains("\"status\":\"OUT_OF_SERVICE\""), health.body());
-        assertEquals(503, get(port(shop), "health/readiness").statusCode());
-        assertEquals(200, get(port(shop), "health/liveness").statusCode(), "a restart would not help");
+        assertEquals(503, get(ShopProcess.port(shop), "health/readiness").statusCode());
+        assertEquals(200, get(ShopProcess.port(shop), "health/liveness").statusCode(), "a restart would not help");
         peer.start(GossipStartConfiguration.seeds(address));
         assertTrue(peer.awaitStatus(NodeStatus.UP, PATIENCE));
     }
@@ -193,18 +195,12 @@ class SpringBootIT {
                 page.substring(begin, page.indexOf("```", begin)));
     }
 
-    private static String port(final PrintingProcess shop) {
-        shop.await("port=");
-        return shop.printed("port=").get(0).replaceAll("\\D", "");
-    }
-
-    private HttpResponse<String> forget(final String port, final String member)
-            throws IOException, InterruptedException {
+    private HttpResponse<String> forget(final int port, final String member) throws IOException, InterruptedException {
         final URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/gossip/" + member);
         return http.send(HttpRequest.newBuilder(uri).DELETE().build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private HttpResponse<String> get(final String port, final String path) throws IOException, InterruptedException {
+    private HttpResponse<String> get(final int port, final String path) throws IOException, InterruptedException {
         final URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/" + path);
         return http.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
     }

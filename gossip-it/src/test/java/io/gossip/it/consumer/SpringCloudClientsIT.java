@@ -225,8 +225,8 @@ class SpringCloudClientsIT {
     }
 
     private static URI uri(final PrintingProcess application) {
-        application.await("port=");
+        application.await("webPort=");
         return URI.create(
-                "http://127.0.0.1:" + application.printed("port=").get(0).replaceAll("\\D", ""));
+                "http://127.0.0.1:" + application.printed("webPort=").get(0).replaceAll("\\D", ""));
     }
 }

@@ -253,7 +253,7 @@ class WaysToEndIT {
         process.await(row.way() == Way.AGENT ? "joined through" : "started, node=shop");
         assertTrue(peer.await(store -> store.view().up().contains(NODE), TIMEOUT), process::toString);
         if (row.way().isSpring()) {
-            process.await("port=");
+            process.await("webPort=");
         }
         if (row.way() == Way.SPRING_WEB && row.situation() == Situation.SLOW_WORK) {
             streams.add(ShopProcess.openStream(process));
