@@ -9,6 +9,7 @@ import io.gossip.core.fixture.Parts;
 import io.gossip.core.task.TimedTask;
 import io.gossip.store.ChunkBuffer;
 import io.gossip.store.KeyedHash;
+import io.gossip.store.MergeOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +85,39 @@ class DownloadTrackerTest {
 
         parts.kill(2, parts.member(2).incarnation(), nowNs);
         assertFalse(keepsStage());
+    }
+
+    private void stage(final ChunkBuffer chunk) {
+        assertEquals(MergeOutcome.STAGED, parts.store.replica().merge(chunk));
+    }
+
+    /** Lets the owner fail, and member 3 continue the stage from its copy of version 3. */
+    private void continueFromAnOlderCopy() {
+        stage(chunk(0, 10));
+        parts.kill(2, parts.member(2).incarnation(), nowNs);
+        stage(chunk(1, 3));
+        downloads.onStaged(chunk(1, 3), LENGTH, parts.member(3), TICK_NS, nowNs);
+    }
+
+    /** The last chunk arrives in a datagram, which the tracker does not see. */
+    @Test
+    void shouldGiveUpTheStageOfAFailedOwnerWhenItsSourceHasSentEverything() {
+        continueFromAnOlderCopy();
+        parts.kill(1, parts.member(1).incarnation(), nowNs);
+        assertTrue(keepsStage());
+
+        stage(chunk(2, 3));
+
+        assertFalse(keepsStage());
+    }
+
+    @Test
+    void shouldKeepTheStageOfAFailedOwnerWhileAnEarlierSourceHasMore() {
+        continueFromAnOlderCopy();
+
+        stage(chunk(2, 3));
+
+        assertTrue(keepsStage());
     }
 
     private boolean convergesWith(final ChunkBuffer chunk, final long intervalNs) {
