@@ -14,6 +14,8 @@ import io.gossip.sim.network.Bandwidth;
 import io.gossip.store.KeyedHash;
 import io.gossip.store.OwnerDigest;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,7 @@ class SlowDownloadSimulation {
     }
 
     private boolean hasRecord() {
-        return cluster.node("n2").store().value(OWNER, StoreKey.bytes("v0")).isPresent();
+        return hasValue("n2", "v0");
     }
 
     /** Returns the version that the reader has reached, which may be in its stage. */
@@ -149,6 +151,60 @@ class SlowDownloadSimulation {
 
         cluster.await(
                 "the stage is freed", () -> cluster.node("n2").node().replica().usedMemory() == before, ofSeconds(10));
+    }
+
+    /** Gives the other members a record that n2 lacks. */
+    private void startWithoutTheReader(final int nodes, final int values, final int kilobits, final long seed) {
+        start(nodes, 0, 0, kilobits, seed);
+        cluster.partition("n2");
+        write(values, 65_536);
+        cluster.await(
+                "the others have the record",
+                () -> IntStream.range(1, nodes).allMatch(i -> i == 2 || hasValue("n" + i, "v0")),
+                ofSeconds(10));
+    }
+
+    private boolean hasValue(final String reader, final String key) {
+        return cluster.node(reader).store().value(OWNER, StoreKey.bytes(key)).isPresent();
+    }
+
+    /** The record needs 2 s on the link, and is loaded twice. */
+    @Test
+    void shouldLoadAnOlderCopyWhenTheTargetIsLostWithItsOwner() {
+        for (final long seed : Seeds.few(4)) {
+            startWithoutTheReader(3, 40, 10_000, seed);
+            cluster.heal();
+            cluster.partition("n1");
+            writeValuesOfTenKilobytes(cluster, "n0", 6);
+            cluster.await("some values are staged", () -> position() > 0, ofSeconds(10));
+
+            cluster.crash("n0");
+            cluster.run(ofSeconds(1));
+            cluster.heal();
+
+            cluster.await("the older copy arrives, seed=" + seed, this::hasRecord, ofSeconds(20));
+        }
+    }
+
+    @Test
+    void shouldLoadAnOlderCopyWhenTheTargetIsLostInARestartOfItsSource() {
+        for (final long seed : Seeds.few(4)) {
+            startWithoutTheReader(4, 4, 1_000, seed);
+            cluster.heal();
+            cluster.partition(List.of(Set.of("n0", "n1"), Set.of("n2"), Set.of("n3")));
+            writeValuesOfTenKilobytes(cluster, "n0", 18);
+            cluster.await("n1 has the new version", () -> hasValue("n1", "a0"), ofSeconds(10));
+            cluster.crash("n0");
+            cluster.heal();
+            cluster.partition("n3");
+            cluster.await("some values are staged", () -> position() > 0, ofSeconds(30));
+
+            cluster.crash("n1");
+            cluster.restart("n1");
+            cluster.heal();
+
+            cluster.await("the older copy arrives, seed=" + seed, this::hasRecord, ofSeconds(20));
+        }
     }
 
     /** The owner has crashed and the source has restarted, so no member can complete the stage. */
