@@ -1,6 +1,7 @@
 package io.gossip.memberlist;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.memberlist.wire.MsgPackWriter;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -97,10 +99,19 @@ class HostileTrafficTest {
             try (SocketChannel late = connect(node)) {
                 assertEquals(-1, late.read(ByteBuffer.allocate(1)));
             }
-            for (final SocketChannel one : held) {
-                one.close();
-            }
+            // The node itself would close an idle connection only after 10 s.
+            assertTimeout(Duration.ofSeconds(5), () -> closeAndAwaitThePeer(held));
             assertUsable(node);
+        }
+    }
+
+    /** A connection counts towards the limit until the node has noticed its end. */
+    private static void closeAndAwaitThePeer(final List<SocketChannel> connections) throws IOException {
+        for (final SocketChannel connection : connections) {
+            try (connection) {
+                connection.shutdownOutput();
+                assertEquals(-1, connection.read(ByteBuffer.allocate(1)));
+            }
         }
     }
 }
