@@ -2,6 +2,7 @@ package io.gossip.sim.swarm;
 
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
+import io.gossip.PeerLink;
 import io.gossip.Question;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
@@ -18,6 +19,10 @@ import java.util.Optional;
 public final class FaultyPathWorkload implements Workload {
     private static final Question<String, String> WORK = Question.utf8("path");
     private static final int ADAPTING_STEPS = 400;
+    private static final double COPIES_WITHOUT_LOSS = 0.25;
+
+    /** A round trip crosses the link of a relay four times, so 5 % loss needs another 0.23 copies. A relay with more loss must be left. */
+    private static final double COPIES_WITH_LOSSY_RELAY = 0.5;
 
     private enum Fault {
         NARROW_LINK,
@@ -36,6 +41,7 @@ public final class FaultyPathWorkload implements Workload {
     private int open;
     private long asked;
     private long copiesBefore;
+    private double maxCopiesPerRequest = COPIES_WITHOUT_LOSS;
 
     public FaultyPathWorkload(final SwarmRun run) {
         this.run = run;
@@ -58,7 +64,8 @@ public final class FaultyPathWorkload implements Workload {
                     run.repaired().size() > 2 ? fault : Fault.NARROW_LINK,
                     client.id().value());
         } else if (phase == Phase.DRAIN) {
-            if (copies() - copiesBefore > asked / 4) {
+            final boolean hasAdapted = steps >= 2 * ADAPTING_STEPS;
+            if (hasAdapted && (double) (copies() - copiesBefore) > (double) asked * maxCopiesPerRequest) {
                 run.fail(asked + " requests have needed " + (copies() - copiesBefore) + " copies");
             }
             cluster.mend(client.id().value(), "n0");
@@ -69,6 +76,11 @@ public final class FaultyPathWorkload implements Workload {
 
     private void inject(final Fault fault, final String id) {
         run.note(fault + " for " + id + ", maxOpen=" + maxOpen);
+        if (fault != Fault.NARROW_LINK
+                && fault != Fault.SHORT_QUEUE
+                && run.members().stream().anyMatch(this::isLossy)) {
+            maxCopiesPerRequest = COPIES_WITH_LOSSY_RELAY;
+        }
         switch (fault) {
             case NARROW_LINK -> cluster.bandwidth(id, Bandwidth.ofKilobits(2_000));
             case SHORT_QUEUE ->
@@ -82,6 +94,15 @@ public final class FaultyPathWorkload implements Workload {
         }
     }
 
+    private boolean isLossy(final VirtualNode node) {
+        return run.links.current(node).loss() > 0;
+    }
+
+    /** The faults may have left the requests on the reliable lane. The time to adapt begins when they return to datagrams. */
+    private boolean avoidsDatagrams() {
+        return client.store().view().members().get(NodeId.of("n0")).link().state() == PeerLink.State.RELIABLE_ONLY;
+    }
+
     private long copies() {
         return client.node().counters().value(NodeCounter.QUESTIONS_REPEATED);
     }
@@ -92,7 +113,7 @@ public final class FaultyPathWorkload implements Workload {
         if (run.phase() != Phase.PROGRESS) {
             return;
         }
-        if (++steps == ADAPTING_STEPS) {
+        if ((steps > 0 || !avoidsDatagrams()) && ++steps == ADAPTING_STEPS) {
             asked = 0;
             copiesBefore = copies();
         }

@@ -3,13 +3,17 @@ package io.gossip.sim.swarm;
 import io.gossip.GossipEvent;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
+import io.gossip.core.membership.SuspicionTimeouts;
 import io.gossip.sim.VirtualNode;
+import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
-/** Checks that no workload delays failure detection, and that a process that was never paused reports no stall. */
+/** Checks that no workload delays failure detection unless it overloads a link, and that a process that was never paused reports no stall. */
 final class DetectionCheck implements Workload {
     private static final Duration WARM_UP = Duration.ofSeconds(3);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -88,9 +92,11 @@ final class DetectionCheck implements Workload {
         run.cluster().pause(frozen.id().value());
         final List<Integer> processes = processes(frozen);
         final Duration timeout = run.timing.ofSuspicions(TIMEOUT).plus(backoff(frozen));
+        final Map<NodeId, Long> sentBefore =
+                run.members().stream().collect(Collectors.toMap(VirtualNode::id, DetectionCheck::bytesSent));
         Duration waited = Duration.ZERO;
         do {
-            if (waited.compareTo(timeout) >= 0) {
+            if (waited.compareTo(timeout) >= 0 && !mayAllWaitForAnswers(unaware(frozen), sentBefore, waited)) {
                 run.fail(frozen.id() + " is still UP for " + unaware(frozen) + " after a pause of " + waited.toMillis()
                         + " ms");
             }
@@ -101,6 +107,23 @@ final class DetectionCheck implements Workload {
             run.note("resume " + frozen.id());
             run.cluster().resume(frozen.id().value());
         }
+    }
+
+    /** A node whose link is overloaded waits for late answers, at most for the longest suspicion. */
+    private boolean mayAllWaitForAnswers(
+            final List<NodeId> observers, final Map<NodeId, Long> sentBefore, final Duration waited) {
+        final long maxNs = new SuspicionTimeouts(run.timing.intervals())
+                .maxNs(run.members().size());
+        return waited.compareTo(run.timing.ofSuspicions(TIMEOUT).plusNanos(maxNs)) < 0
+                && observers.stream().allMatch(id -> {
+                    final VirtualNode node = run.cluster().node(id.value());
+                    final long capacity = run.links.healthy(node).kilobits() * waited.toMillis() / Byte.SIZE;
+                    return bytesSent(node) - sentBefore.getOrDefault(id, 0L) > capacity / 2;
+                });
+    }
+
+    private static long bytesSent(final VirtualNode node) {
+        return node.traffic(Lane.BEST_EFFORT).plus(node.traffic(Lane.RELIABLE)).bytesSent();
     }
 
     /** Identifies the processes of the other members. If a workload stops or restarts one, the documented time does not apply. */

@@ -47,7 +47,10 @@ record MembershipCheck(SwarmRun run) implements Workload {
             final Map<String, Long> departedNs = new HashMap<>();
             for (final ObservedEvent seen : observer.events()) {
                 final String subject = seen.life() + "/" + seen.event().node() + "/";
-                if (seen.event() instanceof GossipEvent.MemberLeft left) {
+                if (seen.event() instanceof GossipEvent.Snapshot) {
+                    // A node that goes offline discards its members, as a restart does.
+                    departedNs.clear();
+                } else if (seen.event() instanceof GossipEvent.MemberLeft left) {
                     departedNs.put(subject + left.incarnation().generation(), seen.elapsedNs());
                 } else if (seen.event() instanceof GossipEvent.MemberJoined joined
                         && isRemembered(
