@@ -54,6 +54,26 @@ class QuorumCallerSimulation {
         }
     }
 
+    /** At the default rate, the answers to all workers need between three quarters of the timeout and all of it. */
+    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} ms, {2} workers")
+    @CsvSource({
+        "8000, 500, 24",
+        "8000, 1000, 48",
+        "8000, 1000, 51",
+        "20000, 1000, 22",
+        "20000, 2000, 48",
+        "50000, 2000, 16"
+    })
+    void shouldReachEveryQuorumBesideAFrozenReplica(
+            final int answerLength, final int timeoutMillis, final int workers) {
+        final Load load = new Load(answerLength, ofMillis(timeoutMillis));
+        load.caller.runAfter(ofMillis(1_000), () -> load.cluster.pause("n3"));
+
+        load.run(workers);
+
+        assertEquals(0, load.failedQuorums);
+    }
+
     private static final class Load {
         private final VirtualCluster cluster =
                 RequestLoad.start(VirtualCluster.builder().nodes(4).seed(1));
@@ -61,6 +81,7 @@ class QuorumCallerSimulation {
         private final Duration timeout;
         private final Set<String> failures = new TreeSet<>();
         private final int[] applied = new int[REPLICAS.size()];
+        private int failedQuorums;
         private boolean isEnding;
 
         Load(final int answerLength, final Duration timeout) {
@@ -95,8 +116,10 @@ class QuorumCallerSimulation {
                 return;
             }
             final Answers<byte[]> answers = caller.messenger().askEach(REPLICAS, UPDATE, "likes += 1", timeout);
-            final var unused =
-                    answers.first(2).whenComplete((quorum, failure) -> caller.runAfter(Duration.ZERO, this::update));
+            final var unused = answers.first(2).whenComplete((quorum, failure) -> {
+                failedQuorums += failure != null || quorum.size() < 2 ? 1 : 0;
+                caller.runAfter(Duration.ZERO, this::update);
+            });
             // A call of all() would tell the node that the caller waits for every answer.
             caller.runAfter(timeout.plusMillis(20), () -> answers.missing()
                     .forEach((replica, reason) -> failures.add(replica + " " + reason)));
