@@ -275,4 +275,27 @@ class RelayCopiesSimulation {
             load.assertAllAnswered();
         }
     }
+
+    /** The last requests of a batch are all repeated ones, so no fresh round trip corrects a wait that their losses have lengthened. */
+    @Test
+    void shouldUsuallyAnswerAWholeBatchInTimeWhenTheRelayIsLossy() {
+        int lead = 0;
+        for (final long seed : Seeds.few(9)) {
+            cluster = RequestLoad.start(
+                    VirtualCluster.builder().nodes(3).seed(seed).link(latency(40)));
+            load = new RequestLoad(cluster).serve("n1", 100, 0);
+            cluster.link(latency(40).withLoss(0.1));
+            cluster.cut("n0", "n1");
+            cluster.cut("n1", "n0");
+            cluster.run(ofSeconds(5));
+
+            for (int i = 0; i < 300; i++) {
+                load.ask("n0", "n1", 500, 5_000);
+            }
+            load.awaitEnd();
+
+            lead += load.count(RequestLoad.ANSWERED) == 300 ? 1 : -1;
+        }
+        assertTrue(lead > 0, "most batches have lost a request");
+    }
 }
