@@ -64,6 +64,10 @@ final class PacketLane extends OutgoingLane {
         return new PacketConnection(this, destination, address, channel, peers, frame);
     }
 
+    long nowNs() {
+        return clock.getAsLong();
+    }
+
     void onMembersChanged() {
         pausedUntilNs.keySet().retainAll(peers.members);
         failed.retainAll(peers.members);
