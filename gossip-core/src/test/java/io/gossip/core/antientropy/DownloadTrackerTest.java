@@ -12,6 +12,8 @@ import io.gossip.store.KeyedHash;
 import io.gossip.store.MergeOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Member 1 has sent the first chunk of the record of member 2, and then falls silent. */
 class DownloadTrackerTest {
@@ -59,6 +61,21 @@ class DownloadTrackerTest {
         }
 
         assertTrue(downloads.tryAdmit(newer, Cluster.hash(3), LENGTH, nowNs));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, true, 20", "6, false, 5", "4, true, 5"})
+    void shouldLengthenATurnOnlyWhenDuplicatesHaveMadeTheLastOneEnd(
+            final long arrivalSeconds, final boolean hasDuplicate, final long turnSeconds) {
+        runUntil(arrivalSeconds * SECOND_NS);
+        if (hasDuplicate) {
+            downloads.onDuplicate(OWNER, Cluster.hash(3), LENGTH, nowNs);
+        }
+
+        downloads.onStaged(chunk(1, 10), LENGTH, parts.member(1), TICK_NS, nowNs);
+
+        assertTrue(downloads.isReceiving(OWNER, nowNs + turnSeconds * SECOND_NS - 1));
+        assertFalse(downloads.isReceiving(OWNER, nowNs + turnSeconds * SECOND_NS));
     }
 
     /** Further requests to the silent source would keep anti-entropy from asking other members. */

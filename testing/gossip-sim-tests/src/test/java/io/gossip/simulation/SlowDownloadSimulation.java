@@ -110,6 +110,25 @@ class SlowDownloadSimulation {
         }
     }
 
+    /** Three members answer after each missed turn, and their duplicates need 7 s on the link. The writes need 15 % of it. */
+    @Test
+    void shouldCompleteAVersionBehindDuplicatesWhileTheOwnerRewritesValues() {
+        for (final long seed : Seeds.few(8)) {
+            start(4, 0, 0, 200, seed);
+            for (int i = 0; i < 4; i++) {
+                cluster.write("n0", StoreKey.bytes("v" + i), new byte[60_000]);
+            }
+            final StoreKey<Long> end = StoreKey.int64("end");
+            cluster.write("n0", end, 1L);
+
+            for (int write = 0; cluster.node("n2").store().value(OWNER, end).isEmpty(); write++) {
+                assertTrue(write < 600 / 16, "no version has arrived in ten minutes, seed=" + seed);
+                cluster.run(ofSeconds(16));
+                cluster.write("n0", StoreKey.bytes("v" + write % 4), new byte[60_000]);
+            }
+        }
+    }
+
     @Test
     void shouldContinueFromAnotherMemberWhenTheSourceFails() {
         start(3, 9, 65_536, 180, 1);
