@@ -29,6 +29,8 @@ final class PeerSession {
     private long messagesFrom = NO_NUMBER;
 
     private long lastReceivedNs;
+    /** Whether a packet of the session has arrived since the last one that was sent to it. */
+    private boolean hasAnswered;
     /** The source address of the peer's datagrams, or null. */
     private NodeAddress source;
     /** Whether the session table still maps the source address to this session. */
@@ -125,6 +127,15 @@ final class PeerSession {
 
     void onReceived(final long nowNs) {
         lastReceivedNs = nowNs;
+        hasAnswered = true;
+    }
+
+    void onSent() {
+        hasAnswered = false;
+    }
+
+    boolean hasAnswered() {
+        return hasAnswered;
     }
 
     long lastReceivedNs() {

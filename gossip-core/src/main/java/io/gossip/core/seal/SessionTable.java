@@ -122,10 +122,13 @@ final class SessionTable {
         return null;
     }
 
-    /** Unmaps a destination that has stopped responding, because another process may take its address. */
+    /**
+     * Unmaps a destination that has stopped responding, because another process may take its address. A peer that has answered a challenge
+     * stays, because the unanswered packet may have used a key that it lacks, and only its session shows the right one.
+     */
     void onSilence(final NodeAddress destination) {
         final PeerSession silent = atOrNull(destination);
-        if (silent != null) {
+        if (silent != null && !silent.hasAnswered()) {
             byAddress.remove(silent.source(), silent);
             byAddress.remove(silent.advertisedAddress(), silent);
             silent.indexed(false);

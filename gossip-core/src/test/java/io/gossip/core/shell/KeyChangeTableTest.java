@@ -176,6 +176,22 @@ class KeyChangeTableTest {
         assertEquals(isReadable, seed.receive(packets) + seed.count(NodeCounter.PACKETS_HELD) > 0);
     }
 
+    /** The withdrawn key is in its grace period, so the first request uses it. Only the seed's answer to a challenge shows the right one. */
+    @ParameterizedTest
+    @CsvSource({"PROGRAM, STOPPED", "PROGRAM, STANDBY", "FILE, STANDBY"})
+    void shouldJoinWhenARotationHasBeenTakenBack(final Supply supply, final State state) throws IOException {
+        begin(supply, state, "1");
+        change("2 1");
+        change("1");
+        final Host seed = nodes.start("10.0.0.2", node("seed", "1"));
+
+        goOnline();
+        final Object unused = guard.node.joinAsync(List.of(seed.address));
+        nodes.run(Duration.ofSeconds(5));
+
+        assertEquals(2, seed.node.view().members().size());
+    }
+
     @ParameterizedTest
     @EnumSource
     void shouldKeepItsKeysAndReportTheFileWhileThatIsMissingOrInvalid(final State state) throws IOException {
