@@ -18,10 +18,13 @@ import io.gossip.core.seal.KeyFile;
 import io.gossip.core.seal.KeySet;
 import io.gossip.core.seal.SealKey;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -116,6 +119,33 @@ class KeyFileWatchTest {
         assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
         watch.onStart();
         assertEquals(0, memory.counters().value(NodeCounter.KEY_FILES_REFUSED));
+    }
+
+    /** The writer's open returns when the reload has opened the pipe, and the reload then waits for its contents. */
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldNotBlockAStartWhileAReloadWaitsForAPipeThatHasBeenReplaced() throws IOException, InterruptedException {
+        final KeyFile read = new KeyFile(file);
+        final List<Thread> reloads = new ArrayList<>();
+        watch = new KeyFileWatch(read, read.read(), memory, task -> reloads.add(new Thread(task)));
+        Files.delete(file);
+        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+        assertNull(watch.nextOrNull(nowNs));
+        reloads.get(0).start();
+        try (OutputStream writer = Files.newOutputStream(file)) {
+            Files.delete(file);
+            Files.writeString(file, SECOND);
+
+            watch.onStart();
+
+            writer.write(FIRST.getBytes(StandardCharsets.UTF_8));
+        }
+        reloads.get(0).join();
+        assertNull(watch.nextOrNull(nowNs));
+        reloads.get(1).start();
+        reloads.get(1).join();
+        assertNotNull(watch.nextOrNull(nowNs), "the first poll of the run reads the new file");
     }
 
     @ParameterizedTest
