@@ -1,5 +1,6 @@
 package io.gossip.spring;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,8 @@ import io.gossip.Gossiper;
 import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
+import io.gossip.Subscription;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +81,11 @@ class GossipLifecycleTest {
             assertTrue(peer.await(store -> store.values(KEY).containsValue(value), TIMEOUT));
         }
         assertEquals(NodeStatus.UP, node.selfStatus());
-        assertEquals(2, peer.view().quorum().up());
+        // The peer also needs this time to open the connection by which it notices the kill before the tolerated pause
+        // ends.
+        await().pollInterval(Duration.ofMillis(10))
+                .during(Duration.ofMillis(150))
+                .until(() -> peer.view().quorum().up() == 2);
 
         node.stop(Duration.ZERO);
 
@@ -134,5 +141,31 @@ class GossipLifecycleTest {
         assertTrue(peer.await(store -> store.view().up().contains(APPLICATION), TIMEOUT));
 
         assertFalse(isKillALeave());
+    }
+
+    /** An application's test may replace the node by a mock, whose other methods return null or false. */
+    @Test
+    void shouldLetOtherListenersRunWhenTheNodeIsAMock() {
+        final Subscription subscription = node.subscribe(event -> {});
+        final Gossiper mock = (Gossiper) Proxy.newProxyInstance(
+                Gossiper.class.getClassLoader(),
+                new Class<?>[] {Gossiper.class},
+                (proxy, method, arguments) -> switch (method.getName()) {
+                    case "subscribe" -> subscription;
+                    case "stop" -> false;
+                    default -> null;
+                });
+        context.registerBean(GossipLifecycle.class, () -> new GossipLifecycle(List.of(mock), context, TIMEOUT));
+        context.addApplicationListener(new ApplicationListener<ContextClosedEvent>() {
+            @Override
+            public void onApplicationEvent(final ContextClosedEvent event) {
+                isBlocking.complete(null);
+            }
+        });
+        context.refresh();
+
+        context.close();
+
+        assertTrue(isBlocking.isDone());
     }
 }
