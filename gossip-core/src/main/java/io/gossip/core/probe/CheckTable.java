@@ -86,8 +86,18 @@ final class CheckTable {
 
     /** A member that has been removed as a suspect keeps its suspicion, so its check would never become obsolete. */
     void removeObsolete(final MemberTable table) {
-        checks.removeIf(
-                check -> check.isObsolete() || (!check.isActive() && table.find(check.member.hash()) != check.member));
+        for (int i = checks.size() - 1; i >= 0; i--) {
+            final MemberCheck check = checks.get(i);
+            if (check.isObsolete()
+                    || (!check.isActive() && (table.find(check.member.hash()) != check.member || isRedundant(check)))) {
+                checks.remove(i);
+            }
+        }
+    }
+
+    /** Each sweep of an isolated node checks its suspects again, in vain. Only the first check must keep notifying them. */
+    private boolean isRedundant(final MemberCheck check) {
+        return check.isInSweep && !MemberCheck.hasEvidence(check.member) && findOrNull(check.member) != check;
     }
 
     private void count(final MemberCheck check, final int change) {

@@ -26,6 +26,9 @@ public final class RelayTracker implements TimedTask {
     /** A relay forwards an ack for this many probe intervals. Its path may be slow, and even a late ack lengthens the next check. */
     private static final int RELAY_WAIT_INTERVALS = 4;
 
+    /** A search keeps the number of steps that it has with {@code lan()}, however short the probe interval is. */
+    private static final int STEPS_PER_INTERVAL = 10;
+
     private final ProbeParts parts;
     private final CheckPinger pinger;
     private final long intervalNs;
@@ -50,7 +53,10 @@ public final class RelayTracker implements TimedTask {
         this.parts = parts;
         this.pinger = pinger;
         intervalNs = intervals.probeIntervalNs();
-        stepNs = MemberCheck.stepNs(intervals);
+        // A search can last as long as a tolerated pause, so a short probeTimeoutFloor must not make it a flood.
+        stepNs = Math.max(
+                MemberCheck.stepNs(intervals),
+                Math.min(MemberCheck.MIN_WAITING_STEP_NS, intervalNs / STEPS_PER_INTERVAL));
         // Nodes start at different members, so that their searches together cover the cluster.
         nextCandidate = (int) parts.self().hash();
     }
