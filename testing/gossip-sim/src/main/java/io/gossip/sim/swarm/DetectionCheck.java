@@ -3,7 +3,6 @@ package io.gossip.sim.swarm;
 import io.gossip.GossipEvent;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
-import io.gossip.core.membership.SuspicionTimeouts;
 import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
@@ -112,9 +111,8 @@ final class DetectionCheck implements Workload {
     /** A node whose link is overloaded waits for late answers, at most for the longest suspicion. */
     private boolean mayAllWaitForAnswers(
             final List<NodeId> observers, final Map<NodeId, Long> sentBefore, final Duration waited) {
-        final long maxNs = new SuspicionTimeouts(run.timing.intervals())
-                .maxNs(run.members().size());
-        return waited.compareTo(run.timing.ofSuspicions(TIMEOUT).plusNanos(maxNs)) < 0
+        final Duration longest = run.timing.longestSuspicion(run.members().size());
+        return waited.compareTo(run.timing.ofSuspicions(TIMEOUT).plus(longest)) < 0
                 && observers.stream().allMatch(id -> {
                     final VirtualNode node = run.cluster().node(id.value());
                     final long capacity = run.links.healthy(node).kilobits() * waited.toMillis() / Byte.SIZE;

@@ -34,6 +34,9 @@ final class PacketCheck implements Workload {
     /** When each member was last seen to be subject to faults. */
     private final Map<NodeId, Long> faultyMillis = new HashMap<>();
 
+    /** The packets that have reached each paused member. It answers them all when it resumes. */
+    private final Map<NodeId, Long> backlogs = new HashMap<>();
+
     private long countedOperations;
     private long startMillis;
     private int windows;
@@ -72,7 +75,13 @@ final class PacketCheck implements Workload {
             final long bytes =
                     Math.max(now.bytesSent() - before.bytesSent(), now.bytesReceived() - before.bytesReceived());
             // No steps are taken during an idle period, which therefore counts as one long window.
-            final long limit = perSecond * millis / 1_000 + bytes / BYTES_PER_BULK_PACKET;
+            final long limit =
+                    perSecond * millis / 1_000 + bytes / BYTES_PER_BULK_PACKET + backlogs.getOrDefault(node.id(), 0L);
+            if (node.isPaused()) {
+                backlogs.merge(node.id(), now.packetsReceived() - before.packetsReceived(), Long::sum);
+            } else {
+                backlogs.remove(node.id());
+            }
             if (packets > limit) {
                 run.fail(node.id() + " has sent " + packets + " packets in " + millis + " ms, limit=" + limit
                         + " operations=" + operations + " faultyPaths=" + faultyPaths);

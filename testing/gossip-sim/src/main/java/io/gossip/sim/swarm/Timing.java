@@ -54,6 +54,13 @@ record Timing(GossipIntervals intervals, Duration toleratedPause, Duration proba
                 .plus(intervals.probeInterval().multipliedBy(2));
     }
 
+    /** Returns the time {@code max} of docs/protocol.md. */
+    Duration longestSuspicion(final int members) {
+        final double intervalCount =
+                intervals.suspicionBeta() * intervals.suspicionAlpha() * Math.max(1, StrictMath.log10(members));
+        return Duration.ofNanos(Math.round(intervalCount * (double) intervals.probeIntervalNs()));
+    }
+
     /** Returns about how many times longer a run lasts than with {@code lan()}. Workloads lower their rates by this factor. */
     int slowdown() {
         return (int) Math.max(1, silence().dividedBy(of(LAN).silence()));
