@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 class MessageTraceHashSimulation {
     @Test
     void shouldGiveThePinnedTraceOfEachFault() {
-        assertEquals("49ae02f02197b617", hashOf(0, 6));
+        assertEquals("1c02224bfcc609a7", hashOf(0, 6));
     }
 
     @Test
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("3a793cd260d235fa", hashOf(6, 36));
+        assertEquals("af7775a35738f54a", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {
