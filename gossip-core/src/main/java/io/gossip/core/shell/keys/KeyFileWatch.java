@@ -14,6 +14,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Reloads the key file at each start, and every ten seconds on a background thread. It compares contents rather than
@@ -29,7 +31,9 @@ final class KeyFileWatch implements KeySupply, Runnable {
     private final Executor threads;
     private final AtomicBoolean isReading = new AtomicBoolean();
     private final AtomicReference<KeySet> next = new AtomicReference<>();
-    /** The last valid contents. Only the reading thread uses this field. */
+    /** Serialises the reads, so that older contents never replace newer ones. */
+    private final Lock readLock = new ReentrantLock();
+    /** The last valid contents, guarded by the lock. */
     private KeyList last;
 
     private volatile Finding problem;
@@ -51,10 +55,23 @@ final class KeyFileWatch implements KeySupply, Runnable {
     void onStart() {
         // A stop has cleared the findings, so the first poll must report them again.
         nextNs = Long.MIN_VALUE;
-        // Opening a named pipe would block until its writer returns, and so would waiting for a reload that has opened
-        // one.
-        if (file.isRegular() && isReading.compareAndSet(false, true)) {
-            run();
+        // Opening a named pipe would block until its writer returns.
+        if (file.isRegular() && tryLock()) {
+            try {
+                load();
+            } finally {
+                readLock.unlock();
+            }
+        }
+    }
+
+    /** Waits only briefly for a reload, which may have opened a pipe before that was replaced by a file. */
+    private boolean tryLock() {
+        try {
+            return readLock.tryLock() || readLock.tryLock(1, TimeUnit.SECONDS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 
@@ -108,9 +125,18 @@ final class KeyFileWatch implements KeySupply, Runnable {
         return new Finding(FindingCode.KEY_FILE, "", fact, remedy);
     }
 
-    /** Reads the file. The caller has set {@link #isReading}. */
+    /** Reads the file on the background thread. */
     @Override
     public void run() {
+        try {
+            load();
+        } finally {
+            isReading.set(false);
+        }
+    }
+
+    private void load() {
+        readLock.lock();
         try {
             final KeyList listed = file.read();
             if (!listed.equals(last)) {
@@ -126,7 +152,7 @@ final class KeyFileWatch implements KeySupply, Runnable {
                     "the key file is invalid, so the previous keys stay in use: " + e.getMessage(),
                     FindingCode.KEY_FILE.remedy());
         } finally {
-            isReading.set(false);
+            readLock.unlock();
         }
     }
 }
