@@ -95,9 +95,24 @@ final class CheckTable {
         }
     }
 
-    /** Each sweep of an isolated node checks its suspects again, in vain. Only the first check must keep notifying them. */
+    /**
+     * Each sweep of an isolated node checks its suspects again, in vain. Only two checks keep notifying them: the first, which other events
+     * restart, and the latest, whose pings shortly before the end of a suspicion let a pair of members ride out an outage.
+     */
     private boolean isRedundant(final MemberCheck check) {
-        return check.isInSweep && !MemberCheck.hasEvidence(check.member) && findOrNull(check.member) != check;
+        return check.isInSweep
+                && !MemberCheck.hasEvidence(check.member)
+                && findOrNull(check.member) != check
+                && hasLater(check);
+    }
+
+    private boolean hasLater(final MemberCheck check) {
+        for (int i = checks.size() - 1; checks.get(i) != check; i--) {
+            if (checks.get(i).isOf(check.member) && !checks.get(i).isActive()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void count(final MemberCheck check, final int change) {

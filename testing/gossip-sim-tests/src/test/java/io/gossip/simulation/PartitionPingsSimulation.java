@@ -50,7 +50,7 @@ class PartitionPingsSimulation {
 
     /** A probe, a check and the test for silence each ping about ten times a second. */
     @Test
-    void shouldNotifyASuspectOnlyOnceForAllSweepsOfALongSuspicion() {
+    void shouldNotAccumulatePingsWithTheSweepsOfALongSuspicion() {
         final VirtualCluster cluster =
                 VirtualCluster.builder().nodes(2).toleratedPause(ofSeconds(60)).start();
 
