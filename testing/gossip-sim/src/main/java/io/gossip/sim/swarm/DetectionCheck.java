@@ -116,7 +116,7 @@ final class DetectionCheck implements Workload {
                 && observers.stream().allMatch(id -> {
                     final VirtualNode node = run.cluster().node(id.value());
                     final long capacity = run.links.healthy(node).kilobits() * waited.toMillis() / Byte.SIZE;
-                    return bytesSent(node) - sentBefore.getOrDefault(id, 0L) > capacity / 2;
+                    return bytesSent(node) - sentBefore.getOrDefault(id, 0L) > capacity * 3 / 4;
                 });
     }
 
