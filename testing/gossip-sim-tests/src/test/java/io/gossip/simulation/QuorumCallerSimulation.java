@@ -13,9 +13,11 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -67,11 +69,46 @@ class QuorumCallerSimulation {
     void shouldReachEveryQuorumBesideAFrozenReplica(
             final int answerLength, final int timeoutMillis, final int workers) {
         final Load load = new Load(answerLength, ofMillis(timeoutMillis));
-        load.caller.runAfter(ofMillis(1_000), () -> load.cluster.pause("n3"));
+        load.caller.runAfter(Duration.ofSeconds(1), () -> load.cluster.pause("n3"));
 
         load.run(workers);
 
         assertEquals(0, load.failedQuorums);
+    }
+
+    /** All workers end up waiting for long answers. The oldest of those must not be overtaken before the warning releases it. */
+    @Test
+    void shouldReachEveryQuorumBesideAFrozenReplicaWhenAnswersDifferInLength() {
+        for (final long seed : Seeds.few(4)) {
+            final VirtualCluster cluster = RequestLoad.start(
+                    VirtualCluster.builder().nodes(4).seed(seed).toleratedPause(Duration.ofSeconds(30)));
+            for (final NodeId replica : REPLICAS) {
+                final Random random = new Random(seed);
+                cluster.node(replica.value())
+                        .messenger()
+                        .answer(UPDATE, asked -> asked.answer(new byte[random.nextInt(4) == 0 ? 29_000 : 1_000]));
+            }
+            final int[] failures = {0};
+
+            for (int i = 0; i < 16; i++) {
+                keepReading(cluster.node("n0"), failures);
+            }
+            cluster.run(Duration.ofSeconds(1));
+            cluster.pause("n3");
+            cluster.run(Duration.ofSeconds(12));
+
+            assertEquals(0, failures[0], "seed=" + seed);
+        }
+    }
+
+    private static void keepReading(final VirtualNode caller, final int[] failures) {
+        final var unused = caller.messenger()
+                .askEach(REPLICAS, UPDATE, "", Duration.ofSeconds(1))
+                .first(2)
+                .whenComplete((quorum, failure) -> {
+                    failures[0] += failure != null || quorum.size() < 2 ? 1 : 0;
+                    caller.runAfter(Duration.ZERO, () -> keepReading(caller, failures));
+                });
     }
 
     private static final class Load {
