@@ -10,12 +10,14 @@ import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.flow.FlowControl;
 import io.gossip.core.flow.TrafficClass;
+import io.gossip.core.wire.JoinRequest;
 import io.gossip.core.wire.MemberState;
 import io.gossip.core.wire.PacketOrigin;
 import io.gossip.core.wire.sbe.AckDecoder;
 import io.gossip.spi.Lane;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Node 2 is no member, and somebody says where it is. */
@@ -124,6 +126,46 @@ class AddressValidatorTest {
 
         assertEquals(List.of(), parts.transport.take());
         assertEquals(AddressValidator.NEVER, addressValidator.deadlineNs());
+    }
+
+    /** Lets a validation fail, and returns the time of its failure. */
+    private long failValidation(final PendingMember pending, final long startNs) {
+        addressValidator.ask(pending, startNs);
+        long nowNs = startNs;
+        while (addressValidator.deadlineNs() != AddressValidator.NEVER) {
+            nowNs = addressValidator.deadlineNs();
+            addressValidator.run(nowNs);
+        }
+        parts.transport.take();
+        return nowNs;
+    }
+
+    @Test
+    void shouldDoubleTheBackoffWhenItHasPassed() {
+        final long backoffNs = 40 * Cluster.intervals().probeTimeoutNs();
+        final PendingMember gossiped = PendingMember.of(Cluster.claim(MemberState.ALIVE, 2, TRUE));
+        final long failedNs = failValidation(gossiped, failValidation(gossiped, 0) + backoffNs);
+
+        ask(TRUE, failedNs + 2 * backoffNs - 1);
+        assertEquals(List.of(), reached);
+        ask(TRUE, failedNs + 2 * backoffNs);
+        assertEquals(List.of(TRUE), reached);
+    }
+
+    /** The node then joins through another seed, so that only gossip can start the next validation. */
+    @Test
+    void shouldNotLengthenTheBackoffWhenJoinRequestsBypassIt() {
+        final JoinRequest join = new JoinRequest(1, Cluster.id(2), Cluster.address(2), TRUE, 0, "orders", "v1");
+        final PendingMember joiner =
+                new PendingMember(Cluster.claim(MemberState.ALIVE, 2, TRUE), Optional.of(join), Cluster.address(2));
+        long failedNs = 0;
+        for (int i = 0; i < 6; i++) {
+            failedNs = failValidation(joiner, failedNs);
+        }
+
+        ask(TRUE, failedNs + 40 * Cluster.intervals().probeTimeoutNs());
+
+        assertEquals(List.of(TRUE), reached);
     }
 
     @Test
