@@ -78,6 +78,20 @@ class DownloadTrackerTest {
         assertFalse(downloads.isReceiving(OWNER, nowNs + turnSeconds * SECOND_NS));
     }
 
+    /** Member 3 may have sent all of an older copy, after which member 1 has started over. The trial chunk is much faster than member 1. */
+    @ParameterizedTest
+    @CsvSource({"false, 1, 8, true", "true, 1, 8, false", "true, 1, 20, true", "true, 5, 8, true"})
+    void shouldNotChangeToAnOlderCopyForVersionsThatOneHasAlreadySent(
+            final boolean hasUsedOlderCopy, final long from, final long target, final boolean isAdmitted) {
+        if (hasUsedOlderCopy) {
+            downloads.onStaged(chunk(4, 5), LENGTH, parts.member(3), TICK_NS, TICK_NS);
+        }
+        downloads.onStaged(chunk(0, 15), LENGTH, parts.member(1), TICK_NS, 2 * TICK_NS);
+        downloads.tryOtherSource(parts.table, parts.context().sampler(), 3 * SECOND_NS);
+
+        assertEquals(isAdmitted, downloads.tryAdmit(chunk(from, target), OWNER, LENGTH, 3 * SECOND_NS + Cluster.MS));
+    }
+
     /** Further requests to the silent source would keep anti-entropy from asking other members. */
     @Test
     void shouldKeepTheStageForAMinuteWithoutFurtherRequests() {
