@@ -10,7 +10,9 @@ import io.gossip.NodeId;
 import io.gossip.Question;
 import io.gossip.ValueCodec;
 import io.gossip.sim.VirtualCluster;
+import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
@@ -76,6 +78,39 @@ class QuorumCallerSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** The slow replica often takes the place of a fast one in the quorum, whose held answers then exceed the number of workers. */
+    @Test
+    void shouldDeliverEveryUpdateToAReplicaThatIsOnlyALittleSlow() {
+        for (final long seed : Seeds.few(12)) {
+            final Load load = new Load(nearby(seed), ofMillis(500), "likes += 1");
+            load.serve(20_000, 2_000_000, 13_300_000);
+
+            load.run(8);
+
+            assertEquals(Set.of(), load.failures, "seed=" + seed);
+        }
+    }
+
+    /** The lead over the frozen replica keeps crossing the threshold at which the requests lose their credit. */
+    @ParameterizedTest(name = "requests of {0} bytes, {1} workers")
+    @CsvSource({"4000, 48", "20000, 8"})
+    void shouldReachEveryQuorumOfLongRequestsBesideAFrozenReplica(final int length, final int workers) {
+        for (final long seed : Seeds.few(2)) {
+            final Load load = new Load(
+                    nearby(seed).toleratedPause(Duration.ofSeconds(30)), Duration.ofSeconds(2), "x".repeat(length));
+            load.serve(20, 2_000_000, 2_000_000);
+            load.cluster.pause("n3");
+
+            load.run(workers);
+
+            assertEquals(0, load.failedQuorums, "seed=" + seed);
+        }
+    }
+
+    private static VirtualClusterBuilder nearby(final long seed) {
+        return VirtualCluster.builder().seed(seed).link(LinkModel.lan().withLatency(ofMillis(4), ofNanos(4_400_000)));
+    }
+
     /** All workers end up waiting for long answers. The oldest of those must not be overtaken before the warning releases it. */
     @Test
     void shouldReachEveryQuorumBesideAFrozenReplicaWhenAnswersDifferInLength() {
@@ -112,9 +147,9 @@ class QuorumCallerSimulation {
     }
 
     private static final class Load {
-        private final VirtualCluster cluster =
-                RequestLoad.start(VirtualCluster.builder().nodes(4).seed(1));
-        private final VirtualNode caller = cluster.node("n0");
+        private final VirtualCluster cluster;
+        private final VirtualNode caller;
+        private final String request;
         private final Duration timeout;
         private final Set<String> failures = new TreeSet<>();
         private final int[] applied = new int[REPLICAS.size()];
@@ -122,10 +157,21 @@ class QuorumCallerSimulation {
         private boolean isEnding;
 
         Load(final int answerLength, final Duration timeout) {
+            this(VirtualCluster.builder().seed(1), timeout, "likes += 1");
+            serve(answerLength, 300_000, Math.max(5_000_000, 400L * answerLength));
+        }
+
+        Load(final VirtualClusterBuilder builder, final Duration timeout, final String request) {
+            this.cluster = RequestLoad.start(builder.nodes(4));
+            this.caller = cluster.node("n0");
             this.timeout = timeout;
-            serveSerially(0, 300_000, answerLength);
-            serveSerially(1, 300_000, answerLength);
-            serveSerially(2, Math.max(5_000_000, 400L * answerLength), answerLength);
+            this.request = request;
+        }
+
+        void serve(final int answerLength, final long fastWorkNs, final long slowWorkNs) {
+            serveSerially(0, fastWorkNs, answerLength);
+            serveSerially(1, fastWorkNs, answerLength);
+            serveSerially(2, slowWorkNs, answerLength);
         }
 
         private void serveSerially(final int index, final long workNs, final int answerLength) {
@@ -152,7 +198,7 @@ class QuorumCallerSimulation {
             if (isEnding) {
                 return;
             }
-            final Answers<byte[]> answers = caller.messenger().askEach(REPLICAS, UPDATE, "likes += 1", timeout);
+            final Answers<byte[]> answers = caller.messenger().askEach(REPLICAS, UPDATE, request, timeout);
             final var unused = answers.first(2).whenComplete((quorum, failure) -> {
                 failedQuorums += failure != null || quorum.size() < 2 ? 1 : 0;
                 caller.runAfter(Duration.ZERO, this::update);
