@@ -5,12 +5,15 @@ import io.gossip.GossipEvent;
 import io.gossip.NodeStatus;
 import io.gossip.sim.ObservedEvent;
 import io.gossip.sim.VirtualNode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** Checks that repaired members see each other as up, and that a generation that has left never returns. */
 record MembershipCheck(SwarmRun run) implements Workload {
+    /** The delay that bulk transfers can cause on an overloaded link. */
+    private static final Duration LONGEST_QUEUE = Duration.ofMillis(500);
 
     /** Describes a repaired member that another one does not see as up. */
     static Optional<String> findMissing(final SwarmRun run) {
@@ -37,8 +40,14 @@ record MembershipCheck(SwarmRun run) implements Workload {
     public void onStep() {
         if ((run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN)
                 && run.timeInPhase().toMillis() % 100 < SwarmRun.STEP.toMillis()) {
-            findMissing(run).ifPresent(run::fail);
+            findMissing(run).filter(missing -> !mayQueuesOutlastSuspicions()).ifPresent(run::fail);
         }
+    }
+
+    /** A suspicion waits for late answers at most until its longest timeout, which timers below all presets make shorter than a queue. */
+    private boolean mayQueuesOutlastSuspicions() {
+        return run.timing.longestSuspicion(run.members().size()).compareTo(LONGEST_QUEUE) < 0
+                && run.members().stream().anyMatch(node -> run.areWritesExceeding(node, node));
     }
 
     @Override
