@@ -148,6 +148,33 @@ class KeyFileWatchTest {
         assertNotNull(watch.nextOrNull(nowNs), "the first poll of the run reads the new file");
     }
 
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldStartWithTheCurrentKeysWhenAReloadIsAboutToEnd() throws IOException, InterruptedException {
+        final KeyFile read = new KeyFile(file);
+        final List<Thread> reloads = new ArrayList<>();
+        watch = new KeyFileWatch(read, read.read(), memory, task -> reloads.add(new Thread(task)));
+        final Thread start = new Thread(watch::onStart);
+        Files.delete(file);
+        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+        assertNull(watch.nextOrNull(nowNs));
+        reloads.get(0).start();
+        try (OutputStream writer = Files.newOutputStream(file)) {
+            Files.delete(file);
+            Files.writeString(file, SECOND);
+            writer.write(FIRST.getBytes(StandardCharsets.UTF_8));
+
+            start.start();
+            while (start.isAlive() && start.getState() != Thread.State.TIMED_WAITING) {
+                start.join(1);
+            }
+        }
+        start.join();
+
+        assertNotNull(watch.nextOrNull(nowNs));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "rw-r--r--, every user of this machine can read the keys",
