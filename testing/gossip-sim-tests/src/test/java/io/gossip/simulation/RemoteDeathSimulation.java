@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gossip.GossipEvent;
 import io.gossip.NodeCounter;
 import io.gossip.NodeId;
+import io.gossip.NodeStatus;
 import io.gossip.StoreKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
@@ -57,6 +58,31 @@ class RemoteDeathSimulation {
             cluster.partition("n4", "n5");
 
             assertEquals(List.of(true, true, true, true, false, false), spreadFromAll(cluster), "seed=" + seed);
+        }
+    }
+
+    /** The first broadcasts to the remote member are abandoned before their acks arrive, which must not pass for a congested path. */
+    @Test
+    void shouldReportAFailureToARemoteMemberSoonAfterABusyStart() {
+        final StoreKey<Long> progress = StoreKey.int64("progress");
+        for (final long seed : Seeds.few(6)) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(5)
+                    .seed(seed)
+                    .seedNodes(5)
+                    .beforeStart((all, node) -> all.link("n4", LinkModel.fixed(ofMillis(40))))
+                    .start();
+            for (long value = 0; value < 60; value++) {
+                for (final VirtualNode node : cluster.nodes()) {
+                    node.store().updateSelf(progress, value);
+                }
+                cluster.run(ofMillis(5));
+            }
+            cluster.run(ofMillis(2_700));
+
+            cluster.pause("n3");
+
+            cluster.await("n3 is DOWN", () -> cluster.views().allSee("n3", NodeStatus.DOWN), ofMillis(3_500));
         }
     }
 
