@@ -10,6 +10,8 @@ import io.gossip.core.fixture.Parts;
 import io.gossip.core.membership.LinkTracker;
 import io.gossip.core.membership.Member;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Time is below 0: monotonic clocks begin anywhere. */
 class RemoteCongestionTest {
@@ -47,6 +49,24 @@ class RemoteCongestionTest {
         assertEquals(5, waitMs(near, 5));
         assertEquals(100, waitMs(far, 5));
         assertEquals(250, waitMs(far, 250));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 80, false", "false, 300, true", "true, 80, true"})
+    void shouldThrottleAnUnmeasuredPeerOnlyWhenItsUnexpectedAcksAreVeryLate(
+            final boolean isMeasured, final long silenceMs, final boolean isThrottled) {
+        beginFar();
+        final LinkTracker link = isMeasured ? far : new LinkTracker();
+        while (!link.isSilent()) {
+            link.onSilent(nowNs);
+        }
+        nowNs += silenceMs * Cluster.MS;
+        answer(near, 1);
+
+        flow.onUnexpectedAck(link, nowNs);
+        flow.onUnexpectedAck(link, nowNs);
+
+        assertEquals(isThrottled, flow.peers().isThrottled(link, nowNs));
     }
 
     /** One queue holds up the packets to all. */
