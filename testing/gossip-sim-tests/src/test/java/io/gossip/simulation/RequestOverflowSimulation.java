@@ -88,6 +88,9 @@ class RequestOverflowSimulation {
                 relayed.run(Duration.ofMillis(5));
             }
 
+            // A sender that takes random loss for an overflow falls behind by 200 requests or more.
+            final long timely = steady.count(RequestLoad.ANSWERED);
+            assertTrue(timely >= 2_900, "seed=" + seed + " timely=" + timely);
             steady.awaitEnd();
             final long answered = steady.count(RequestLoad.ANSWERED);
             assertTrue(answered >= 2_990, "seed=" + seed + " answered=" + answered);
