@@ -17,6 +17,7 @@ import java.util.function.Function;
  */
 final class LocalProxyDetector {
     private final int capacity;
+    private final InetSocketAddress bound;
     private final Function<NodeAddress, InetSocketAddress> resolver;
 
     /** The members whose latest frame came from this machine. The one that has been silent for longest is first. */
@@ -25,10 +26,15 @@ final class LocalProxyDetector {
     /**
      * Creates a detector that remembers at most {@code capacity} members.
      *
+     * @param bound the address at which this node listens
      * @param resolver returns the address that is in use for a member, or null, without blocking
      */
-    LocalProxyDetector(final int capacity, final Function<NodeAddress, InetSocketAddress> resolver) {
+    LocalProxyDetector(
+            final int capacity,
+            final InetSocketAddress bound,
+            final Function<NodeAddress, InetSocketAddress> resolver) {
         this.capacity = capacity;
+        this.bound = bound;
         this.resolver = resolver;
     }
 
@@ -41,14 +47,26 @@ final class LocalProxyDetector {
         }
     }
 
-    /**
-     * Returns whether a member runs on another machine, and has last reached this node through a proxy on this one. A member that
-     * advertises the same host as this node shares its machine, even if NAT keeps that address off the interfaces.
-     */
+    /** Returns whether a member runs on another machine, and has last reached this node through a proxy on this one. */
     boolean isProxied(final NodeAddress member, final NodeAddress self) {
-        final boolean mayBeRemote =
-                localSenders.containsKey(member) && !member.host().equals(self.host());
-        final InetSocketAddress address = mayBeRemote ? resolver.apply(member) : null;
-        return address != null && !BindAddress.isLocal(address.getAddress());
+        final InetSocketAddress address = localSenders.containsKey(member) ? resolver.apply(member) : null;
+        return address != null && !BindAddress.isLocal(address.getAddress()) && !isForwarded(self);
+    }
+
+    /**
+     * Returns whether this node advertises an address at which it does not listen. NAT or a port forwarder then explains the local
+     * connections, and carries no outgoing ones. A sidecar is transparent, so its node listens at the advertised address.
+     */
+    private boolean isForwarded(final NodeAddress self) {
+        if (self.port() != bound.getPort()) {
+            return true;
+        }
+        final InetSocketAddress advertised = resolver.apply(self);
+        if (advertised == null) {
+            return false;
+        }
+        return bound.getAddress().isAnyLocalAddress()
+                ? !BindAddress.isLocal(advertised.getAddress())
+                : !bound.getAddress().equals(advertised.getAddress());
     }
 }

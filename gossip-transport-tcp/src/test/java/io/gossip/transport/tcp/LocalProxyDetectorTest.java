@@ -1,5 +1,6 @@
 package io.gossip.transport.tcp;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,8 @@ import io.gossip.spi.address.IpLiteral;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** No connection is made here. {@code KilledNodeTest} has real nodes that share a machine, and {@code LocalProxyIT} real proxies. */
 class LocalProxyDetectorTest {
@@ -24,7 +27,7 @@ class LocalProxyDetectorTest {
             THIRD, new InetSocketAddress(IpLiteral.parseOrNull("203.0.113.3"), 7946),
             NEIGHBOR, new InetSocketAddress(IpLiteral.parseOrNull("127.0.0.1"), 7946));
 
-    private final LocalProxyDetector detector = new LocalProxyDetector(2, RESOLVED::get);
+    private final LocalProxyDetector detector = new LocalProxyDetector(2, new InetSocketAddress(7946), RESOLVED::get);
 
     @Test
     void shouldFindAProxyOnlyForTheMemberWhoseFramesComeThroughIt() {
@@ -50,6 +53,23 @@ class LocalProxyDetectorTest {
         detector.onFrame(REMOTE, true);
 
         assertFalse(detector.isProxied(REMOTE, new NodeAddress(REMOTE.host(), 7947)));
+    }
+
+    @ParameterizedTest(name = "bound to {0}:{1}, advertising {2}")
+    @CsvSource({
+        "0.0.0.0, 7946, neighbor, true",
+        "0.0.0.0, 7947, neighbor, false",
+        "0.0.0.0, 7946, third, false",
+        "203.0.113.3, 7946, third, true",
+        "127.0.0.1, 7946, third, false"
+    })
+    void shouldFindAProxyOnlyWhenThisNodeListensAtItsAdvertisedAddress(
+            final String boundHost, final int boundPort, final String advertisedHost, final boolean isProxied) {
+        final LocalProxyDetector bound = new LocalProxyDetector(
+                2, new InetSocketAddress(IpLiteral.parseOrNull(boundHost), boundPort), RESOLVED::get);
+        bound.onFrame(REMOTE, true);
+
+        assertEquals(isProxied, bound.isProxied(REMOTE, new NodeAddress(advertisedHost, 7946)));
     }
 
     @Test
