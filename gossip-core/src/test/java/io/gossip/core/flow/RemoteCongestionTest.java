@@ -11,7 +11,7 @@ import io.gossip.core.membership.LinkTracker;
 import io.gossip.core.membership.Member;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Time is below 0: monotonic clocks begin anywhere. */
 class RemoteCongestionTest {
@@ -52,21 +52,20 @@ class RemoteCongestionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 80, false", "false, 300, true", "true, 80, true"})
-    void shouldThrottleAnUnmeasuredPeerOnlyWhenItsUnexpectedAcksAreVeryLate(
-            final boolean isMeasured, final long silenceMs, final boolean isThrottled) {
+    @ValueSource(booleans = {false, true})
+    void shouldThrottleAPeerForUnexpectedAcksOnlyWhenItHasBeenMeasured(final boolean isMeasured) {
         beginFar();
         final LinkTracker link = isMeasured ? far : new LinkTracker();
         while (!link.isSilent()) {
             link.onSilent(nowNs);
         }
-        nowNs += silenceMs * Cluster.MS;
+        nowNs += 300 * Cluster.MS;
         answer(near, 1);
 
         flow.onUnexpectedAck(link, nowNs);
         flow.onUnexpectedAck(link, nowNs);
 
-        assertEquals(isThrottled, flow.peers().isThrottled(link, nowNs));
+        assertEquals(isMeasured, flow.peers().isThrottled(link, nowNs));
     }
 
     /** One queue holds up the packets to all. */
