@@ -55,7 +55,7 @@ final class LocalProxyDetector {
 
     /**
      * Returns whether this node advertises an address at which it does not listen. NAT or a port forwarder then explains the local
-     * connections, and carries no outgoing ones. A sidecar is transparent, so its node listens at the advertised address.
+     * connections, and is assumed to carry no outgoing ones. The node of a transparent sidecar listens at its advertised address.
      */
     private boolean isForwarded(final NodeAddress self) {
         if (self.port() != bound.getPort()) {
