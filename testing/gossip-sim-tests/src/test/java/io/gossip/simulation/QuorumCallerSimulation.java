@@ -91,6 +91,27 @@ class QuorumCallerSimulation {
         }
     }
 
+    /** At the default rate, the answers to all workers need three quarters of the timeout. */
+    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} s, {2} workers")
+    @CsvSource({"50000, 8, 61", "20000, 5, 96"})
+    void shouldDeliverEveryUpdateToTheSlowReplicaWhenManyWorkersStartGradually(
+            final int answerLength, final int timeoutSeconds, final int workers) {
+        for (final long seed : Seeds.few(3)) {
+            final Load load =
+                    new Load(VirtualCluster.builder().seed(seed), Duration.ofSeconds(timeoutSeconds), "likes += 1");
+            load.serve(answerLength, 300_000, 400L * answerLength);
+            for (int i = 0; i < workers; i++) {
+                load.update();
+                load.cluster.run(Duration.ofSeconds(5).dividedBy(workers));
+            }
+            load.cluster.run(Duration.ofSeconds(20));
+
+            load.run(0);
+
+            assertEquals(Set.of(), load.failures, "seed=" + seed);
+        }
+    }
+
     /** The lead over the frozen replica keeps crossing the threshold at which the requests lose their credit. */
     @ParameterizedTest(name = "requests of {0} bytes, {1} workers")
     @CsvSource({"4000, 48", "20000, 8"})
