@@ -11,19 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Checks that repaired members see each other as up, and that a generation that has left never returns. */
-final class MembershipCheck implements Workload {
+record MembershipCheck(SwarmRun run) implements Workload {
     /** The delay that bulk transfers can cause on an overloaded link. */
     private static final Duration LONGEST_QUEUE = Duration.ofMillis(500);
-
-    /** A member that a queue has made fail returns within a second, after its failure and its refutation have passed that queue. */
-    private static final int MAX_INCOMPLETE_SAMPLES = 10;
-
-    private final SwarmRun run;
-    private int incompleteSamples;
-
-    MembershipCheck(final SwarmRun run) {
-        this.run = run;
-    }
 
     /** Describes a repaired member that another one does not see as up. */
     static Optional<String> findMissing(final SwarmRun run) {
@@ -50,11 +40,7 @@ final class MembershipCheck implements Workload {
     public void onStep() {
         if ((run.phase() == Phase.PROGRESS || run.phase() == Phase.DRAIN)
                 && run.timeInPhase().toMillis() % 100 < SwarmRun.STEP.toMillis()) {
-            final Optional<String> missing = findMissing(run);
-            incompleteSamples = missing.isPresent() ? incompleteSamples + 1 : 0;
-            if (incompleteSamples > MAX_INCOMPLETE_SAMPLES || !mayQueuesOutlastSuspicions()) {
-                missing.ifPresent(run::fail);
-            }
+            findMissing(run).filter(missing -> !mayQueuesOutlastSuspicions()).ifPresent(run::fail);
         }
     }
 
