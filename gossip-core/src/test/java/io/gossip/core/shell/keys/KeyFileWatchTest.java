@@ -115,8 +115,7 @@ class KeyFileWatchTest {
     @DisabledOnOs(OS.WINDOWS)
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldNotBlockAStartWhenTheFileIsAPipe() throws IOException, InterruptedException {
-        Files.delete(file);
-        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+        replaceFileWithPipe();
         watch.onStart();
         assertEquals(0, memory.counters().value(NodeCounter.KEY_FILES_REFUSED));
     }
@@ -126,13 +125,7 @@ class KeyFileWatchTest {
     @DisabledOnOs(OS.WINDOWS)
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldNotBlockAStartWhileAReloadWaitsForAPipeThatHasBeenReplaced() throws IOException, InterruptedException {
-        final KeyFile read = new KeyFile(file);
-        final List<Thread> reloads = new ArrayList<>();
-        watch = new KeyFileWatch(read, read.read(), memory, task -> reloads.add(new Thread(task)));
-        Files.delete(file);
-        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
-        assertNull(watch.nextOrNull(nowNs));
-        reloads.get(0).start();
+        final List<Thread> reloads = startReloadFromPipe();
         try (OutputStream writer = Files.newOutputStream(file)) {
             Files.delete(file);
             Files.writeString(file, SECOND);
@@ -152,14 +145,8 @@ class KeyFileWatchTest {
     @DisabledOnOs(OS.WINDOWS)
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldStartWithTheCurrentKeysWhenAReloadIsAboutToEnd() throws IOException, InterruptedException {
-        final KeyFile read = new KeyFile(file);
-        final List<Thread> reloads = new ArrayList<>();
-        watch = new KeyFileWatch(read, read.read(), memory, task -> reloads.add(new Thread(task)));
+        final List<Thread> reloads = startReloadFromPipe();
         final Thread start = new Thread(watch::onStart);
-        Files.delete(file);
-        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
-        assertNull(watch.nextOrNull(nowNs));
-        reloads.get(0).start();
         try (OutputStream writer = Files.newOutputStream(file)) {
             Files.delete(file);
             Files.writeString(file, SECOND);
@@ -173,6 +160,22 @@ class KeyFileWatchTest {
         start.join();
 
         assertNotNull(watch.nextOrNull(nowNs));
+    }
+
+    private void replaceFileWithPipe() throws IOException, InterruptedException {
+        Files.delete(file);
+        assertEquals(0, new ProcessBuilder("mkfifo", file.toString()).start().waitFor());
+    }
+
+    /** Starts a reload that blocks until the pipe is written. Returns the threads of this reload and, unstarted, of later ones. */
+    private List<Thread> startReloadFromPipe() throws IOException, InterruptedException {
+        final KeyFile read = new KeyFile(file);
+        final List<Thread> reloads = new ArrayList<>();
+        watch = new KeyFileWatch(read, read.read(), memory, task -> reloads.add(new Thread(task)));
+        replaceFileWithPipe();
+        assertNull(watch.nextOrNull(nowNs));
+        reloads.get(0).start();
+        return reloads;
     }
 
     @ParameterizedTest
