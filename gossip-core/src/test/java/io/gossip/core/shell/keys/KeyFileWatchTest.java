@@ -145,7 +145,7 @@ class KeyFileWatchTest {
     @DisabledOnOs(OS.WINDOWS)
     @Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void shouldStartWithTheCurrentKeysWhenAReloadIsAboutToEnd() throws IOException, InterruptedException {
-        final List<Thread> reloads = startReloadFromPipe();
+        startReloadFromPipe();
         final Thread start = new Thread(watch::onStart);
         try (OutputStream writer = Files.newOutputStream(file)) {
             Files.delete(file);
