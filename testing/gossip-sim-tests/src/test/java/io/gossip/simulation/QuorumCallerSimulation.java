@@ -78,6 +78,24 @@ class QuorumCallerSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** The warnings end when the replica is declared failed, while the answers that they hold fill most of the queue. */
+    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} s, {2} calls a second")
+    @CsvSource({"20000, 10, 100", "20000, 30, 100", "20000, 10, 85", "5000, 10, 400"})
+    void shouldReachEveryQuorumOfASteadyCallerWhenAFrozenReplicaFails(
+            final int answerLength, final int timeoutSeconds, final int rate) {
+        final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(timeoutSeconds), "likes += 1");
+        load.serve(answerLength, 300_000, 300_000);
+        load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
+
+        for (int i = 0; i < 10 * rate; i++) {
+            load.call(() -> {});
+            load.cluster.run(Duration.ofSeconds(1).dividedBy(rate));
+        }
+        load.cluster.run(Duration.ofSeconds(timeoutSeconds + 1));
+
+        assertEquals(0, load.failedQuorums);
+    }
+
     /** The slow replica often takes the place of a fast one in the quorum, whose held answers then exceed the number of workers. */
     @Test
     void shouldDeliverEveryUpdateToAReplicaThatIsOnlyALittleSlow() {
@@ -216,13 +234,16 @@ class QuorumCallerSimulation {
         }
 
         private void update() {
-            if (isEnding) {
-                return;
+            if (!isEnding) {
+                call(this::update);
             }
+        }
+
+        private void call(final Runnable next) {
             final Answers<byte[]> answers = caller.messenger().askEach(REPLICAS, UPDATE, request, timeout);
             final var unused = answers.first(2).whenComplete((quorum, failure) -> {
                 failedQuorums += failure != null || quorum.size() < 2 ? 1 : 0;
-                caller.runAfter(Duration.ZERO, this::update);
+                caller.runAfter(Duration.ZERO, next);
             });
             // A call of all() would tell the node that the caller waits for every answer.
             caller.runAfter(timeout.plusMillis(20), () -> answers.missing()
