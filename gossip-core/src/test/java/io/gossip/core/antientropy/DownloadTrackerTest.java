@@ -63,6 +63,21 @@ class DownloadTrackerTest {
         assertTrue(downloads.tryAdmit(newer, Cluster.hash(3), LENGTH, nowNs));
     }
 
+    /** Member 3 has sent all of an older copy, so the download returns to member 1. That stays silent, and member 3 gets a newer copy. */
+    @Test
+    void shouldNotExtendTheTurnOfASourceThatHasNotAnsweredSinceItWasChosen() {
+        final int shortLength = 1_000;
+        downloads.onStaged(chunk(4, 5), shortLength, parts.member(3), TICK_NS, 0);
+        assertEquals(parts.member(1), downloads.sourceOf(OWNER));
+
+        for (; nowNs < 2 * TICK_NS; nowNs += TICK_NS / 2) {
+            assertFalse(downloads.tryAdmit(chunk(0, 20), Cluster.hash(3), shortLength, nowNs));
+            downloads.onDuplicate(OWNER, Cluster.hash(3), shortLength, nowNs);
+        }
+
+        assertTrue(downloads.tryAdmit(chunk(0, 20), Cluster.hash(3), shortLength, nowNs));
+    }
+
     @ParameterizedTest
     @CsvSource({"6, true, 20", "6, false, 5", "4, true, 5"})
     void shouldLengthenATurnOnlyWhenDuplicatesHaveMadeTheLastOneEnd(
