@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.Answers;
+import io.gossip.MessageLimits;
 import io.gossip.NodeId;
 import io.gossip.Question;
 import io.gossip.ValueCodec;
@@ -94,6 +95,28 @@ class QuorumCallerSimulation {
         load.cluster.run(Duration.ofSeconds(timeoutSeconds + 1));
 
         assertEquals(0, load.failedQuorums);
+    }
+
+    /** The answers to plain requests carry no warning, and wait behind a megabyte of held answers. */
+    @ParameterizedTest(name = "plain answers of {0} bytes, queue of {1} KiB")
+    @CsvSource({"30000, 4096", "8000, 1100"})
+    void shouldDeliverEveryUpdateToTheSlowReplicaBesidePlainRequests(final int plainLength, final int queueKibibytes) {
+        final Question<String, byte[]> read = Question.of("read", ValueCodec.utf8(), ValueCodec.bytes());
+        final MessageLimits limits = MessageLimits.defaults().withQueueBytes(queueKibibytes << 10);
+        final Load load = new Load(VirtualCluster.builder().messageLimits(limits), Duration.ofSeconds(5), "likes += 1");
+        load.serve(8_000, 300_000, 5_000_000);
+        load.cluster.node("n1").messenger().answer(read, asked -> asked.answer(new byte[plainLength]));
+        load.cluster.node("n2").messenger().answer(read, asked -> asked.answer(new byte[plainLength]));
+        for (int i = 0; i < 120; i++) {
+            final NodeId replica = REPLICAS.get(i % 2);
+            load.caller.runAfter(ofMillis(100L * i), () -> {
+                final var unused = load.caller.messenger().ask(replica, read, "", load.timeout);
+            });
+        }
+
+        load.run(128);
+
+        assertEquals(Set.of(), load.failures);
     }
 
     /** The slow replica often takes the place of a fast one in the quorum, whose held answers then exceed the number of workers. */

@@ -21,6 +21,7 @@ final class ResponseCache {
     private final Set<InboundQuery> unsent = new LinkedHashSet<>();
     private final Set<InboundQuery> sent = new LinkedHashSet<>();
     private long bytes;
+    private long unsentBytes;
 
     /** Whether the unsent responses alone have filled the cache, and are still the majority. */
     private boolean isOverloaded;
@@ -37,6 +38,7 @@ final class ResponseCache {
             query.asker.backlog.onAdded(query.reverseLength(), reply.value().length, nowNs);
         }
         bytes += reply.value().length;
+        unsentBytes += reply.value().length;
     }
 
     void onSent(final InboundQuery query) {
@@ -48,6 +50,7 @@ final class ResponseCache {
         final boolean wasUnsent = unsent.remove(query);
         if (wasUnsent) {
             query.asker.backlog.onRemoved();
+            unsentBytes -= query.reply == null ? 0 : query.reply.value().length;
         }
         return wasUnsent;
     }
@@ -64,6 +67,11 @@ final class ResponseCache {
         return unsent.size();
     }
 
+    /** Returns whether another response of this length would fit without the eviction of an unsent one. */
+    boolean hasRoomBesideUnsent(final int length) {
+        return !exceedsLimits(unsent.size() + 1, unsentBytes + length);
+    }
+
     /** Returns a new list of all queries, those with a sent response first. */
     List<InboundQuery> toList() {
         final List<InboundQuery> all = new ArrayList<>(sent);
@@ -76,18 +84,17 @@ final class ResponseCache {
      * During an overload they stay, because only their receipts earn the credit that can end it.
      */
     InboundQuery nextToEvictOrNull() {
-        if (!isFull()) {
+        if (!exceedsLimits(sent.size() + unsent.size(), bytes)) {
             return null;
         }
         isOverloaded = sent.isEmpty() || (isOverloaded && unsent.size() > sent.size());
         return (isOverloaded ? unsent : sent).iterator().next();
     }
 
-    private boolean isFull() {
-        final int count = sent.size() + unsent.size();
+    private boolean exceedsLimits(final int count, final long length) {
         final boolean fitsMemory =
-                traffic == TrafficClass.APPLICATION && bytes + (long) count * ENTRY_BYTES <= limits.queueBytes();
+                traffic == TrafficClass.APPLICATION && length + (long) count * ENTRY_BYTES <= limits.queueBytes();
         return (count > RESPONSES_PER_SLOT * limits.queueLength() && !fitsMemory)
-                || (bytes > limits.queueBytes() && count > 1);
+                || (length > limits.queueBytes() && count > 1);
     }
 }
