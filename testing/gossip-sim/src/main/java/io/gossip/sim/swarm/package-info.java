@@ -20,7 +20,7 @@
  *   <li>Rejoin: the repaired members find each other.
  *   <li>Progress: no repaired member is DOWN, and each replica advances within 5 s plus three transfer times, and 5 s more if its
  *       source may have stalled. A node that stays behind reports it, once it has heard from the owner. While the writes exceed a
- *       link, it suffices that the node reports its lag and keeps receiving chunks.
+ *       link, or the reloads of other peers fill it, it suffices that the node reports its lag and keeps receiving chunks.
  *   <li>Drain: the repaired members have all writes and events, and their listeners agree with their stores.
  *   <li>Healed: all replicas are equal, and traffic returns to idle. Idle traffic is the median of ten windows of 4 s. A window is measured
  *       again if an owner deletes its events or purges tombstones in it.
