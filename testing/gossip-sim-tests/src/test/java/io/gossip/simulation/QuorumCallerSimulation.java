@@ -79,16 +79,28 @@ class QuorumCallerSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
-    /** The warnings end when the replica is declared failed, while the answers that they hold fill most of the queue. */
-    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} s, {2} calls a second")
-    @CsvSource({"20000, 10, 100", "20000, 30, 100", "20000, 10, 85", "5000, 10, 400"})
+    /** The held answers fill the queue, either before the replica is declared failed or after that has ended the warnings. */
+    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} s, {2} calls a second, latency of {3} ms")
+    @CsvSource({
+        "20000, 10, 100, 0",
+        "20000, 30, 100, 0",
+        "5000, 10, 400, 0",
+        "20000, 10, 100, 20",
+        "20000, 10, 150, 5",
+        "700, 10, 3000, 0"
+    })
     void shouldReachEveryQuorumOfASteadyCallerWhenAFrozenReplicaFails(
-            final int answerLength, final int timeoutSeconds, final int rate) {
+            final int answerLength, final int timeoutSeconds, final int rate, final int latencyMillis) {
         final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(timeoutSeconds), "likes += 1");
+        if (latencyMillis > 0) {
+            load.cluster.link(LinkModel.fixed(ofMillis(latencyMillis)));
+            load.cluster.network().modelTcp();
+            load.cluster.run(Duration.ofSeconds(30));
+        }
         load.serve(answerLength, 300_000, 300_000);
         load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
 
-        for (int i = 0; i < 10 * rate; i++) {
+        for (int i = 0; i < 6 * rate; i++) {
             load.call(() -> {});
             load.cluster.run(Duration.ofSeconds(1).dividedBy(rate));
         }

@@ -67,8 +67,12 @@ final class ResponseCache {
         return unsent.size();
     }
 
+    long unsentBytes() {
+        return unsentBytes;
+    }
+
     /** Returns whether another response of this length would fit without the eviction of an unsent one. */
-    boolean hasRoomBesideUnsent(final int length) {
+    boolean hasRoomBesideUnsent(final long length) {
         return !exceedsLimits(unsent.size() + 1, unsentBytes + length);
     }
 
