@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class QuorumCallerSimulation {
     private static final Question<String, byte[]> UPDATE = Question.of("update", ValueCodec.utf8(), ValueCodec.bytes());
+    private static final Question<String, byte[]> READ = Question.of("read", ValueCodec.utf8(), ValueCodec.bytes());
     private static final List<NodeId> REPLICAS = List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));
 
     /** Each row has the most workers, as a power of two, with which release 11 has delivered every update. */
@@ -92,11 +93,7 @@ class QuorumCallerSimulation {
     void shouldReachEveryQuorumOfASteadyCallerWhenAFrozenReplicaFails(
             final int answerLength, final int timeoutSeconds, final int rate, final int latencyMillis) {
         final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(timeoutSeconds), "likes += 1");
-        if (latencyMillis > 0) {
-            load.cluster.link(LinkModel.fixed(ofMillis(latencyMillis)));
-            load.cluster.network().modelTcp();
-            load.cluster.run(Duration.ofSeconds(30));
-        }
+        load.addLatency(latencyMillis);
         load.serve(answerLength, 300_000, 300_000);
         load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
 
@@ -110,23 +107,40 @@ class QuorumCallerSimulation {
     }
 
     /** The answers to plain requests carry no warning, and wait behind a megabyte of held answers. */
-    @ParameterizedTest(name = "plain answers of {0} bytes, queue of {1} KiB")
-    @CsvSource({"30000, 4096", "8000, 1100"})
-    void shouldDeliverEveryUpdateToTheSlowReplicaBesidePlainRequests(final int plainLength, final int queueKibibytes) {
-        final Question<String, byte[]> read = Question.of("read", ValueCodec.utf8(), ValueCodec.bytes());
+    @ParameterizedTest(name = "plain answers of {0} bytes, timeout of {1} s, queue of {2} KiB, latency of {3} ms")
+    @CsvSource({"30000, 5, 4096, 0", "8000, 5, 1100, 0", "20, 1, 1100, 0", "20, 1, 4096, 70"})
+    void shouldDeliverEveryUpdateToTheSlowReplicaBesidePlainRequests(
+            final int plainLength, final int timeoutSeconds, final int queueKibibytes, final int latencyMillis) {
         final MessageLimits limits = MessageLimits.defaults().withQueueBytes(queueKibibytes << 10);
         final Load load = new Load(VirtualCluster.builder().messageLimits(limits), Duration.ofSeconds(5), "likes += 1");
-        load.serve(8_000, 300_000, 5_000_000);
-        load.cluster.node("n1").messenger().answer(read, asked -> asked.answer(new byte[plainLength]));
-        load.cluster.node("n2").messenger().answer(read, asked -> asked.answer(new byte[plainLength]));
+        load.addLatency(latencyMillis);
+        load.serve(8_000, 300_000, latencyMillis == 0 ? 5_000_000 : 10_000_000);
+        load.serveReads(plainLength);
         for (int i = 0; i < 120; i++) {
             final NodeId replica = REPLICAS.get(i % 2);
             load.caller.runAfter(ofMillis(100L * i), () -> {
-                final var unused = load.caller.messenger().ask(replica, read, "", load.timeout);
+                final var unused = load.caller.messenger().ask(replica, READ, "", Duration.ofSeconds(timeoutSeconds));
             });
         }
 
         load.run(128);
+
+        assertEquals(Set.of(), load.failures);
+    }
+
+    /** The answers of the download fill most of the queue, but no warning holds them. */
+    @ParameterizedTest(name = "{0} downloaders, latency of {1} ms")
+    @CsvSource({"64, 40", "48, 70"})
+    void shouldDeliverEveryUpdateToTheSlowReplicaBesideADownload(final int downloaders, final int latencyMillis) {
+        final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(5), "likes += 1");
+        load.addLatency(latencyMillis);
+        load.serve(8_000, 300_000, 10_000_000);
+        load.serveReads(60_000);
+        for (int i = 0; i < downloaders; i++) {
+            load.download(REPLICAS.get(i % 2));
+        }
+
+        load.run(64);
 
         assertEquals(Set.of(), load.failures);
     }
@@ -240,6 +254,28 @@ class QuorumCallerSimulation {
             this.caller = cluster.node("n0");
             this.timeout = timeout;
             this.request = request;
+        }
+
+        void addLatency(final int millis) {
+            if (millis > 0) {
+                cluster.link(LinkModel.fixed(ofMillis(millis)));
+                cluster.network().modelTcp();
+                cluster.run(Duration.ofSeconds(30));
+            }
+        }
+
+        void serveReads(final int answerLength) {
+            for (final NodeId replica : REPLICAS) {
+                cluster.node(replica.value()).messenger().answer(READ, asked -> asked.answer(new byte[answerLength]));
+            }
+        }
+
+        void download(final NodeId replica) {
+            if (!isEnding) {
+                final var unused = caller.messenger()
+                        .ask(replica, READ, "", Duration.ofSeconds(20))
+                        .whenComplete((answer, failure) -> caller.runAfter(Duration.ZERO, () -> download(replica)));
+            }
         }
 
         void serve(final int answerLength, final long fastWorkNs, final long slowWorkNs) {

@@ -22,6 +22,7 @@ final class ResponseCache {
     private final Set<InboundQuery> sent = new LinkedHashSet<>();
     private long bytes;
     private long unsentBytes;
+    private long warnedBytes;
 
     /** Whether the unsent responses alone have filled the cache, and are still the majority. */
     private boolean isOverloaded;
@@ -38,7 +39,7 @@ final class ResponseCache {
             query.asker.backlog.onAdded(query.reverseLength(), reply.value().length, nowNs);
         }
         bytes += reply.value().length;
-        unsentBytes += reply.value().length;
+        countUnsent(query, reply.value().length);
     }
 
     void onSent(final InboundQuery query) {
@@ -50,9 +51,14 @@ final class ResponseCache {
         final boolean wasUnsent = unsent.remove(query);
         if (wasUnsent) {
             query.asker.backlog.onRemoved();
-            unsentBytes -= query.reply == null ? 0 : query.reply.value().length;
+            countUnsent(query, query.reply == null ? 0 : -query.reply.value().length);
         }
         return wasUnsent;
+    }
+
+    private void countUnsent(final InboundQuery query, final int change) {
+        unsentBytes += change;
+        warnedBytes += query.letter.hasRateWarning() ? change : 0;
     }
 
     /** If memory has run out, the query may be in both sets, or in one without its response. */
@@ -67,8 +73,9 @@ final class ResponseCache {
         return unsent.size();
     }
 
-    long unsentBytes() {
-        return unsentBytes;
+    /** Returns the length of the unsent responses to queries with a rate warning. */
+    long warnedBytes() {
+        return warnedBytes;
     }
 
     /** Returns whether another response of this length would fit without the eviction of an unsent one. */
