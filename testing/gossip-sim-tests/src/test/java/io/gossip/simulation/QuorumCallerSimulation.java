@@ -97,11 +97,26 @@ class QuorumCallerSimulation {
         load.serve(answerLength, 300_000, 300_000);
         load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
 
-        for (int i = 0; i < 6 * rate; i++) {
-            load.call(() -> {});
-            load.cluster.run(Duration.ofSeconds(1).dividedBy(rate));
+        load.runSteadily(rate);
+
+        assertEquals(0, load.failedQuorums);
+    }
+
+    /** The answers of the download take room in the queue, which therefore fills before the held answers need half of their timeout. */
+    @ParameterizedTest(name = "{0} downloaders, latency of {1} ms")
+    @CsvSource({"64, 40", "64, 20", "16, 5"})
+    void shouldReachEveryQuorumOfASteadyCallerBesideAFrozenReplicaAndADownload(
+            final int downloaders, final int latencyMillis) {
+        final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(10), "likes += 1");
+        load.addLatency(latencyMillis);
+        load.serve(20_000, 300_000, 300_000);
+        load.serveReads(60_000);
+        for (int i = 0; i < downloaders; i++) {
+            load.download(REPLICAS.get(i % 2));
         }
-        load.cluster.run(Duration.ofSeconds(timeoutSeconds + 1));
+        load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
+
+        load.runSteadily(100);
 
         assertEquals(0, load.failedQuorums);
     }
@@ -300,6 +315,15 @@ class QuorumCallerSimulation {
                 update();
             }
             cluster.run(timeout.multipliedBy(2).plusSeconds(4));
+            isEnding = true;
+            cluster.run(timeout.plusSeconds(1));
+        }
+
+        void runSteadily(final int callsPerSecond) {
+            for (int i = 0; i < 6 * callsPerSecond; i++) {
+                call(() -> {});
+                cluster.run(Duration.ofSeconds(1).dividedBy(callsPerSecond));
+            }
             isEnding = true;
             cluster.run(timeout.plusSeconds(1));
         }
