@@ -104,7 +104,7 @@ class QuorumCallerSimulation {
 
     /** The answers of the download take room in the queue, which therefore fills before the held answers need half of their timeout. */
     @ParameterizedTest(name = "{0} downloaders, latency of {1} ms")
-    @CsvSource({"64, 40", "64, 20", "16, 5"})
+    @CsvSource({"64, 40", "64, 20"})
     void shouldReachEveryQuorumOfASteadyCallerBesideAFrozenReplicaAndADownload(
             final int downloaders, final int latencyMillis) {
         final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(10), "likes += 1");
@@ -156,6 +156,22 @@ class QuorumCallerSimulation {
         }
 
         load.run(64);
+
+        assertEquals(Set.of(), load.failures);
+    }
+
+    /** The room that is reserved for released answers must leave a small queue enough for the held ones. */
+    @Test
+    void shouldDeliverEveryUpdateToTheSlowReplicaBesideADownloadInASmallQueue() {
+        final MessageLimits limits = MessageLimits.defaults().withQueueBytes(1 << 20);
+        final Load load = new Load(VirtualCluster.builder().messageLimits(limits), Duration.ofSeconds(2), "likes += 1");
+        load.serve(20_000, 300_000, 10_000_000);
+        load.serveReads(60_000);
+        for (int i = 0; i < 4; i++) {
+            load.download(REPLICAS.get(i % 2));
+        }
+
+        load.run(16);
 
         assertEquals(Set.of(), load.failures);
     }
