@@ -62,6 +62,29 @@ class PausedJoinerSimulation {
     }
 
     @Test
+    void shouldReportEventsThatWereClearedAfterTheReplyToAJoinRequestWasLost() {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(1)
+                .link(LinkModel.fixed(ofMillis(20)))
+                .start();
+        final VirtualNode seed = cluster.node("n0");
+        seed.messenger().publish(TOPIC, "earlier");
+        cluster.run(ofSeconds(5));
+        addJoiner(cluster);
+        cluster.await("the admission", () -> seed.node().status(NodeId.of("joiner")) == NodeStatus.UP, ofSeconds(1));
+        cluster.partition("joiner");
+        seed.messenger().publish(TOPIC, "lost");
+        cluster.run(ofSeconds(70));
+
+        cluster.heal();
+        cluster.run(ofSeconds(30));
+        seed.messenger().publish(TOPIC, "later");
+        cluster.run(ofSeconds(1));
+
+        assertEquals(List.of("missed 1", "later"), calls);
+    }
+
+    @Test
     void shouldSkipEarlierEventsWhenThePauseOutlastsTheRetention() {
         final VirtualCluster cluster = VirtualCluster.builder()
                 .nodes(1)
