@@ -1,5 +1,6 @@
 package io.gossip.simulation;
 
+import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +15,7 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +28,11 @@ class PausedJoinerSimulation {
     private final List<String> calls = new ArrayList<>();
 
     private void addJoiner(final VirtualCluster cluster) {
-        cluster.add("joiner").messenger().subscribe(TOPIC, new MessageListener<>() {
+        subscribe(cluster.add("joiner"));
+    }
+
+    private void subscribe(final VirtualNode joiner) {
+        joiner.messenger().subscribe(TOPIC, new MessageListener<>() {
             @Override
             public void onMessage(final Message<String> message) {
                 calls.add(message.value());
@@ -129,5 +135,84 @@ class PausedJoinerSimulation {
         cluster.node("n2").messenger().publish(TOPIC, "later");
         cluster.run(ofSeconds(1));
         assertEquals(List.of("later"), calls);
+    }
+
+    @Test
+    void shouldNotHoldBackNewEventsWhileAskingAboutClearedOnes() {
+        final VirtualCluster cluster = startLateJoin();
+        cluster.pause("n2");
+        cluster.heal();
+        awaitAdmission(cluster);
+        cluster.run(ofSeconds(2));
+        cluster.resume("n2");
+
+        for (int i = 0; i < 900; i++) {
+            cluster.node("n2").messenger().publish(TOPIC, "later");
+            cluster.run(ofMillis(3));
+        }
+        cluster.run(ofSeconds(5));
+
+        assertEquals(Collections.nCopies(900, "later"), calls);
+    }
+
+    @Test
+    void shouldNotReportClearedEventsOfAPublisherThatRestartsDuringALateJoin() {
+        final VirtualCluster cluster = startLateJoin();
+        cluster.heal();
+        awaitAdmission(cluster);
+        cluster.crash("n2");
+        cluster.run(ofMillis(500));
+
+        cluster.restart("n2");
+        cluster.run(ofSeconds(15));
+
+        assertEquals(List.of("missed 0"), calls);
+    }
+
+    /** After the step of its clock, the joiner must renew its generation in order to join. */
+    @Test
+    void shouldNotReportEventsThatWereClearedBeforeALateJoinWithARenewal() {
+        final VirtualCluster cluster =
+                VirtualCluster.builder().nodes(3).seedNodes(1).start();
+        final VirtualNode joiner = cluster.add("joiner");
+        cluster.run(ofSeconds(2));
+        cluster.crash("joiner");
+        cluster.run(ofSeconds(20));
+        cluster.stepClock("joiner", ofHours(-1));
+        cluster.restart("joiner");
+        cluster.partition("joiner");
+        subscribe(joiner);
+        cluster.run(ofSeconds(2));
+        cluster.node("n2").messenger().publish(TOPIC, "earlier");
+        cluster.run(ofSeconds(65));
+
+        cluster.heal();
+        cluster.run(ofSeconds(30));
+        cluster.node("n2").messenger().publish(TOPIC, "later");
+        cluster.run(ofSeconds(1));
+
+        assertEquals(List.of("later"), calls);
+    }
+
+    /** Returns a cluster in which {@code n2} has cleared an event, and a joiner has been cut off since its start. */
+    private VirtualCluster startLateJoin() {
+        final VirtualCluster cluster = VirtualCluster.builder()
+                .nodes(3)
+                .seedNodes(1)
+                .link(LinkModel.fixed(ofMillis(1)))
+                .start();
+        cluster.node("n2").messenger().publish(TOPIC, "earlier");
+        cluster.run(ofSeconds(65));
+        addJoiner(cluster);
+        cluster.partition("joiner");
+        cluster.run(ofSeconds(2));
+        return cluster;
+    }
+
+    private static void awaitAdmission(final VirtualCluster cluster) {
+        cluster.await(
+                "the admission",
+                () -> cluster.node("n0").node().status(NodeId.of("joiner")) == NodeStatus.UP,
+                ofSeconds(10));
     }
 }
