@@ -19,6 +19,11 @@ final class DetectionCheck implements Workload {
     /** Twice the documented time on a local network, because paths may be long and a small cluster lacks confirmations. */
     private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
+    /** After a late answer of any member, a suspicion waits this long for a second one, which would show a queue. */
+    private static final Duration QUEUE_WAIT = Duration.ofSeconds(2);
+    /** A link that is overloaded for this long has a queue. */
+    private static final Duration LOAD_INTERVAL = Duration.ofSeconds(1);
+
     /** The check of a remote member doubles at most this often, and one doubling is forgiven each minute. */
     private static final int MAX_DOUBLINGS = 3;
 
@@ -91,16 +96,24 @@ final class DetectionCheck implements Workload {
         run.cluster().pause(frozen.id().value());
         final List<Integer> processes = processes(frozen);
         final Duration timeout = run.timing.ofSuspicions(TIMEOUT).plus(backoff(frozen));
-        final Map<NodeId, Long> sentBefore =
-                run.members().stream().collect(Collectors.toMap(VirtualNode::id, DetectionCheck::bytesSent));
+        final Map<NodeId, Long> sentBefore = bytesSent();
+        Map<NodeId, Long> sentBeforeInterval = sentBefore;
+        boolean hadQueue = false;
         Duration waited = Duration.ZERO;
         do {
-            if (waited.compareTo(timeout) >= 0 && !mayAllWaitForAnswers(unaware(frozen), sentBefore, waited)) {
+            if (waited.compareTo(hadQueue ? timeout.plus(QUEUE_WAIT) : timeout) >= 0
+                    && !mayAllWaitForAnswers(unaware(frozen), sentBefore, waited)) {
                 run.fail(frozen.id() + " is still UP for " + unaware(frozen) + " after a pause of " + waited.toMillis()
                         + " ms");
             }
             advance.accept(POLL_INTERVAL);
             waited = waited.plus(POLL_INTERVAL);
+            if (waited.toMillis() % LOAD_INTERVAL.toMillis() == 0) {
+                for (final VirtualNode node : run.members()) {
+                    hadQueue |= isOverloaded(node, sentBeforeInterval, LOAD_INTERVAL);
+                }
+                sentBeforeInterval = bytesSent();
+            }
         } while (!unaware(frozen).isEmpty() && frozen.isPaused() && processes.equals(processes(frozen)));
         if (frozen.isPaused()) {
             run.note("resume " + frozen.id());
@@ -113,11 +126,16 @@ final class DetectionCheck implements Workload {
             final List<NodeId> observers, final Map<NodeId, Long> sentBefore, final Duration waited) {
         final Duration longest = run.timing.longestSuspicion(run.members().size());
         return waited.compareTo(run.timing.ofSuspicions(TIMEOUT).plus(longest)) < 0
-                && observers.stream().allMatch(id -> {
-                    final VirtualNode node = run.cluster().node(id.value());
-                    final long capacity = run.links.healthy(node).kilobits() * waited.toMillis() / Byte.SIZE;
-                    return bytesSent(node) - sentBefore.getOrDefault(id, 0L) > capacity * 3 / 4;
-                });
+                && observers.stream().allMatch(id -> isOverloaded(run.cluster().node(id.value()), sentBefore, waited));
+    }
+
+    private boolean isOverloaded(final VirtualNode node, final Map<NodeId, Long> sentBefore, final Duration time) {
+        final long capacity = run.links.healthy(node).kilobits() * time.toMillis() / Byte.SIZE;
+        return bytesSent(node) - sentBefore.getOrDefault(node.id(), 0L) > capacity * 3 / 4;
+    }
+
+    private Map<NodeId, Long> bytesSent() {
+        return run.members().stream().collect(Collectors.toMap(VirtualNode::id, DetectionCheck::bytesSent));
     }
 
     private static long bytesSent(final VirtualNode node) {
