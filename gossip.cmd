@@ -8,7 +8,7 @@ set "java=java"
 if not defined JAVA_HOME goto choose
 set "java=%JAVA_HOME%\bin\java.exe"
 if exist "%java%" goto choose
-echo gossip: JAVA_HOME has no bin\java.exe, JAVA_HOME="%JAVA_HOME%"; set it to a JDK 17 or later 1>&2
+echo gossip: JAVA_HOME has no bin\java.exe, JAVA_HOME="%JAVA_HOME%"; set it to a JDK 25 or later 1>&2
 exit /b 1
 
 :choose
@@ -29,7 +29,7 @@ pushd "%root%"
 call "%root%mvnw.cmd" -q -B --no-transfer-progress -Dmaven.test.skip=true -Djacoco.skip=true -pl %module% -am package 1>&2
 popd
 if exist "%jar%" goto run
-echo gossip: the build failed; it needs a JDK 17 or later 1>&2
+echo gossip: the build failed; it needs a JDK 25 or later 1>&2
 exit /b 1
 
 :run
@@ -40,5 +40,5 @@ exit /b %ERRORLEVEL%
 :bench
 rem The benchmarks are a separate program, which takes the arguments after the first.
 set arguments=%*
-"%java%" -XX:+UseSerialGC %options% "-Dgossip.bench.out=%root%gossip-bench\target\bench" -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow -jar "%jar%" %arguments:*bench=%
+"%java%" -XX:+UseSerialGC %options% "-Dgossip.bench.out=%root%gossip-bench\target\bench" --sun-misc-unsafe-memory-access=allow -jar "%jar%" %arguments:*bench=%
 exit /b %ERRORLEVEL%

@@ -1,9 +1,7 @@
-# Sourced by .ci/run. Installs the tools that are missing, and finds two JDKs: "default" is the one that a plain build uses, and
-# "other" is the other of JDK 17 and 25, or the same one if that is not installed.
-readonly OLDEST=17
-readonly ALSO=(17 25)
+# Sourced by .ci/run. Installs the tools that are missing, and sets "default" to the home of a JDK that can build the project.
+readonly OLDEST=25
 
-# Prints the feature number (17, 25, ...) of the JDK in directory $1; fails if there is none.
+# Prints the feature number, such as 25, of the JDK in directory $1; fails if there is none.
 feature_of() {
     local home=$1 version=
     [[ -x $home/bin/javac ]] || return 1
@@ -86,24 +84,13 @@ prepare_full_run() {
 default=$(default_home || true)
 feature=$(feature_of "${default:-none}" || echo 0)
 if ((feature < OLDEST)); then
-    for wanted in "${ALSO[@]}"; do
-        found=$(installed_home "$wanted" || true)
-        [[ -z $found ]] || break
-    done
+    found=$(installed_home "$OLDEST" || true)
     if [[ -z $found ]]; then
         install_oldest
         found=$(installed_home "$OLDEST")
     fi
     default=$found
-    feature=$(feature_of "$default")
 fi
-
-other=$default
-for wanted in "${ALSO[@]}"; do
-    if [[ $wanted != "$feature" ]] && home=$(installed_home "$wanted"); then
-        other=$home
-    fi
-done
 
 install_network_tools
 install_gnupg

@@ -13,7 +13,7 @@ section() {
 
 # step TITLE COMMAND...: runs a command without input, and records its times.
 step() {
-    local title="$1 (JDK $(feature_of "$JAVA_HOME"))" status=0
+    local title=$1 status=0
     local TIMEFORMAT="%0R %0U %0S $title"
     section "$title: ${*:2}"
     # Without the subshell, the CPU time would include that of a background job that ends meanwhile.

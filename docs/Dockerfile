@@ -1,5 +1,5 @@
 # An image for the manifests: a program with its libraries in target/lib, on a runtime with only the modules that a node needs. The tests start pods with these modules only.
-FROM eclipse-temurin:21-jdk AS jdk
+FROM eclipse-temurin:25-jdk AS jdk
 # jdk.jcmd is for thread dumps: kubectl exec shop-0 -- /jre/bin/jstack 1
 RUN jlink --strip-debug --no-header-files --no-man-pages --output /jre \
     --add-modules java.base,java.logging,java.management,java.naming,jdk.httpserver,jdk.jcmd,jdk.naming.dns,jdk.net,jdk.unsupported

@@ -135,6 +135,9 @@
                     <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.50.0</version></artifactItem>
                     <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.50.0</version></artifactItem>
                     <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.4.0</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-client</artifactId><version>1.51.0</version></artifactItem>
+                    <artifactItem><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>1.51.0</version></artifactItem>
+                    <artifactItem><groupId>org.agrona</groupId><artifactId>agrona</artifactId><version>2.4.1</version></artifactItem>
                   </artifactItems>
                 </configuration>
               </execution>

@@ -18,7 +18,6 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        java: [17, 25]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
@@ -29,7 +28,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
 
       - name: Test all modules
@@ -57,5 +56,5 @@ jobs:
         if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: reports-${{ matrix.os }}-${{ matrix.java }}
+          name: reports-${{ matrix.os }}
           path: '**/target/*-reports/'

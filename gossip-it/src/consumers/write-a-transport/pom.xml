@@ -10,7 +10,7 @@
 
   <properties>
     <gossip.version>0.1.0</gossip.version>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -67,7 +67,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- The contract's tests are in another module, which JUnit must be able to look into. -->
           <useModulePath>false</useModulePath>

@@ -5,7 +5,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -71,19 +70,6 @@ final class ArchitectureRules {
                         "use what of Agrona needs a JVM flag",
                         type -> flagged.contains(type.getName()) || FLAGGED.contains(type.getName())))
                 .allowEmptyShould(true);
-    }
-
-    /** From JDK 21 to 23 a virtual thread that waits on a monitor keeps its carrier, and 256 of them keep all others from running. */
-    static ArchRule waitOnNoMonitor(final DescribedPredicate<JavaClass> chosen) {
-        return noClasses()
-                .that(chosen)
-                .should(Ban.condition("wait on a monitor", type -> false, ArchitectureRules::waitsOnMonitor))
-                .allowEmptyShould(true);
-    }
-
-    private static boolean waitsOnMonitor(final AccessTarget target) {
-        return target.getName().equals("wait") && target.getOwner().getName().equals("java.lang.Object")
-                || target.getName().equals("timedWait");
     }
 
     static ArchRule avoidJavaSerialization(final DescribedPredicate<JavaClass> chosen) {

@@ -28,26 +28,20 @@ class ArchitectureRulesTest {
     @ParameterizedTest
     @EnumSource
     void shouldFindEveryOffenceWhenBanned(final Ban ban) {
-        final String offender =
-                switch (ban) {
-                    case CLOCK -> "ClockOffender";
-                    case RANDOMNESS -> "RandomOffender";
-                    case ENTROPY -> "EntropyOffender";
-                    case THREAD -> "ThreadOffender";
-                    case INPUT_OUTPUT -> "InputOutputOffender";
-                    case FLOATING_POINT -> "FloatingPointOffender";
-                };
+        final String offender = switch (ban) {
+            case CLOCK -> "ClockOffender";
+            case RANDOMNESS -> "RandomOffender";
+            case ENTROPY -> "EntropyOffender";
+            case THREAD -> "ThreadOffender";
+            case INPUT_OUTPUT -> "InputOutputOffender";
+            case FLOATING_POINT -> "FloatingPointOffender";
+        };
         assertEveryMethodIsFound(ArchitectureRules.obey(ban, simpleName(offender)), offender);
     }
 
     @Test
     void shouldFindWhatNeedsJvmFlag() {
         assertEveryMethodIsFound(ArchitectureRules.runWithoutJvmFlag(simpleName("FlagOffender")), "FlagOffender");
-    }
-
-    @Test
-    void shouldFindWaitsOnMonitors() {
-        assertEveryMethodIsFound(ArchitectureRules.waitOnNoMonitor(simpleName("MonitorOffender")), "MonitorOffender");
     }
 
     @Test

@@ -340,7 +340,6 @@ class DurableDirectoryTest {
 
     /** The median leaves out the rewrites, the periodic checks of the files, and the compiler. */
     @Test
-    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
     void shouldAppendWithoutGarbageWhenTheNodeHasPeers() throws Exception {
         final ThreadMXBean bean = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         try (Gossiper peer = Gossiper.node("b").bind("127.0.0.1:0").build();
@@ -348,7 +347,7 @@ class DurableDirectoryTest {
                         builder().threadFactory(this::newThread).joinTime(LONG).build()) {
             peer.start();
             node.start(peer.address());
-            final long journalThread = threads.get(0).getId();
+            final long journalThread = threads.get(0).threadId();
             final long[] allocated = new long[50];
             for (int i = 0; i < allocated.length; i++) {
                 final long writes = node.counters().get("journal writes");

@@ -89,9 +89,8 @@ class RunningStoreAllocationTest {
         return thread;
     }
 
-    @SuppressWarnings("deprecation") // JDK 17 has no Thread.threadId
     private long allocatedByPeer() {
-        final long[] ids = peerThreads.stream().mapToLong(Thread::getId).toArray();
+        final long[] ids = peerThreads.stream().mapToLong(Thread::threadId).toArray();
         final long allocated = Arrays.stream(threads.getThreadAllocatedBytes(ids))
                 .filter(bytes -> bytes > 0)
                 .sum();

@@ -14,9 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The flag that the error names is the one that is needed, and all that is needed, on this JDK; with {@code -Dlong} on the others, too. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -25,10 +24,6 @@ class AeronFlagIT {
     private static final Pattern MISSING = Pattern.compile("a JVM flag is missing, flag='([^']+)'\\R");
     private static final Pattern MODULES = Pattern.compile(
             "gossip-(api|store|core|transport-aeron)|agrona|aeron-.*|chronicle-.*|HdrHistogram|slf4j-api");
-
-    private static Stream<JavaInstallation> jdks() {
-        return JavaInstallation.installed(LongTests.areOn() ? List.of(17, 25) : List.of()).stream();
-    }
 
     private static String pathOf(final boolean isOfModules) {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -45,36 +40,35 @@ class AeronFlagIT {
                         .matches();
     }
 
-    private static FinishedProcess open(final JavaInstallation java, final List<String> arguments) {
-        final List<String> command = new ArrayList<>(List.of(java.launcher()));
+    private static FinishedProcess open(final List<String> arguments) {
+        final List<String> command =
+                new ArrayList<>(List.of(JavaInstallation.current().launcher()));
         command.addAll(arguments);
         command.add(AeronProcess.class.getName());
         return FinishedProcess.run(new ProcessBuilder(command));
     }
 
-    private static void assertNamesWhatIsNeeded(final JavaInstallation java, final List<String> paths) {
-        final FinishedProcess without = open(java, paths);
+    private static void assertNamesWhatIsNeeded(final List<String> paths) {
+        final FinishedProcess without = open(paths);
         assertEquals(1, without.exitCode(), without::toString);
         final Matcher missing = MISSING.matcher(without.output());
         assertTrue(missing.matches(), without::toString);
         final List<String> flagged = new ArrayList<>(paths);
         flagged.add(0, missing.group(1));
-        final FinishedProcess with = open(java, flagged);
+        final FinishedProcess with = open(flagged);
         assertEquals(AeronProcess.OPENED, with.output().strip(), with::toString);
         assertEquals(0, with.exitCode(), with::toString);
         assertEquals("", with.errors());
     }
 
-    @ParameterizedTest
-    @MethodSource("jdks")
-    void shouldNeedTheFlagThatTheErrorNamesOnTheClassPath(final JavaInstallation java) {
-        assertNamesWhatIsNeeded(java, List.of("-cp", System.getProperty("java.class.path")));
+    @Test
+    void shouldNeedTheFlagThatTheErrorNamesOnTheClassPath() {
+        assertNamesWhatIsNeeded(List.of("-cp", System.getProperty("java.class.path")));
     }
 
-    @ParameterizedTest
-    @MethodSource("jdks")
-    void shouldNeedTheFlagThatTheErrorNamesOnTheModulePath(final JavaInstallation java) {
+    @Test
+    void shouldNeedTheFlagThatTheErrorNamesOnTheModulePath() {
         assertNamesWhatIsNeeded(
-                java, List.of("-p", pathOf(true), "--add-modules", "io.gossip.transport.aeron", "-cp", pathOf(false)));
+                List.of("-p", pathOf(true), "--add-modules", "io.gossip.transport.aeron", "-cp", pathOf(false)));
     }
 }

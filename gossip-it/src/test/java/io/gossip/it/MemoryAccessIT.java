@@ -2,7 +2,6 @@ package io.gossip.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gossip.it.process.FinishedProcess;
 import io.gossip.it.process.JavaInstallation;
@@ -19,21 +18,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class MemoryAccessIT {
-    private static final int FIRST_WITH_FLAG = 24;
-
     @TempDir
     private Path folder;
 
     private FinishedProcess run(final String classPath, final String... more) {
-        final List<JavaInstallation> able = JavaInstallation.installed(List.of(25)).stream()
-                .filter(java -> java.feature() >= FIRST_WITH_FLAG)
-                .toList();
-        if (able.isEmpty()) {
-            System.out.println("skipped: no JDK 25 is installed here, and earlier ones cannot deny sun.misc.Unsafe");
-        }
-        assumeFalse(able.isEmpty(), "no JDK 25 is installed");
         final List<String> command = new ArrayList<>(List.of(
-                able.get(able.size() - 1).launcher(),
+                JavaInstallation.current().launcher(),
                 "--sun-misc-unsafe-memory-access=deny",
                 JavaInstallation.errorsOnly(),
                 "-cp",

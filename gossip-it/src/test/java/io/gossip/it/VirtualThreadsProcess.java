@@ -4,9 +4,6 @@ import io.gossip.GossipStartConfiguration;
 import io.gossip.Gossiper;
 import io.gossip.MembershipMode;
 import io.gossip.StoreKey;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 
@@ -21,10 +18,7 @@ final class VirtualThreadsProcess {
 
     private VirtualThreadsProcess() {}
 
-    public static void main(final String... arguments) throws Throwable {
-        // Compiled for a Java that has none.
-        final MethodHandle start = MethodHandles.publicLookup()
-                .findStatic(Thread.class, "startVirtualThread", MethodType.methodType(Thread.class, Runnable.class));
+    public static void main(final String... arguments) throws InterruptedException {
         final StoreKey<String> leader = StoreKey.utf8("leader");
         final CountDownLatch waiting = new CountDownLatch(WAITERS);
         try (Gossiper node = Gossiper.builder()
@@ -40,12 +34,12 @@ final class VirtualThreadsProcess {
                         waiting.countDown();
                     }
                 };
-                final Object unused = (Thread) start.invokeExact(waiter);
+                Thread.startVirtualThread(waiter);
             }
             // One might run in the moment in which something wakes all who wait.
             for (int i = 0; i < OTHERS; i++) {
                 final CountDownLatch other = new CountDownLatch(1);
-                final Object unused = (Thread) start.invokeExact((Runnable) other::countDown);
+                Thread.startVirtualThread(other::countDown);
                 other.await();
             }
             System.out.println(OTHERS_RAN);

@@ -14,16 +14,10 @@ final class ForkFlags {
      */
     static final List<String> FOR_ANY_JDK = List.of("-Xms1g", "-Xmx1g", "-XX:+AlwaysPreTouch");
 
-    /** The first JDK that warns of JMH's use of {@code sun.misc.Unsafe}. JDK 17 rejects the flag that silences it. */
-    private static final int FIRST_TO_WARN = 24;
+    /** Adds the flag that silences the warning of JMH's use of {@code sun.misc.Unsafe}. */
+    static final List<String> FOR_THIS_JDK = Stream.concat(
+                    FOR_ANY_JDK.stream(), Stream.of("--sun-misc-unsafe-memory-access=allow"))
+            .toList();
 
     private ForkFlags() {}
-
-    /** {@return the flags for a JDK with the given feature version, such as 17} */
-    static List<String> forJdk(final int feature) {
-        return feature < FIRST_TO_WARN
-                ? FOR_ANY_JDK
-                : Stream.concat(FOR_ANY_JDK.stream(), Stream.of("--sun-misc-unsafe-memory-access=allow"))
-                        .toList();
-    }
 }

@@ -3,7 +3,6 @@ package io.gossip.bench.report;
 import java.io.Console;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Shows the Markdown of a report as plain text if the output is a terminal. Files and pipes get the Markdown. */
 public final class Terminal {
@@ -13,14 +12,8 @@ public final class Terminal {
 
     /** {@return whether the standard streams of this process are a terminal} */
     public static boolean isAttached() {
-        final Optional<Console> console = Optional.ofNullable(System.console());
-        try {
-            return console.isPresent()
-                    && (Boolean) Console.class.getMethod("isTerminal").invoke(console.get());
-        } catch (final ReflectiveOperationException e) {
-            // Before JDK 22 the method is missing, and only a terminal has a console.
-            return true;
-        }
+        final Console console = System.console();
+        return console != null && console.isTerminal();
     }
 
     /** {@return the text to print on the standard output} */

@@ -138,14 +138,13 @@ final class LoadGenerator implements AutoCloseable {
     }
 
     /** Returns the bytes by thread id. A thread that ends during a run is not counted. */
-    @SuppressWarnings("deprecation") // Thread.threadId needs JDK 19
     private static Map<Long, Long> allocatedByOtherThreads() {
         final ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         final Map<Long, Long> bytes = new HashMap<>();
         for (final long id : threads.getAllThreadIds()) {
             bytes.put(id, threads.getThreadAllocatedBytes(id));
         }
-        bytes.remove(Thread.currentThread().getId());
+        bytes.remove(Thread.currentThread().threadId());
         return bytes;
     }
 

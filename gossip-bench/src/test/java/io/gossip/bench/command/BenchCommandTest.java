@@ -96,8 +96,8 @@ class BenchCommandTest {
 
     @Test
     void shouldGiveNoJvmAFlagItDoesNotKnow() {
-        assertFalse(ForkFlags.forJdk(17).toString().contains("unsafe"));
-        assertTrue(ForkFlags.forJdk(25).toString().contains("--sun-misc-unsafe-memory-access=allow"));
+        assertFalse(ForkFlags.FOR_ANY_JDK.toString().contains("unsafe"));
+        assertTrue(ForkFlags.FOR_THIS_JDK.toString().contains("--sun-misc-unsafe-memory-access=allow"));
     }
 
     @ParameterizedTest

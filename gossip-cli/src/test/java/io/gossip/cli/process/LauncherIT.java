@@ -237,7 +237,7 @@ class LauncherIT {
         Files.writeString(old.resolve("release"), "JAVA_VERSION=\"1.8.0_402\"\n");
         try (Cli cli = new Cli(folder)) {
             assertTrouble(withJavaHome(cli, tree, folder.resolve("nothing")), "no java there, JAVA_HOME=");
-            assertTrouble(withJavaHome(cli, tree, old), "needs Java 17 or later, java=");
+            assertTrouble(withJavaHome(cli, tree, old), "needs Java 25 or later, java=");
             assertTrouble(
                     cli.launch(List.of(
                                     "/usr/bin/env",

@@ -82,7 +82,7 @@ final class ConsoleTest {
             assertTrue(said.out().matches("built in ms \\d+\\R"), said.out());
             assertEquals(0, said.exit());
             assertTrue(said.err().contains("Unable to determine max direct memory"), said.err());
-            assertEquals(Runtime.version().feature() >= 24, said.err().contains("sun.misc.Unsafe::"), said.err());
+            assertTrue(said.err().contains("sun.misc.Unsafe::"), said.err());
             assertTrue(
                     said.err()
                             .lines()

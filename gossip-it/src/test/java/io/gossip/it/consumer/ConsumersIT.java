@@ -27,9 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A user adds one dependency and pastes the README's example: it compiles, runs and is silent, on any Java, in any way. Others
@@ -40,7 +38,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("long")
 class ConsumersIT {
-    private static final List<Integer> JAVA_RELEASES = List.of(17, 25);
     private static final Pattern DEPENDENCY =
             Pattern.compile("[+\\\\]- ([^:]+:[^:]+):jar:[^:]+:(?:compile|runtime)", Pattern.MULTILINE);
 
@@ -54,24 +51,13 @@ class ConsumersIT {
     static void build() throws IOException {
         final FinishedProcess build = ConsumerBuild.run();
         assertEquals(0, build.exitCode(), () -> build.output() + build.errors());
-        JAVA_RELEASES.stream()
-                .filter(release -> javas().noneMatch(java -> java.feature() == release))
-                .forEach(release -> System.out.println("NOT RUN on Java " + release + ": it is not installed here"));
-    }
-
-    private static Stream<JavaInstallation> javas() {
-        return JavaInstallation.installed(JAVA_RELEASES).stream();
-    }
-
-    static Stream<Arguments> everyWayOnEveryJava() {
-        return javas().flatMap(java -> Stream.of(Consumer.values()).map(consumer -> Arguments.of(consumer, java)));
     }
 
     @ParameterizedTest
-    @MethodSource("everyWayOnEveryJava")
-    void shouldRunItsExampleAndBeSilentOtherwise(final Consumer consumer, final JavaInstallation java) {
+    @EnumSource
+    void shouldRunItsExampleAndBeSilentOtherwise(final Consumer consumer) {
         final List<String> command = new ArrayList<>(JavaInstallation.SHORT_LIVED);
-        command.add(0, java.launcher());
+        command.add(0, JavaInstallation.current().launcher());
         command.add(JavaInstallation.errorsOnly());
         command.addAll(consumer.arguments());
         final FinishedProcess run = FinishedProcess.run(new ProcessBuilder(command));

@@ -33,7 +33,7 @@ class InstallationIT {
               <artifactId>consumer</artifactId>
               <version>1</version>
               <properties>
-                <maven.compiler.release>17</maven.compiler.release>
+                <maven.compiler.release>25</maven.compiler.release>
               </properties>
               <dependencies>DEPENDENCY</dependencies>
             </project>

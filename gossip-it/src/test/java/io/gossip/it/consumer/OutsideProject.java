@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * the path if there is one, because the default plugins of an older Maven run no test and report success.
  */
 final class OutsideProject {
-    /** Offers the local repository of this build as a remote one: Maven 3.8 cannot chain local repositories. */
+    /** Offers the local repository of this build as a remote one. */
     private static final String SETTINGS = """
             <settings>
               <profiles>

@@ -66,22 +66,21 @@ class SpringBootIT {
 
     @Test
     void shouldTellItsHealthItsMetricsAndItsEventsAndSayGoodBye() throws Exception {
-        assertMember(project("spring-boot-3"), 17);
+        assertMember(project("spring-boot-3"));
     }
 
-    /** On another Java, if both are there: the starter is the same. */
     @Test
     void shouldDoTheSameWithSpringBoot4() throws Exception {
-        assertMember(project("spring-boot-4"), 25);
+        assertMember(project("spring-boot-4"));
     }
 
     @Test
     @Tag("full")
     void shouldDoTheSameWithTheNewestSpringBoot() throws Exception {
-        assertMember(ConsumerBuild.built(true).resolve("spring-boot-4/target"), 25);
+        assertMember(ConsumerBuild.built(true).resolve("spring-boot-4/target"));
     }
 
-    private void assertMember(final Path target, final int java) throws Exception {
+    private void assertMember(final Path target) throws Exception {
         final BlockingQueue<GossipEvent> events = new LinkedBlockingQueue<>();
         try (Gossiper peer = Gossiper.builder()
                 .nodeId("peer")
@@ -91,7 +90,7 @@ class SpringBootIT {
                 .listener(events::add)
                 .build()) {
             peer.start(GossipStartConfiguration.alone());
-            final PrintingProcess shop = launch(target, java, peer.address());
+            final PrintingProcess shop = launch(target, peer.address());
             try {
                 shop.await("joined peer");
                 shop.await("now UP.");
@@ -153,14 +152,9 @@ class SpringBootIT {
         assertTrue(peer.awaitStatus(NodeStatus.UP, PATIENCE));
     }
 
-    private static PrintingProcess launch(final Path target, final int java, final NodeAddress seed)
-            throws IOException {
-        final JavaInstallation installed = JavaInstallation.installed(List.of(java)).stream()
-                .filter(found -> found.feature() == java)
-                .findFirst()
-                .orElseGet(JavaInstallation::current);
+    private static PrintingProcess launch(final Path target, final NodeAddress seed) throws IOException {
         final ProcessBuilder command = new ProcessBuilder(
-                installed.launcher(),
+                JavaInstallation.current().launcher(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-jar",

@@ -34,7 +34,7 @@ class TcpAloneIT {
               <groupId>consumer</groupId>
               <artifactId>consumer</artifactId>
               <version>1</version>
-              <properties><maven.compiler.release>17</maven.compiler.release></properties>
+              <properties><maven.compiler.release>25</maven.compiler.release></properties>
               <dependencies>%s</dependencies>
             </project>
             """;

@@ -14,12 +14,12 @@ import org.agrona.concurrent.status.CountersReader;
 
 /** Checks the versions of Aeron and Agrona that the application has put on the class path. */
 final class AeronVersions {
-    static final String SUPPORTED = "1.44 to 1.51";
+    static final String SUPPORTED = "1.44 to 1.54";
     /** The version of a library whose version class is missing, for example from a minimised jar. It is not refused. */
     static final String UNKNOWN = "unknown";
 
     private static final int OLDEST_MINOR = 44;
-    private static final int NEWEST_MINOR = 51;
+    private static final int NEWEST_MINOR = 54;
     private static final int FIRST_MINOR_WITH_AGRONA_2 = 47;
     private static final int FIRST_MINOR_WITH_SESSION_LIMIT = 45;
     private static final int FIRST_MINOR_WITH_REVOKE = 48;

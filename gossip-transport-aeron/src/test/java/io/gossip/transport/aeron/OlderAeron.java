@@ -14,7 +14,8 @@ enum OlderAeron {
     V1_47("1.47.4", "2.0.1"),
     V1_48("1.48.11", "2.2.4"),
     V1_49("1.49.3", "2.3.2"),
-    V1_50("1.50.0", "2.4.0");
+    V1_50("1.50.0", "2.4.0"),
+    V1_51("1.51.0", "2.4.1");
 
     private static final Path JARS = Path.of(System.getProperty("basedir", ""), "target", "older-aeron");
 

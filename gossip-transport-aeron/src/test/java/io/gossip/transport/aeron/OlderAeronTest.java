@@ -62,7 +62,7 @@ class OlderAeronTest {
     @EnumSource
     void shouldRefuseATakenPortAndThenReplicate(final OlderAeron aeron) throws Exception {
         final String output = run(aeron.java(), "embeddedDirectory=" + folder);
-        if (aeron == OlderAeron.V1_47 && Runtime.version().feature() >= 25) {
+        if (aeron == OlderAeron.V1_47) {
             // Agrona 2.0 calls a method of the JDK's internal Unsafe whose signature has changed in JDK 25.
             assertTrue(output.contains("refused: ") && output.contains("agrona=2.0.1"), output);
         } else {

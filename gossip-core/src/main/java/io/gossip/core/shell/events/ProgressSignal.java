@@ -8,7 +8,6 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class ProgressSignal {
     private final AtomicInteger waiters = new AtomicInteger();
 
-    /** Not a monitor, because on JDK 21 to 23 a virtual thread that waits on one pins its carrier. */
     private final ReentrantLock lock = new ReentrantLock();
 
     private final Condition arrival = lock.newCondition();

@@ -69,10 +69,9 @@ class OpenSocketsTest {
         }
     }
 
-    @SuppressWarnings("deprecation") // threadId() needs JDK 19
     private static long blockedCount() {
         return ManagementFactory.getThreadMXBean()
-                .getThreadInfo(Thread.currentThread().getId())
+                .getThreadInfo(Thread.currentThread().threadId())
                 .getBlockedCount();
     }
 }
