@@ -153,13 +153,12 @@ enum ExternalSetting {
 
     /** {@return a warning with a remedy if the value is probably a mistake, otherwise null} */
     String warningOrNull(final String value) {
-        final String ofSyntax =
-                switch (this) {
-                    case MEMBERS, MEMBER_DOMAINS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
-                    case FORGET_FAILED_AFTER, AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE, DUTY_TIME, KEEP_EVENTS ->
-                        SettingWarnings.secondsWarningOrNull(value);
-                    default -> SettingWarnings.warningOrNull(value);
-                };
+        final String ofSyntax = switch (this) {
+            case MEMBERS, MEMBER_DOMAINS, VOTERS -> SettingWarnings.namesWarningOrNull(value);
+            case FORGET_FAILED_AFTER, AWAIT_RECORDS, LEAVE_TIMEOUT, TOLERATED_PAUSE, DUTY_TIME, KEEP_EVENTS ->
+                SettingWarnings.secondsWarningOrNull(value);
+            default -> SettingWarnings.warningOrNull(value);
+        };
         if (ofSyntax != null) {
             return ofSyntax;
         }

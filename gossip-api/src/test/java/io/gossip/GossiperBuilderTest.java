@@ -71,17 +71,19 @@ class GossiperBuilderTest {
         assertEquals(Map.of("zone", ClusterDomainState.ACTIVE), start.activeMap());
         assertEquals(Optional.of(QuorumProviderType.FAILURE_DOMAINS), start.quorumProviderType());
         assertEquals(Optional.empty(), GossipStartConfiguration.alone().quorumProviderType());
-        assertNames("activeMap[zone]=null", () -> GossipStartConfiguration.alone()
-                .withActiveMap(Collections.singletonMap("zone", null)));
+        assertNames(
+                "activeMap[zone]=null",
+                () -> GossipStartConfiguration.alone().withActiveMap(Collections.singletonMap("zone", null)));
     }
 
     @Test
     void shouldRefuseSeedsThatCannotBeReached() {
         final NodeAddress portless = new NodeAddress("127.0.0.1", 0);
         assertNames("then read its address, seed=", () -> GossipStartConfiguration.seeds(portless));
-        assertThrows(UnsupportedOperationException.class, () -> new GossipStartConfiguration(
-                        Map.of(), List.of(Samples.ADDRESS))
-                .seeds()
-                .clear());
+        assertThrows(
+                UnsupportedOperationException.class,
+                () -> new GossipStartConfiguration(Map.of(), List.of(Samples.ADDRESS))
+                        .seeds()
+                        .clear());
     }
 }

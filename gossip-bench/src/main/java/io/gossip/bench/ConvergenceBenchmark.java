@@ -102,11 +102,12 @@ public class ConvergenceBenchmark {
 
         void write() {
             value[0]++;
-            cluster.nodes().forEach(node -> node.store().updateSelf(batch -> {
-                for (final StoreKey<byte[]> key : keys) {
-                    batch.put(key, value);
-                }
-            }));
+            cluster.nodes()
+                    .forEach(node -> node.store().updateSelf(batch -> {
+                        for (final StoreKey<byte[]> key : keys) {
+                            batch.put(key, value);
+                        }
+                    }));
         }
 
         Duration converge() {

@@ -204,12 +204,11 @@ enum GossipModule {
     }
 
     Path directory() {
-        final String parent =
-                switch (this) {
-                    case DUTIES, SERVICES, GRPC, HTTP, MICROMETER, SPRING_BOOT_STARTER, MEMBERLIST -> "extensions";
-                    case SIM, TESTKIT, STRESS -> "testing";
-                    default -> "";
-                };
+        final String parent = switch (this) {
+            case DUTIES, SERVICES, GRPC, HTTP, MICROMETER, SPRING_BOOT_STARTER, MEMBERLIST -> "extensions";
+            case SIM, TESTKIT, STRESS -> "testing";
+            default -> "";
+        };
         return root().resolve(parent).resolve(artifactId());
     }
 

@@ -63,8 +63,9 @@ class LinksTest {
     }
 
     private static boolean hasHeading(final Path page, final String anchor) {
-        return HEADING.matcher(withoutCode(page)).results().anyMatch(heading -> anchorOf(heading.group(1))
-                .equals(anchor));
+        return HEADING.matcher(withoutCode(page))
+                .results()
+                .anyMatch(heading -> anchorOf(heading.group(1)).equals(anchor));
     }
 
     /** As the repository's pages make it. */

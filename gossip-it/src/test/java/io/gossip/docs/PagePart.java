@@ -32,23 +32,22 @@ enum PagePart {
 
     /** {@return what belongs on the page, in whole lines} */
     String text() {
-        final Object part =
-                switch (this) {
-                    case AERON_COUNTERS -> CounterTable.make(AeronCounter.class, "");
-                    case AERON_OPTIONS -> OptionTable.aeron();
-                    case BOUNDS -> SettingTables.bounds();
-                    case COUNTERS -> CounterTable.make(NodeCounter.class, "");
-                    case FINDINGS -> FindingTable.make();
-                    case MESSAGES -> MessageTables.make();
-                    case METRICS -> MetricTable.make();
-                    case PACKAGES -> PackageTable.make();
-                    case RETENTION -> SettingTables.retention();
-                    case RHYTHM -> SettingTables.rhythm();
-                    case SETTINGS -> SettingTables.settings();
-                    case TCP_OPTIONS -> OptionTable.tcp();
-                    case UDP_COUNTERS -> CounterTable.make(UdpCounter.class, "transport ");
-                    case UDP_OPTIONS -> OptionTable.udp();
-                };
+        final Object part = switch (this) {
+            case AERON_COUNTERS -> CounterTable.make(AeronCounter.class, "");
+            case AERON_OPTIONS -> OptionTable.aeron();
+            case BOUNDS -> SettingTables.bounds();
+            case COUNTERS -> CounterTable.make(NodeCounter.class, "");
+            case FINDINGS -> FindingTable.make();
+            case MESSAGES -> MessageTables.make();
+            case METRICS -> MetricTable.make();
+            case PACKAGES -> PackageTable.make();
+            case RETENTION -> SettingTables.retention();
+            case RHYTHM -> SettingTables.rhythm();
+            case SETTINGS -> SettingTables.settings();
+            case TCP_OPTIONS -> OptionTable.tcp();
+            case UDP_COUNTERS -> CounterTable.make(UdpCounter.class, "transport ");
+            case UDP_OPTIONS -> OptionTable.udp();
+        };
         return part.toString();
     }
 

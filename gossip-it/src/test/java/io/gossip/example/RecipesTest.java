@@ -109,8 +109,10 @@ class RecipesTest {
 
     @Test
     void shouldLeaveNoCachedRowStale() {
-        exercise(SharedCache::new, (node, cache) -> changeRows(cache, BURST, () -> {}), caches -> caches.values()
-                .forEach(this::assertFresh));
+        exercise(
+                SharedCache::new,
+                (node, cache) -> changeRows(cache, BURST, () -> {}),
+                caches -> caches.values().forEach(this::assertFresh));
     }
 
     @ParameterizedTest

@@ -101,10 +101,12 @@ class ExtremeSettingsTest {
                 named("longest leave", node -> node.leaveAtClose(ofMinutes(1)).leaveAtShutdown(ofMinutes(1))),
                 named("lowest generation", node -> node.generation(1)),
                 named("highest generation", node -> node.generation(1L << 47)),
-                named("lowest listenerCapacity", node -> node.listenerCapacity(1)
-                        .listener(event -> {})),
-                named("highest listenerCapacity", node -> node.listenerCapacity(1_000_000)
-                        .listener(event -> {})));
+                named(
+                        "lowest listenerCapacity",
+                        node -> node.listenerCapacity(1).listener(event -> {})),
+                named(
+                        "highest listenerCapacity",
+                        node -> node.listenerCapacity(1_000_000).listener(event -> {})));
     }
 
     @ParameterizedTest

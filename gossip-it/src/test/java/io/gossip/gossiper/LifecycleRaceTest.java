@@ -316,9 +316,12 @@ class LifecycleRaceTest {
                 new Call("joinAsync", Allowed.NONE, () -> follow(node.joinAsync(List.of(peer.address())), phase)),
                 new Call(
                         "pingAsync", Allowed.NONE, () -> follow(node.pingAsync(peer.nodeId(), peer.address()), answer)),
-                new Call("durable", Allowed.NONE, () -> node.configuration()
-                        .durableDirectory()
-                        .ifPresent(path -> follow(node.durable(), phase))));
+                new Call(
+                        "durable",
+                        Allowed.NONE,
+                        () -> node.configuration()
+                                .durableDirectory()
+                                .ifPresent(path -> follow(node.durable(), phase))));
     }
 
     private void make(final Call call) {
@@ -349,8 +352,10 @@ class LifecycleRaceTest {
         if (!failures.isEmpty()) {
             throw new AssertionError(context + " " + failures, failures.peek());
         }
-        await("all threads end, " + context, () -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("gossip-racer")));
+        await(
+                "all threads end, " + context,
+                () -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().startsWith("gossip-racer")));
         await("each begin has one end, " + context, () -> duty.begun() == duty.ended());
         for (Transport transport = transports.opened.poll(); transport != null; transport = transports.opened.poll()) {
             assertEquals(

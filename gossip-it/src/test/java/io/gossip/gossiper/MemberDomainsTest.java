@@ -84,8 +84,9 @@ class MemberDomainsTest {
     @Test
     void shouldWarnWhenAnIdIsNoMember() {
         final List<String> warnings = new ArrayList<>();
-        SettingLog.redirect(warnings::add, () -> node().memberDomains("west=standby1")
-                        .build())
+        SettingLog.redirect(
+                        warnings::add,
+                        () -> node().memberDomains("west=standby1").build())
                 .close();
 
         assertTrue(warnings.toString().contains("'west': this id is not among the members"), warnings::toString);

@@ -25,8 +25,10 @@ class RealHostTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
     private static void awaitNoThreadOf(final String id) {
-        Awaitility.await().atMost(TIMEOUT).until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().equals("gossip-" + id + "-duties")));
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().equals("gossip-" + id + "-duties")));
     }
 
     @Test

@@ -158,8 +158,10 @@ class RealRolloutIT {
 
             moved.start(other.address());
 
-            Awaitility.await().atMost(TIMEOUT).during(Duration.ofSeconds(3)).until(() -> up(other)
-                    .equals(List.of("moved", "other")));
+            Awaitility.await()
+                    .atMost(TIMEOUT)
+                    .during(Duration.ofSeconds(3))
+                    .until(() -> up(other).equals(List.of("moved", "other")));
             assertEquals(List.of("old"), up(old));
         }
     }
@@ -169,8 +171,10 @@ class RealRolloutIT {
         final Gossiper a = start("a", DEFAULTS);
         start("b", DEFAULTS);
         // Of two single voters whose nodes have both just started, either may be the one that waits.
-        Awaitility.await().atMost(TIMEOUT).during(Duration.ofSeconds(4)).until(() -> a.health()
-                .ready());
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .during(Duration.ofSeconds(4))
+                .until(() -> a.health().ready());
         try (Gossiper stale = withoutJournal("stale");
                 Duties ofStale = Duties.of(stale, "stale")) {
             await(() -> !ofStale.isVoterStarting());

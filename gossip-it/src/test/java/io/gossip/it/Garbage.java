@@ -55,12 +55,11 @@ final class Garbage {
 
     /** @return a connection as of a node, with one message: noise, or a packet as above */
     byte[] connection() {
-        final byte[] message =
-                switch (random.nextInt(3)) {
-                    case 0 -> noise();
-                    case 1 -> damagedPacket();
-                    default -> foreignPacket();
-                };
+        final byte[] message = switch (random.nextInt(3)) {
+            case 0 -> noise();
+            case 1 -> damagedPacket();
+            default -> foreignPacket();
+        };
         return joined(preamble(), announcement(message.length), message);
     }
 

@@ -20,10 +20,12 @@ class JoinStormIT {
             throws InterruptedException {
         try (LoopbackCluster cluster = new LoopbackCluster(transport.transportName(), size)) {
             cluster.startAllAtOnce();
-            assertTrue(cluster.awaitAgreement(Duration.ofSeconds(100)).isPresent(), () -> cluster.nodes().stream()
-                    .map(node -> node.nodes().size())
-                    .toList()
-                    .toString());
+            assertTrue(
+                    cluster.awaitAgreement(Duration.ofSeconds(100)).isPresent(),
+                    () -> cluster.nodes().stream()
+                            .map(node -> node.nodes().size())
+                            .toList()
+                            .toString());
         }
     }
 }

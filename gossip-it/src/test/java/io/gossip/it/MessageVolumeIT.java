@@ -134,8 +134,9 @@ class MessageVolumeIT {
                     });
         }
         permits.acquire(IN_FLIGHT);
-        Awaitility.await().atMost(TIMEOUT).until(() -> IntStream.range(0, NODES)
-                .allMatch(node -> nextEvents.get(node) == sent));
+        Awaitility.await()
+                .atMost(TIMEOUT)
+                .until(() -> IntStream.range(0, NODES).allMatch(node -> nextEvents.get(node) == sent));
         assertNull(violation.get());
     }
 }

@@ -125,13 +125,14 @@ class PassedLockTest {
             final Optional<DutyLock> lock = member.duties.tryTake("job", HOUR);
             threads.execute(() -> {
                 member.working.countDown();
-                await().pollInSameThread().until(() -> member.duties
-                        .tryTake("other", HOUR)
-                        .map(other -> {
-                            other.close();
-                            return other;
-                        })
-                        .isEmpty());
+                await().pollInSameThread()
+                        .until(() -> member.duties
+                                .tryTake("other", HOUR)
+                                .map(other -> {
+                                    other.close();
+                                    return other;
+                                })
+                                .isEmpty());
                 assertTrue(lock.orElseThrow().holds());
                 member.work(lock);
             });

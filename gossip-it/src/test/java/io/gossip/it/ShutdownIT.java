@@ -138,8 +138,10 @@ class ShutdownIT {
 
     private static void check(final Peer peer, final PrintingProcess process) throws InterruptedException {
         final ShutdownCase row = peer.row();
-        await(row.id()).pollDelay(Duration.ZERO).atMost(ofMinutes(4)).until(() -> !peer.ends()
-                .isEmpty());
+        await(row.id())
+                .pollDelay(Duration.ZERO)
+                .atMost(ofMinutes(4))
+                .until(() -> !peer.ends().isEmpty());
         assertEquals(
                 List.of(row.isGraceful() ? GossipEvent.MemberLeft.class : GossipEvent.MemberFailed.class),
                 List.copyOf(peer.ends()),

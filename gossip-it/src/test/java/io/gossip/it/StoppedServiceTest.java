@@ -30,8 +30,9 @@ class StoppedServiceTest {
     }
 
     private static void awaitNames(final Gossiper node, final Services services, final String... names) {
-        assertTrue(node.await(seen -> services.names().equals(Set.of(names)), PATIENCE), () -> services.names()
-                .toString());
+        assertTrue(
+                node.await(seen -> services.names().equals(Set.of(names)), PATIENCE),
+                () -> services.names().toString());
     }
 
     @Test

@@ -113,8 +113,9 @@ class ReleasedBuildIT {
                 state -> state.statuses().equals(statuses) && state.values().equals(values);
         RemoteCluster.await("all have " + values, agrees, released);
         for (final Gossiper node : present) {
-            assertTrue(node.await(store -> agrees.test(NodeState.of(store)), LIMIT), () -> NodeState.of(node)
-                    .toString());
+            assertTrue(
+                    node.await(store -> agrees.test(NodeState.of(store)), LIMIT),
+                    () -> NodeState.of(node).toString());
         }
     }
 

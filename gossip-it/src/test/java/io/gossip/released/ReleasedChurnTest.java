@@ -90,8 +90,10 @@ class ReleasedChurnTest {
     private void runJobs(final VirtualCluster cluster, final int count) {
         for (int i = 0; i < count; i++) {
             final int number = jobs++;
-            cluster.node("owner").store().updateSelf(batch -> batch.put(StoreKey.int64(JOB + number), 1L)
-                    .remove(StoreKey.int64(JOB + (number - LIVE_JOBS))));
+            cluster.node("owner")
+                    .store()
+                    .updateSelf(batch -> batch.put(StoreKey.int64(JOB + number), 1L)
+                            .remove(StoreKey.int64(JOB + (number - LIVE_JOBS))));
             if (i % 50 == 0) {
                 cluster.run(Duration.ofMillis(50));
                 IntStream.range(0, peers.size()).forEach(this::assertShowsOneVersion);

@@ -146,8 +146,9 @@ class ReleasedDisasterTest {
                 cluster.add(5 + i);
                 if (i % 10 == 9) {
                     cluster.network.run(Duration.ofSeconds(3));
-                    cluster.nodes.subList(i - 4, i + 6).forEach(node -> node.kill()
-                            .run());
+                    cluster.nodes
+                            .subList(i - 4, i + 6)
+                            .forEach(node -> node.kill().run());
                     cluster.network.run(Duration.ofSeconds(8));
                 }
             }

@@ -88,9 +88,10 @@ class ReleasedOnlookersTest {
         }
         cluster.await(
                 "all is read",
-                () -> stores.subList(0, MEMBERS).stream().allMatch(member -> onlooker.store()
-                        .value(member.nodeId(), KEY)
-                        .equals(Optional.of("by " + member.nodeId()))),
+                () -> stores.subList(0, MEMBERS).stream()
+                        .allMatch(member -> onlooker.store()
+                                .value(member.nodeId(), KEY)
+                                .equals(Optional.of("by " + member.nodeId()))),
                 LIMIT);
         cluster.node("n1").messenger().answer(QUESTION, asked -> asked.answer("yes, " + asked.value()));
         final CompletableFuture<String> answer =

@@ -58,9 +58,13 @@ class ReleasedReceiptsTest {
                 .nodes(1)
                 .link(LinkModel.fixed(ofMillis(50)))
                 .start();
-        server.apply(cluster).answer(WORK, asked -> cluster.network()
-                .time()
-                .scheduleAfter(ofMillis(Long.parseLong(asked.value().strip())), () -> asked.answer("")));
+        server.apply(cluster)
+                .answer(
+                        WORK,
+                        asked -> cluster.network()
+                                .time()
+                                .scheduleAfter(
+                                        ofMillis(Long.parseLong(asked.value().strip())), () -> asked.answer("")));
         final Messenger caller = join(callers, cluster, "caller", "10.9.9.1");
         cluster.run(ofSeconds(12));
         final AtomicInteger copies = new AtomicInteger();

@@ -50,9 +50,11 @@ class RollingUpgradeIT {
         final List<Release> releases = commit != null
                 ? List.of(Release.of(commit))
                 : Release.since(LongTests.areFull() ? Release.EIGHTH : Release.newest());
-        return releases.stream().flatMap(release -> Stream.of(TransportUnderTest.values())
-                .filter(transport -> transport != TransportUnderTest.TCP || release.compareTo(Release.TWELFTH) >= 0)
-                .map(transport -> Arguments.of(release, transport)));
+        return releases.stream()
+                .flatMap(release -> Stream.of(TransportUnderTest.values())
+                        .filter(transport ->
+                                transport != TransportUnderTest.TCP || release.compareTo(Release.TWELFTH) >= 0)
+                        .map(transport -> Arguments.of(release, transport)));
     }
 
     @ParameterizedTest

@@ -98,8 +98,8 @@ final class EditProperties {
                 return owner.emptyDelta(1).purge(version + 1, version);
             }
             final int count = 1 + random.nextInt(Math.min(4, owner.keys.size()));
-            final int known = random.nextInt(
-                    1 + (int) Math.min(Math.min(4, owner.keys.size() - count), version - owner.purgeFloor));
+            final int known = random.nextInt(1
+                    + (int) Math.min(Math.min(4, owner.keys.size() - count), version - owner.purgeFloor));
             return owner.overlappingDelta(key, known, count, variesLengths ? random.nextInt(12) : Long.BYTES);
         }
 

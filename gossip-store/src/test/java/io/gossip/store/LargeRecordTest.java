@@ -233,8 +233,9 @@ final class LargeRecordTest {
         final OwnerSnapshot before = owner.reader().snapshot(OWNER);
         final ValueCursor cursor = owner.reader().cursor(OWNER, key(1));
         failsPublish = true;
-        assertThrows(StackOverflowError.class, () -> owner.self()
-                .batch(batch -> batch.remove(key(1)).put(key(100), VALUE)));
+        assertThrows(
+                StackOverflowError.class,
+                () -> owner.self().batch(batch -> batch.remove(key(1)).put(key(100), VALUE)));
         assertEquals(before, owner.reader().snapshot(OWNER));
         assertTrue(cursor.refresh());
 

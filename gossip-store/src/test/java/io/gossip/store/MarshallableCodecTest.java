@@ -144,8 +144,9 @@ final class MarshallableCodecTest {
         assertThrows(InvalidValueException.class, () -> codec.decode(null, 0, 0));
         assertThrows(InvalidValueException.class, () -> codec.decode(four, 3, 2));
         assertThrows(InvalidValueException.class, () -> codec.decode(four, -1, 2));
-        assertThrows(CodecException.class, () -> MarshallableCodec.of(() -> (Quote) null)
-                .decode(four, 0, 4));
+        assertThrows(
+                CodecException.class,
+                () -> MarshallableCodec.of(() -> (Quote) null).decode(four, 0, 4));
     }
 
     @Test

@@ -86,8 +86,9 @@ final class OwnerScript {
     }
 
     private void batch(final String key, final long value) {
-        own.self().batch(batch -> batch.put(StoreKey.bytes(key), MergeAdversary.bytes(value))
-                .put(StoreKey.bytes(key + "'"), MergeAdversary.bytes(value)));
+        own.self()
+                .batch(batch -> batch.put(StoreKey.bytes(key), MergeAdversary.bytes(value))
+                        .put(StoreKey.bytes(key + "'"), MergeAdversary.bytes(value)));
         history.set(key, value);
         history.set(key + "'", value);
     }

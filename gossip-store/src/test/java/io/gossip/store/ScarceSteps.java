@@ -65,16 +65,24 @@ final class ScarceSteps {
         final ChunkBuffer far = chunk(FAR + 3, 0, 1, 1);
         final ChunkBuffer farther = chunk(FAR + 5, 0, 1, 1);
         add("first chunk", store -> {}, store -> store.replica().merge(first));
-        add("next life", store -> hear(store, first, 5), store -> store.replica()
-                .merge(nextLife));
+        add(
+                "next life",
+                store -> hear(store, first, 5),
+                store -> store.replica().merge(nextLife));
         add("part", store -> {}, store -> store.replica().merge(part));
-        add("last part", store -> store.replica().merge(part), store -> store.replica()
-                .merge(rest));
+        add(
+                "last part",
+                store -> store.replica().merge(part),
+                store -> store.replica().merge(rest));
         add("word", store -> hear(store, first, 5), store -> store.replica().heard(OWNER, 7, 1, 3));
-        add("far life", store -> hearFar(store, far, 0), store -> store.replica()
-                .merge(farther));
-        add("forgetting", store -> hearFar(store, far, MergeRules.MAX_ROUNDS), store -> store.replica()
-                .onRound());
+        add(
+                "far life",
+                store -> hearFar(store, far, 0),
+                store -> store.replica().merge(farther));
+        add(
+                "forgetting",
+                store -> hearFar(store, far, MergeRules.MAX_ROUNDS),
+                store -> store.replica().onRound());
     }
 
     private static void hear(final ScarceStore store, final ChunkBuffer chunk, final long counter) {
@@ -96,30 +104,44 @@ final class ScarceSteps {
         add("release", store -> hear(store, first, 5), store -> store.replica().release(OWNER));
         // With so many one of the tables has to grow.
         for (final int others : new int[] {8, 14, 30}) {
-            add("hold beside " + others, store -> store.holdOthers(others), store -> store.replica()
-                    .hold(NEW));
+            add(
+                    "hold beside " + others,
+                    store -> store.holdOthers(others),
+                    store -> store.replica().hold(NEW));
         }
         add("hold aside", store -> {}, store -> store.replica().holdAside(NEW));
-        add("hold what is aside", store -> store.replica().holdAside(NEW), store -> store.replica()
-                .hold(NEW));
+        add(
+                "hold what is aside",
+                store -> store.replica().holdAside(NEW),
+                store -> store.replica().hold(NEW));
     }
 
     private void addWrites() {
         final Generation next = new Generation(2, 2);
         add("put", store -> {}, store -> store.self().put(KEY, VALUE));
         add("put for a time", store -> {}, store -> store.self().put(KEY, VALUE, TTL));
-        add("put for another time", store -> store.self().put(KEY, VALUE, TTL.dividedBy(2)), store -> store.self()
-                .put(KEY, VALUE, TTL));
-        add("batch", ScarceSteps::putMany, store -> store.self()
-                .batch(batch -> batch.put(KEY, VALUE, TTL).put(OTHER, VALUE, TTL)));
-        add("remove", store -> store.self().put(KEY, VALUE, TTL), store -> store.self()
-                .remove(KEY));
+        add(
+                "put for another time",
+                store -> store.self().put(KEY, VALUE, TTL.dividedBy(2)),
+                store -> store.self().put(KEY, VALUE, TTL));
+        add(
+                "batch",
+                ScarceSteps::putMany,
+                store -> store.self().batch(batch -> batch.put(KEY, VALUE, TTL).put(OTHER, VALUE, TTL)));
+        add(
+                "remove",
+                store -> store.self().put(KEY, VALUE, TTL),
+                store -> store.self().remove(KEY));
         add("expire", ScarceSteps::putAndLook, store -> store.self().expire(TTL.toNanos()));
-        add("limit time", store -> store.self().put(KEY, VALUE), store -> store.self()
-                .limitTime(KEY, 500));
+        add(
+                "limit time",
+                store -> store.self().put(KEY, VALUE),
+                store -> store.self().limitTime(KEY, 500));
         add("purge", ScarceSteps::putAndRemove, store -> store.self().tryPurge(2));
-        add("relive", store -> store.self().put(KEY, VALUE), store -> store.self()
-                .relive(next));
+        add(
+                "relive",
+                store -> store.self().put(KEY, VALUE),
+                store -> store.self().relive(next));
     }
 
     private static void putMany(final ScarceStore store) {

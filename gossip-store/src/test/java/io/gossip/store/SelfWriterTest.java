@@ -101,11 +101,13 @@ final class SelfWriterTest {
         final AtomicReference<Batch> kept = new AtomicReference<>();
         self.batch(kept::set);
         assertMessage(
-                InvalidValueException.class, "the batch was used after its callback returned, key=a", () -> kept.get()
-                        .put(A, "1"));
+                InvalidValueException.class,
+                "the batch was used after its callback returned, key=a",
+                () -> kept.get().put(A, "1"));
         assertMessage(
-                InvalidValueException.class, "the batch was used after its callback returned, key=b", () -> kept.get()
-                        .remove(B));
+                InvalidValueException.class,
+                "the batch was used after its callback returned, key=b",
+                () -> kept.get().remove(B));
         assertEquals(0, self.version());
     }
 

@@ -97,8 +97,8 @@ final class StoreAllocationTest {
     @Test
     void shouldAllocateNothingWhenSingleEntriesAreAppendedAndCompacted() {
         final SteadyChunk one = new SteadyChunk(1, 64);
-        assertNoGarbage(
-                () -> assertEquals(MergeOutcome.PUBLISHED, store.replica().merge(one.of(hashes[0], version++))));
+        assertNoGarbage(() ->
+                assertEquals(MergeOutcome.PUBLISHED, store.replica().merge(one.of(hashes[0], version++))));
     }
 
     @Test

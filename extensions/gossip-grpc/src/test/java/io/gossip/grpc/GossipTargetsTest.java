@@ -80,8 +80,9 @@ class GossipTargetsTest {
     }
 
     private static String refusal(final String target) {
-        final String message = assertThrows(RuntimeException.class, () -> ManagedChannelBuilder.forTarget(target)
-                        .build())
+        final String message = assertThrows(
+                        RuntimeException.class,
+                        () -> ManagedChannelBuilder.forTarget(target).build())
                 .toString();
         assertTrue(message.contains(InvalidValueException.class.getSimpleName()), message);
         return message;

@@ -201,11 +201,13 @@ class NodeServerTest {
         final Path counters = directory.resolve("counters");
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             final String address = "127.0.0.1:" + taken.getLocalPort();
-            final GossipException error = assertThrows(GossipException.class, () -> Gossiper.builder()
-                    .nodeId("a")
-                    .countersFile(counters)
-                    .http(address)
-                    .build());
+            final GossipException error = assertThrows(
+                    GossipException.class,
+                    () -> Gossiper.builder()
+                            .nodeId("a")
+                            .countersFile(counters)
+                            .http(address)
+                            .build());
             assertTrue(error.getMessage().contains("http=" + address), error.getMessage());
         }
         assertDoesNotThrow(() -> Gossiper.builder()

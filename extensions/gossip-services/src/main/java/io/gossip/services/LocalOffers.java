@@ -86,7 +86,10 @@ final class LocalOffers {
 
     /** A simulated node runs one task at a time, and needs no lock. */
     private void update(final Consumer<Batch> writes) {
-        node.support().moduleThreads().ifPresentOrElse(threads -> threads.updateExclusively(writes), () -> node.store()
-                .updateSelf(writes));
+        node.support()
+                .moduleThreads()
+                .ifPresentOrElse(
+                        threads -> threads.updateExclusively(writes),
+                        () -> node.store().updateSelf(writes));
     }
 }

@@ -236,15 +236,16 @@ class ServiceAutoConfigurationTest {
 
     @Test
     void shouldSayWhichNameIsNone() {
-        final String message = assertThrows(RuntimeException.class, () -> run(
-                                "local.server.port=8123", "spring.application.name=" + "x".repeat(101))
-                        .close())
+        final String message = assertThrows(
+                        RuntimeException.class,
+                        () -> run("local.server.port=8123", "spring.application.name=" + "x".repeat(101))
+                                .close())
                 .getCause()
                 .toString();
         assertTrue(message.contains("spring.application.name") && message.contains("at most 100 characters"), message);
-        final RuntimeException error =
-                assertThrows(RuntimeException.class, () -> run("spring.cloud.loadbalancer.zone=eu 1")
-                        .close());
+        final RuntimeException error = assertThrows(
+                RuntimeException.class,
+                () -> run("spring.cloud.loadbalancer.zone=eu 1").close());
         assertTrue(
                 Stream.iterate(error, cause -> cause != null, Throwable::getCause)
                         .anyMatch(cause -> String.valueOf(cause).contains("spring.cloud.loadbalancer.zone: ")),

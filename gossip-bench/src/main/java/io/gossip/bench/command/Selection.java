@@ -69,8 +69,9 @@ final class Selection {
     }
 
     private static boolean matches(final BenchmarkListEntry entry, final List<Pattern> asked) {
-        return names(entry).stream().anyMatch(name -> asked.stream()
-                .anyMatch(regex -> regex.matcher(name).find()));
+        return names(entry).stream()
+                .anyMatch(name ->
+                        asked.stream().anyMatch(regex -> regex.matcher(name).find()));
     }
 
     private static List<String> names(final BenchmarkListEntry entry) {

@@ -94,14 +94,12 @@ final class NodeHost {
 
     private void start(final String name, final String seed) throws Exception {
         final PeerNode.Listener listener = (event, subject) -> report(event, name, subject);
-        final PeerNode node =
-                switch (library) {
-                    case GOSSIP -> new GossipNode(name, seed, listener);
-                    case SCALECUBE -> new ScalecubeNode(name, seed, listener);
-                    case JGROUPS -> new JGroupsNode(name, seed, listener);
-                    case MEMBERLIST, MEMBERLIST_EQUAL ->
-                        throw new IllegalArgumentException("memberlist runs in a Go program");
-                };
+        final PeerNode node = switch (library) {
+            case GOSSIP -> new GossipNode(name, seed, listener);
+            case SCALECUBE -> new ScalecubeNode(name, seed, listener);
+            case JGROUPS -> new JGroupsNode(name, seed, listener);
+            case MEMBERLIST, MEMBERLIST_EQUAL -> throw new IllegalArgumentException("memberlist runs in a Go program");
+        };
         nodes.put(name, node);
         report(Event.VERSION, name, version());
         reportCompilation(name);

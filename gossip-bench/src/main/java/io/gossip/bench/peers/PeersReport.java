@@ -34,10 +34,11 @@ final class PeersReport {
         lines.addAll(List.of("", row(title, Library::title), "|---" + "|---:".repeat(results.size()) + "|"));
         for (final Metric metric : Metric.values()) {
             if (results.values().stream().anyMatch(result -> result.containsKey(metric))) {
-                lines.add(row(metric.title(), library -> Optional.ofNullable(
-                                results.get(library).get(metric))
-                        .map(statistic)
-                        .orElse("failed")));
+                lines.add(row(
+                        metric.title(),
+                        library -> Optional.ofNullable(results.get(library).get(metric))
+                                .map(statistic)
+                                .orElse("failed")));
             }
         }
     }

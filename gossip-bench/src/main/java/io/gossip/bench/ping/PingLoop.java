@@ -43,13 +43,12 @@ public final class PingLoop implements AutoCloseable {
         clock = System::nanoTime;
         driverOrNull = over == Over.MEMORY ? AeronEnd.launch(ThreadingMode.SHARED, new BackoffIdleStrategy()) : null;
         final Path directory = Path.of(driverOrNull == null ? "" : driverOrNull.aeronDirectoryName());
-        final PingVariant variant =
-                switch (over) {
-                    case CHANNEL -> PingVariant.CHANNEL_SPIN;
-                    case UDP -> PingVariant.UDP_SPIN;
-                    case MEMORY -> PingVariant.BARE_IPC_SPIN;
-                    case AERON -> PingVariant.AERON_SPIN;
-                };
+        final PingVariant variant = switch (over) {
+            case CHANNEL -> PingVariant.CHANNEL_SPIN;
+            case UDP -> PingVariant.UDP_SPIN;
+            case MEMORY -> PingVariant.BARE_IPC_SPIN;
+            case AERON -> PingVariant.AERON_SPIN;
+        };
         from = variant.open(directory);
         to = variant.open(directory);
         from.connect(to.port());

@@ -51,13 +51,12 @@ final class StalenessChart {
     }
 
     private void drawStore(final StoreKind kind, final SortedMap<Integer, Totals> byRate, final int legendY) {
-        final String colour =
-                switch (kind) {
-                    case SOCKETS -> "#1a7f37";
-                    case UDP -> "#1f6feb";
-                    case AERON -> "#bc4c00";
-                    case HAZELCAST -> "#57606a";
-                };
+        final String colour = switch (kind) {
+            case SOCKETS -> "#1a7f37";
+            case UDP -> "#1f6feb";
+            case AERON -> "#bc4c00";
+            case HAZELCAST -> "#57606a";
+        };
         text(LEFT + WIDTH + 20, legendY, "fill='" + colour + "'", kind.title());
         for (final int percentile : List.of(50, 99)) {
             final List<String> points = new ArrayList<>();

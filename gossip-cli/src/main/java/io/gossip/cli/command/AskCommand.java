@@ -93,9 +93,11 @@ final class AskCommand implements Callable<Integer> {
         final Json json = Json.object()
                 .put("event", row.value().isPresent() ? "answer" : "missing")
                 .put("node", row.node().value());
-        return row.value().map(json::putValue).orElseGet(() -> json.put("reason", row.reason())
-                .put("mayHaveRun", row.mayHaveRun())
-                .put("fact", row.fact()));
+        return row.value()
+                .map(json::putValue)
+                .orElseGet(() -> json.put("reason", row.reason())
+                        .put("mayHaveRun", row.mayHaveRun())
+                        .put("fact", row.fact()));
     }
 
     private static String text(final AnswerRow row) {

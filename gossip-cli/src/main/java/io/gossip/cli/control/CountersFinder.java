@@ -48,8 +48,10 @@ public final class CountersFinder {
         for (final RunDirectory directory : directories) {
             tryRead(directory.countersOf(wanted)).ifPresent(found::add);
         }
-        return found.stream().filter(CountersFinder::isAlive).findFirst().or(() -> found.stream()
-                .findFirst());
+        return found.stream()
+                .filter(CountersFinder::isAlive)
+                .findFirst()
+                .or(() -> found.stream().findFirst());
     }
 
     private static boolean isAlive(final CountersReading reading) {

@@ -102,8 +102,12 @@ public final class Simulation {
         try {
             final List<ExperimentSettings> acts =
                     turn.stream().map(Point::settings).toList();
-            Experiment.runInTurn(acts, turn.get(0).layout(), seed, progress.of(turn, seed), result -> next.next()
-                    .complete(result));
+            Experiment.runInTurn(
+                    acts,
+                    turn.get(0).layout(),
+                    seed,
+                    progress.of(turn, seed),
+                    result -> next.next().complete(result));
             progress.onDone();
         } catch (final Throwable e) { // an OutOfMemoryError too: somebody waits for the rest
             while (next.hasNext()) {

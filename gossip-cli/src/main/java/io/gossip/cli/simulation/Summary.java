@@ -53,8 +53,10 @@ final class Summary {
 
     private static Column of(
             final Measure measure, final String title, final ToDoubleFunction<Distribution> statistic) {
-        return new Column(title, result -> Optional.ofNullable(result.measures.get(measure))
-                .map(values -> Numbers.of(statistic.applyAsDouble(values))));
+        return new Column(
+                title,
+                result -> Optional.ofNullable(result.measures.get(measure))
+                        .map(values -> Numbers.of(statistic.applyAsDouble(values))));
     }
 
     static Sheet of(final List<PointResult> results) {

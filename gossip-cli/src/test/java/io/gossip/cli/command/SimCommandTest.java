@@ -78,10 +78,11 @@ class SimCommandTest {
         final JsonNode root = new ObjectMapper().readTree(result.out());
         assertTrue(root.get("command").textValue().endsWith(" --one-cluster"), result::out);
         final StringBuilder points = new StringBuilder();
-        root.get("points").forEach(point -> points.append(point.get("scenario").textValue())
-                .append(point.get("immediateSends").booleanValue() ? "+" : "-")
-                .append(point.get("loss").asText())
-                .append(' '));
+        root.get("points")
+                .forEach(point -> points.append(point.get("scenario").textValue())
+                        .append(point.get("immediateSends").booleanValue() ? "+" : "-")
+                        .append(point.get("loss").asText())
+                        .append(' '));
         assertEquals(
                 "write+0.0 write+0.1 write-0.0 write-0.1 burst+0.0 burst+0.1 burst-0.0 burst-0.1 ", points.toString());
     }

@@ -47,8 +47,9 @@ class FieldsTest {
         refuses(new FieldWriter().bytes(new byte[] {2}), FieldReader::flag);
         refuses(new FieldWriter().bytes(new byte[] {(byte) 0xC0, (byte) 0x80}), FieldReader::text);
         refuses(new FieldWriter(), FieldReader::bytes);
-        assertThrows(ControlException.class, () -> reader(new FieldWriter().text("x"))
-                .end());
+        assertThrows(
+                ControlException.class,
+                () -> reader(new FieldWriter().text("x")).end());
     }
 
     private static void refuses(final FieldWriter written, final Function<FieldReader, ?> read) {

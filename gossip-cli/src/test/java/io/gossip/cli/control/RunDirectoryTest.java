@@ -232,8 +232,9 @@ class RunDirectoryTest {
             try (ControlServer other = serve(directory, "b")) {
                 assertEquals(
                         "several agents are running, choose one with --agent, running=[b, a.sock (does not answer)]",
-                        assertThrows(ControlException.class, () -> new AgentFinder(List.of(directory))
-                                        .find(Optional.empty()))
+                        assertThrows(
+                                        ControlException.class,
+                                        () -> new AgentFinder(List.of(directory)).find(Optional.empty()))
                                 .getMessage());
                 assertTrue(Files.exists(other.socket()));
             }

@@ -46,12 +46,11 @@ public final class MergeLimiter {
 
     /** Records a merge if its cost may have been proportional to the size of the record. */
     public void add(final long ownerHash, final MergeOutcome outcome) {
-        final boolean isExpensive =
-                switch (outcome) {
-                    case PUBLISHED, STAGED -> true;
-                    case REFUSED -> store.replica().owner(ownerHash) != null; // an unknown owner's chunk is not scanned
-                    default -> false;
-                };
+        final boolean isExpensive = switch (outcome) {
+            case PUBLISHED, STAGED -> true;
+            case REFUSED -> store.replica().owner(ownerHash) != null; // an unknown owner's chunk is not scanned
+            default -> false;
+        };
         if (!isExpensive || ++changes < FREE) {
             return;
         }

@@ -38,16 +38,15 @@ public record MemberSetSummary(int size, long sum, long sumOfSquares, long sumOf
         final long p2 = sumOfSquares - other.sumOfSquares;
         final long p3 = sumOfCubes - other.sumOfCubes;
         final boolean isEven = other.size % 2 == 0;
-        final boolean alwaysOverlap =
-                switch (size - other.size) {
-                    // The sets are equal, or one member replaces another.
-                    case 0 -> (p1 == 0 && p2 == 0) || (isEven && 4 * p1 * p3 == 3 * p2 * p2 + p1 * p1 * p1 * p1);
-                    // One member is added.
-                    case 1 -> p1 * p1 == p2;
-                    // Two members are added (Newton's identity for a third elementary symmetric polynomial of 0).
-                    case 2 -> isEven && p1 * p1 * p1 + 2 * p3 == 3 * p1 * p2;
-                    default -> false;
-                };
+        final boolean alwaysOverlap = switch (size - other.size) {
+            // The sets are equal, or one member replaces another.
+            case 0 -> (p1 == 0 && p2 == 0) || (isEven && 4 * p1 * p3 == 3 * p2 * p2 + p1 * p1 * p1 * p1);
+            // One member is added.
+            case 1 -> p1 * p1 == p2;
+            // Two members are added (Newton's identity for a third elementary symmetric polynomial of 0).
+            case 2 -> isEven && p1 * p1 * p1 + 2 * p3 == 3 * p1 * p2;
+            default -> false;
+        };
         return !alwaysOverlap;
     }
 }

@@ -329,8 +329,10 @@ class DeclaredNodesTest {
         final NodeId nobody = NodeId.of("nobody");
         a.node.store().updateSelfStatus(status);
         assertEquals(status == NodeStatus.UP ? nobody : A, a.node.declarations().externalNodeLeave(nobody));
-        refuses(InvalidValueException.class, "nodeId=null", () -> a.node.declarations()
-                .externalNodeLeave(null));
+        refuses(
+                InvalidValueException.class,
+                "nodeId=null",
+                () -> a.node.declarations().externalNodeLeave(null));
         assertEquals(List.of(), a.events);
     }
 

@@ -169,14 +169,15 @@ class GossipNodeProperties {
                     .append(Long.toHexString(peer.node.rootHash()));
             final Map<NodeId, ClusterView.Member> members =
                     peer.node.store().view().members();
-            members.values().forEach(member -> text.append("\n    ")
-                    .append(member.id())
-                    .append(' ')
-                    .append(member.status())
-                    .append(' ')
-                    .append(member.incarnation())
-                    .append(" v")
-                    .append(peer.node.store().localNodeInfo(member.id()).version()));
+            members.values()
+                    .forEach(member -> text.append("\n    ")
+                            .append(member.id())
+                            .append(' ')
+                            .append(member.status())
+                            .append(' ')
+                            .append(member.incarnation())
+                            .append(" v")
+                            .append(peer.node.store().localNodeInfo(member.id()).version()));
         }
         return text.toString();
     }

@@ -303,11 +303,13 @@ class GossipNodeTest {
         net.kill(seed);
         final Net.Peer again = net.start(0, open(0));
         await("found", () -> sees(again, 1, NodeStatus.UP));
-        await("known in its new life", () -> view(b).members()
-                .get(Cluster.id(0))
-                .incarnation()
-                .generation()
-                .equals(again.node.generation()));
+        await(
+                "known in its new life",
+                () -> view(b).members()
+                        .get(Cluster.id(0))
+                        .incarnation()
+                        .generation()
+                        .equals(again.node.generation()));
         await("same hash", () -> again.node.rootHash() == b.node.rootHash());
     }
 

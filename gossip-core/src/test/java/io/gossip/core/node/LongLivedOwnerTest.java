@@ -24,9 +24,11 @@ class LongLivedOwnerTest {
 
     private void awaitAt(final List<Net.Peer> peers, final Net.Peer owner, final String value) {
         assertTrue(
-                net.runUntil(Duration.ofSeconds(2), () -> peers.stream()
-                        .allMatch(peer -> value.equals(
-                                peer.node.store().value(owner.id(), KEY).orElse(null)))),
+                net.runUntil(
+                        Duration.ofSeconds(2),
+                        () -> peers.stream()
+                                .allMatch(peer -> value.equals(
+                                        peer.node.store().value(owner.id(), KEY).orElse(null)))),
                 value);
     }
 

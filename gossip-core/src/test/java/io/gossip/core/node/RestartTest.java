@@ -63,8 +63,11 @@ class RestartTest {
             net.start(peer, 0);
             peers.add(peer);
         }
-        await("all see all", () -> peers.stream()
-                .allMatch(a -> peers.stream().allMatch(b -> colorAt(a, b).equals("color of " + b.n))));
+        await(
+                "all see all",
+                () -> peers.stream()
+                        .allMatch(
+                                a -> peers.stream().allMatch(b -> colorAt(a, b).equals("color of " + b.n))));
         await(
                 "all agree",
                 () -> peers.stream()

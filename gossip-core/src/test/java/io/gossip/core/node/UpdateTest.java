@@ -292,8 +292,10 @@ class UpdateTest {
         refuses(InvalidValueException.class, "records=null", () -> store(a).update(null));
         refuses(a, InvalidValueException.class, "record=null", null);
         refuses(a, InvalidValueException.class, "key='" + B + "' id='" + A + "'", record(A, 5, 3, "key"));
-        refuses(InvalidValueException.class, "nodeId=null", () -> store(a).update(
-                        Collections.singletonMap(null, record(B, 5, 3))));
+        refuses(
+                InvalidValueException.class,
+                "nodeId=null",
+                () -> store(a).update(Collections.singletonMap(null, record(B, 5, 3))));
         refuses(
                 a,
                 InvalidValueException.class,

@@ -43,8 +43,8 @@ final class KilledChild {
         final SplittableRandom random = new SplittableRandom(index);
         while (true) {
             final long next = ++write;
-            gossiper.updateSelf(
-                    batch -> batch.put(number, next).put(key(next), next + "-" + "x".repeat(random.nextInt(20_000))));
+            gossiper.updateSelf(batch ->
+                    batch.put(number, next).put(key(next), next + "-" + "x".repeat(random.nextInt(20_000))));
             gossiper.durable().join();
             say("A", index, next);
         }

@@ -104,8 +104,10 @@ class BroadcastTreeTest {
         for (int members = 1; members < 60; members++) {
             final Parts parts = new Parts(0, members).withMembers(members);
             assertEquals(members, Set.copyOf(inTurn(parts)).size());
-            parts.table.peers().forEach(member -> IntStream.range(0, 10)
-                    .forEach(i -> member.link().onSilent(0)));
+            parts.table
+                    .peers()
+                    .forEach(member ->
+                            IntStream.range(0, 10).forEach(i -> member.link().onSilent(0)));
             assertTrue(parts.table.peers().get(0).link().isSilent());
             assertEquals(members, Set.copyOf(inTurn(parts)).size());
         }

@@ -77,8 +77,9 @@ class QuorumRuleTest {
 
     private static List<SmallCluster> clusters(final String domains) {
         final List<String> subsets = new ArrayList<>(List.of(""));
-        domains.chars().distinct().forEach(domain -> List.copyOf(subsets)
-                .forEach(set -> subsets.add(set + (char) domain)));
+        domains.chars()
+                .distinct()
+                .forEach(domain -> List.copyOf(subsets).forEach(set -> subsets.add(set + (char) domain)));
         final List<SmallCluster> clusters = new ArrayList<>();
         for (final String declared : subsets) {
             for (final String active : subsets) {

@@ -16,17 +16,16 @@ final class GuardedBuffer {
                 DirectBuffer.class.getClassLoader(),
                 new Class<?>[] {DirectBuffer.class},
                 (proxy, method, arguments) -> {
-                    final int width =
-                            switch (method.getName()) {
-                                case "getByte" -> 1;
-                                case "getShort" -> 2;
-                                case "getInt" -> 4;
-                                case "getLong" -> 8;
-                                case "getBytes" -> lengthOf(arguments);
-                                case "byteArray", "byteBuffer" -> -1;
-                                case "wrapAdjustment", "hashCode", "equals", "toString" -> -2;
-                                default -> throw new AssertionError("read in an unexpected way, method=" + method);
-                            };
+                    final int width = switch (method.getName()) {
+                        case "getByte" -> 1;
+                        case "getShort" -> 2;
+                        case "getInt" -> 4;
+                        case "getLong" -> 8;
+                        case "getBytes" -> lengthOf(arguments);
+                        case "byteArray", "byteBuffer" -> -1;
+                        case "wrapAdjustment", "hashCode", "equals", "toString" -> -2;
+                        default -> throw new AssertionError("read in an unexpected way, method=" + method);
+                    };
                     if (width == -1) {
                         return null;
                     }

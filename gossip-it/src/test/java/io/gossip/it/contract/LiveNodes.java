@@ -88,8 +88,11 @@ final class LiveNodes implements AutoCloseable {
 
     static void awaitUp(final List<Gossiper> nodes) {
         for (final Gossiper node : nodes) {
-            await(node, "all are UP", store -> nodes.stream()
-                    .allMatch(other -> shown(store, other.nodeId().value()) == NodeStatus.UP));
+            await(
+                    node,
+                    "all are UP",
+                    store -> nodes.stream()
+                            .allMatch(other -> shown(store, other.nodeId().value()) == NodeStatus.UP));
         }
     }
 

@@ -107,8 +107,10 @@ class MembershipContractIT {
         final Gossiper again = live.open("c", builder -> builder.bind("127.0.0.1:0"));
         again.start(GossipStartConfiguration.seeds(nodes.get(0).address()));
         LiveNodes.awaitShown(nodes.get(1), "c", NodeStatus.UP);
-        LiveNodes.await(nodes.get(1), "its old values are gone", store -> store.value(c.nodeId(), KEY)
-                .isEmpty());
+        LiveNodes.await(
+                nodes.get(1),
+                "its old values are gone",
+                store -> store.value(c.nodeId(), KEY).isEmpty());
     }
 
     /** Whatever all write, all end with the last value of each. */

@@ -37,9 +37,10 @@ public record NodeState(
     }
 
     private void addValues(final NodeId node, final NodeInfo info) {
-        info.entries().forEach((key, entry) -> entry.value()
-                .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
-                .ifPresent(value -> values.put(node + "/" + key, shown(value))));
+        info.entries()
+                .forEach((key, entry) -> entry.value()
+                        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                        .ifPresent(value -> values.put(node + "/" + key, shown(value))));
     }
 
     /** @return the value, or what identifies it when it is long: its length and checksum */

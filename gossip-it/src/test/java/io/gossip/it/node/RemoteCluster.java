@@ -116,8 +116,10 @@ public final class RemoteCluster implements AutoCloseable {
 
     /** Waits until each of the nodes has found that to be wrong. */
     public static void awaitProblem(final String code, final RemoteNode... nodes) {
-        await(code + " at all", () -> Stream.of(nodes).map(RemoteNode::problems).toList(), found -> found.stream()
-                .allMatch(codes -> codes.contains(code)));
+        await(
+                code + " at all",
+                () -> Stream.of(nodes).map(RemoteNode::problems).toList(),
+                found -> found.stream().allMatch(codes -> codes.contains(code)));
     }
 
     /** Looks at some nodes for a while, and expects that all of them show the same, every time. */

@@ -127,10 +127,13 @@ final class Deployment implements AutoCloseable {
         final String value = Long.toString(System.nanoTime());
         nodes.values().forEach(node -> node.updateSelf(KEY, value));
         final List<NodeId> ids = nodes.values().stream().map(Gossiper::nodeId).toList();
-        awaitThat("all nodes are ready and exchange values", () -> nodes.values().stream()
-                .allMatch(node -> node.health().ready()
-                        && ids.stream()
-                                .allMatch(id -> value.equals(node.values(KEY).get(id)))));
+        awaitThat(
+                "all nodes are ready and exchange values",
+                () -> nodes.values().stream()
+                        .allMatch(node -> node.health().ready()
+                                && ids.stream()
+                                        .allMatch(id ->
+                                                value.equals(node.values(KEY).get(id)))));
     }
 
     boolean areReady(final String... names) {

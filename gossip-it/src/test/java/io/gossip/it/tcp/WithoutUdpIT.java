@@ -115,8 +115,9 @@ class WithoutUdpIT {
         for (final RemoteNode node : nodes) {
             before.put(node, node.counter(PROBES));
         }
-        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> Stream.of(nodes)
-                .allMatch(node -> node.counter(PROBES) >= before.get(node) + 3));
+        await().pollInSameThread()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> Stream.of(nodes).allMatch(node -> node.counter(PROBES) >= before.get(node) + 3));
     }
 
     private static Duration timeUntilDown(final RemoteNode victim, final RemoteNode... others) {

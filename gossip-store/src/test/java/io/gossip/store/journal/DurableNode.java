@@ -134,8 +134,11 @@ final class DurableNode implements AutoCloseable {
 
     Map<String, String> values() {
         final Map<String, String> values = new TreeMap<>();
-        store.reader().snapshot(OWNER.nodeId()).entries().forEach((key, entry) -> entry.value()
-                .ifPresent(bytes -> values.put(key, new String(bytes, StandardCharsets.UTF_8))));
+        store.reader()
+                .snapshot(OWNER.nodeId())
+                .entries()
+                .forEach((key, entry) ->
+                        entry.value().ifPresent(bytes -> values.put(key, new String(bytes, StandardCharsets.UTF_8))));
         return values;
     }
 

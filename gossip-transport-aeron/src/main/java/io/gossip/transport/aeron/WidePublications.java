@@ -89,12 +89,11 @@ final class WidePublications {
         if (!wide.tryBeginRequest(nowNs)) {
             return;
         }
-        final boolean isWanted =
-                switch (wide.state()) {
-                    case REQUESTING -> hasRoom();
-                    case ACTIVE -> !budget.isExhausted();
-                    default -> true;
-                };
+        final boolean isWanted = switch (wide.state()) {
+            case REQUESTING -> hasRoom();
+            case ACTIVE -> !budget.isExhausted();
+            default -> true;
+        };
         final OutgoingStream stream = wide.stream();
         if (isWanted && packets.streamOrNull(stream.destination(), stream.address(), nowNs) != null) {
             packets.trySendControl(stream.destination(), ControlDescriptor.REQUEST, wide.sessionId(), 0, nowNs);

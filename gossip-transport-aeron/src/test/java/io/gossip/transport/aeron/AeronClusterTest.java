@@ -112,9 +112,11 @@ class AeronClusterTest {
         for (final Gossiper node : nodes) {
             node.updateSelf(LOAD, "of " + node.nodeId().value());
         }
-        until("values", () -> nodes.stream()
-                .allMatch(
-                        owner -> allHave(owner.nodeId(), "of " + owner.nodeId().value())));
+        until(
+                "values",
+                () -> nodes.stream()
+                        .allMatch(owner ->
+                                allHave(owner.nodeId(), "of " + owner.nodeId().value())));
         closeAll();
         try (Stream<Path> left = Files.list(folder)) {
             assertEquals(List.of(), left.toList());
@@ -131,8 +133,11 @@ class AeronClusterTest {
                 start("aeronDirectory", folder.resolve("driver"), key);
             }
             until("membership", this::allSeeAllUp);
-            until("all have shown that they have the key", () -> nodes.stream()
-                    .allMatch(node -> node.keys().uses().get(0).holders().size() == nodes.size()));
+            until(
+                    "all have shown that they have the key",
+                    () -> nodes.stream()
+                            .allMatch(
+                                    node -> node.keys().uses().get(0).holders().size() == nodes.size()));
             final NodeId writer = nodes.get(0).nodeId();
             nodes.get(0).updateSelf(LOAD, "before");
             until("values", () -> allHave(writer, "before"));

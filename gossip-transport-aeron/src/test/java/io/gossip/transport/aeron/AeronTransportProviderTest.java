@@ -80,17 +80,19 @@ class AeronTransportProviderTest {
                 InvalidValueException.class, () -> new AeronTransportProvider().open(with("termLength", "100000")));
         assertThrows(
                 InvalidValueException.class, () -> new AeronTransportProvider().open(with("queueLength", "1000000")));
-        assertThrows(InvalidValueException.class, () -> new AeronTransportProvider()
-                .open(new TransportConfiguration(
-                        BIND, Optional.empty(), Map.of("aeronDirectory", "/x", "embeddedDirectory", "/y"))));
+        assertThrows(
+                InvalidValueException.class,
+                () -> new AeronTransportProvider()
+                        .open(new TransportConfiguration(
+                                BIND, Optional.empty(), Map.of("aeronDirectory", "/x", "embeddedDirectory", "/y"))));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"channel-snd-ts-offset=0", "channel-rcv-ts-offset=reserved", "media-rcv-ts-offset=8"})
     void shouldRefuseChannelParametersThatWriteTimestampsIntoFrames(final String parameter) {
-        final InvalidValueException thrown =
-                assertThrows(InvalidValueException.class, () -> new AeronTransportProvider()
-                        .open(with("channelParameters", "so-sndbuf=1m|" + parameter)));
+        final InvalidValueException thrown = assertThrows(
+                InvalidValueException.class,
+                () -> new AeronTransportProvider().open(with("channelParameters", "so-sndbuf=1m|" + parameter)));
         assertTrue(thrown.getMessage().contains(parameter), thrown::getMessage);
     }
 

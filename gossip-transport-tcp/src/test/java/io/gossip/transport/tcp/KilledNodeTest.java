@@ -29,7 +29,9 @@ class KilledNodeTest {
         cluster.transports.get(3).close();
         final GossipNode victim = cluster.nodes.remove(3);
         victim.stop();
-        cluster.runUntil(Duration.ofMillis(600), () -> cluster.nodes.stream()
-                .allMatch(node -> node.status(victim.config().nodeId()) == NodeStatus.DOWN));
+        cluster.runUntil(
+                Duration.ofMillis(600),
+                () -> cluster.nodes.stream()
+                        .allMatch(node -> node.status(victim.config().nodeId()) == NodeStatus.DOWN));
     }
 }

@@ -161,7 +161,9 @@ class ProxiedClusterTest {
     }
 
     private void assertDownWithin(final Duration limit, final GossipNode victim) {
-        cluster.runUntil(limit, () -> cluster.nodes.stream()
-                .allMatch(node -> node.status(victim.config().nodeId()) == NodeStatus.DOWN));
+        cluster.runUntil(
+                limit,
+                () -> cluster.nodes.stream()
+                        .allMatch(node -> node.status(victim.config().nodeId()) == NodeStatus.DOWN));
     }
 }

@@ -36,9 +36,11 @@ class BindTest {
         try (UdpTransport transport = open(new NodeAddress("127.0.0.1", 0));
                 Socket socket = new Socket("127.0.0.1", transport.localAddress().port())) {
             assertTrue(socket.isConnected());
-            assertThrows(IOException.class, () -> new DatagramSocket(new InetSocketAddress(
-                            "127.0.0.1", transport.localAddress().port()))
-                    .close());
+            assertThrows(
+                    IOException.class,
+                    () -> new DatagramSocket(new InetSocketAddress(
+                                    "127.0.0.1", transport.localAddress().port()))
+                            .close());
         }
     }
 

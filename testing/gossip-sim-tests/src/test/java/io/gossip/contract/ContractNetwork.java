@@ -128,9 +128,12 @@ final class ContractNetwork {
     }
 
     void awaitAllUp() {
-        await("all are UP everywhere", () -> nodes.values().stream()
-                .filter(ContractNode::isRunning)
-                .allMatch(node -> nodes.keySet().stream().allMatch(other -> node.shows(other) == NodeStatus.UP)));
+        await(
+                "all are UP everywhere",
+                () -> nodes.values().stream()
+                        .filter(ContractNode::isRunning)
+                        .allMatch(
+                                node -> nodes.keySet().stream().allMatch(other -> node.shows(other) == NodeStatus.UP)));
     }
 
     void run(final Duration span) {
@@ -159,7 +162,8 @@ final class ContractNetwork {
 
     /** Waits until a node is shown in a status by all those named. */
     void awaitShown(final String subject, final NodeStatus status, final String... observers) {
-        await(subject + " is " + status, () -> Arrays.stream(observers)
-                .allMatch(id -> get(id).shows(subject) == status));
+        await(
+                subject + " is " + status,
+                () -> Arrays.stream(observers).allMatch(id -> get(id).shows(subject) == status));
     }
 }

@@ -25,9 +25,11 @@ class DomainsContractTest {
 
     private void nodes(final String... ids) {
         for (final String id : ids) {
-            net.node(id, config -> config.clusterDomain(id.substring(0, 1))
-                    .probation(PROBATION)
-                    .quorumProvider(QuorumProvider.failureDomains()));
+            net.node(
+                    id,
+                    config -> config.clusterDomain(id.substring(0, 1))
+                            .probation(PROBATION)
+                            .quorumProvider(QuorumProvider.failureDomains()));
         }
         net.declareAll();
     }

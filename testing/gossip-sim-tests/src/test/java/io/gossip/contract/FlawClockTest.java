@@ -33,10 +33,12 @@ class FlawClockTest {
     }
 
     private static void awaitEverywhere(final ContractNetwork net, final String owner, final String value) {
-        net.await(value + " is everywhere", () -> IDS.stream()
-                .map(net::get)
-                .filter(node -> node != null && node.isRunning())
-                .allMatch(node -> node.value(owner, KEY).equals(Optional.of(value))));
+        net.await(
+                value + " is everywhere",
+                () -> IDS.stream()
+                        .map(net::get)
+                        .filter(node -> node != null && node.isRunning())
+                        .allMatch(node -> node.value(owner, KEY).equals(Optional.of(value))));
     }
 
     /**

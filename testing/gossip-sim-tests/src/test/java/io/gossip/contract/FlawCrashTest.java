@@ -80,10 +80,12 @@ class FlawCrashTest {
         final List<Thread> threads = List.of(
                 reader(a.store(), isOver, thrown),
                 reader(a.store(), isOver, thrown),
-                writer(thrown, i -> a.store().updateSelf(batch -> {
-                    batch.put(KEY, "v" + i);
-                    batch.put(TWIN, "v" + i);
-                })),
+                writer(
+                        thrown,
+                        i -> a.store().updateSelf(batch -> {
+                            batch.put(KEY, "v" + i);
+                            batch.put(TWIN, "v" + i);
+                        })),
                 writer(thrown, i -> a.declarations().updateCluster(declaration(i % 5))),
                 writer(thrown, i -> a.declarations().updateSelfClusterDomain("d" + i % 7)));
         threads.forEach(Thread::start);
@@ -141,8 +143,9 @@ class FlawCrashTest {
     @Test
     void leakShouldLeaveNothingScheduledAfterAStop() {
         for (final String id : List.of("a1", "b1", "c1")) {
-            net.node(id, config -> config.clusterDomain(id.substring(0, 1))
-                    .quorumProvider(QuorumProvider.failureDomains()));
+            net.node(
+                    id,
+                    config -> config.clusterDomain(id.substring(0, 1)).quorumProvider(QuorumProvider.failureDomains()));
         }
         net.activateAll("a", "b", "c");
         net.startAll();

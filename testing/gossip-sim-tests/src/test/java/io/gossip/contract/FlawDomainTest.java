@@ -25,9 +25,11 @@ class FlawDomainTest {
 
     private void started(final String... ids) {
         for (final String id : ids) {
-            net.node(id, config -> config.clusterDomain(id.substring(0, 1))
-                    .probation(PROBATION)
-                    .quorumProvider(QuorumProvider.failureDomains()));
+            net.node(
+                    id,
+                    config -> config.clusterDomain(id.substring(0, 1))
+                            .probation(PROBATION)
+                            .quorumProvider(QuorumProvider.failureDomains()));
         }
         net.activateAll("a", "b");
         net.startAll();

@@ -36,8 +36,9 @@ class FlawPartitionTest {
             final ContractNode a = net.get("a");
             final ContractNode b = net.get("b");
             net.faults().partition(Set.of(a.address()));
-            net.await("both are out", () -> List.of(a, b).stream()
-                    .allMatch(node -> node.self() == NodeStatus.NOT_IN_QUORUM));
+            net.await(
+                    "both are out",
+                    () -> List.of(a, b).stream().allMatch(node -> node.self() == NodeStatus.NOT_IN_QUORUM));
             assertEquals(NodeStatus.DOWN, a.shows("b"));
             assertEquals(NodeStatus.DOWN, b.shows("a"));
             a.write(KEY, "meanwhile");

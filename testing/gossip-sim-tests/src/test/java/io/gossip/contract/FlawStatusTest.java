@@ -176,8 +176,9 @@ class FlawStatusTest {
     }
 
     private void awaitReported(final String subject, final NodeStatus status, final String... observers) {
-        net.await(subject + " reports " + status, () -> Stream.of(observers)
-                .allMatch(id -> net.get(id).reported(subject) == status));
+        net.await(
+                subject + " reports " + status,
+                () -> Stream.of(observers).allMatch(id -> net.get(id).reported(subject) == status));
     }
 
     private <T extends GossipEvent> Stream<T> events(final Class<T> kind) {

@@ -43,10 +43,12 @@ class FlawValueTest {
         final StoreKey<String> bad = StoreKey.of("bad", new Unwritable());
         assertThrows(IllegalStateException.class, () -> b.store().updateSelf(bad, "x"));
         assertThrows(LimitExceededException.class, () -> b.write(OTHER, "x".repeat(100_000)));
-        assertThrows(IllegalStateException.class, () -> b.store().updateSelf(batch -> {
-            batch.put(KEY, "half of a batch");
-            batch.put(bad, "x");
-        }));
+        assertThrows(
+                IllegalStateException.class,
+                () -> b.store().updateSelf(batch -> {
+                    batch.put(KEY, "half of a batch");
+                    batch.put(bad, "x");
+                }));
         assertEquals(Optional.of("good"), b.value("b", KEY));
         assertEquals(Set.of("key"), b.store().storeKeys());
         net.await("a has it", () -> net.get("a").value("b", KEY).equals(Optional.of("good")));

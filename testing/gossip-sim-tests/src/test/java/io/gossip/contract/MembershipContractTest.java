@@ -167,8 +167,11 @@ class MembershipContractTest {
             }
             net.runTicks(round % 3);
         }
-        net.await("the last values are everywhere", () -> ids.stream().allMatch(owner -> ids.stream()
-                .allMatch(id -> net.get(id).value(owner, KEY).equals(Optional.of(owner + 29)))));
+        net.await(
+                "the last values are everywhere",
+                () -> ids.stream()
+                        .allMatch(owner -> ids.stream()
+                                .allMatch(id -> net.get(id).value(owner, KEY).equals(Optional.of(owner + 29)))));
         assertEquals(
                 1,
                 ids.stream().map(id -> net.get(id).node().rootHash()).distinct().count());

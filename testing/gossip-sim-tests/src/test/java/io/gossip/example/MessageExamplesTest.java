@@ -50,8 +50,9 @@ class MessageExamplesTest {
         }
         for (long value = 1; value <= 20; value++) {
             final long next = value;
-            cluster.node("n3").store().updateSelf(batch -> batch.put(limit, next)
-                    .publish(reload, "limit"));
+            cluster.node("n3")
+                    .store()
+                    .updateSelf(batch -> batch.put(limit, next).publish(reload, "limit"));
             cluster.run(Duration.ofMillis(200));
         }
         cluster.run(Duration.ofSeconds(5));

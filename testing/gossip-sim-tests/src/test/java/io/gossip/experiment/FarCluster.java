@@ -148,10 +148,11 @@ final class FarCluster {
 
     private boolean isEverywhere(final Open write) {
         final NodeId writer = NodeId.of(write.writer());
-        return cluster.views().all(node -> node.store()
-                .value(writer, KEY)
-                .filter(value -> value.compareTo(write.value()) >= 0)
-                .isPresent());
+        return cluster.views()
+                .all(node -> node.store()
+                        .value(writer, KEY)
+                        .filter(value -> value.compareTo(write.value()) >= 0)
+                        .isPresent());
     }
 
     private String nextWriter() {

@@ -187,8 +187,9 @@ class HostilePacketProperties {
                         .with(Packet.summed(mutation.of(HEARD))))
                 .toList());
         final long dispatched = cluster.victim().counters().value(NodeCounter.MESSAGES_DISPATCHED);
-        Statistics.label("dispatched").collect(dispatched > dispatchedBefore).coverage(c -> c.check(true)
-                .percentage(p -> p > 50));
+        Statistics.label("dispatched")
+                .collect(dispatched > dispatchedBefore)
+                .coverage(c -> c.check(true).percentage(p -> p > 50));
         Statistics.label("others changed")
                 .collect(!others.equals(cluster.values()))
                 .coverage(c -> c.check(true).count(n -> n > 0));

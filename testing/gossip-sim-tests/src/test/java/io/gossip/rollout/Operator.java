@@ -195,8 +195,10 @@ final class Operator {
     }
 
     void awaitProblem(final String id, final String code) {
-        await(id + " reports " + code, () -> node(id).health().problems().stream()
-                .anyMatch(problem -> problem.code().equals(code)));
+        await(
+                id + " reports " + code,
+                () -> node(id).health().problems().stream()
+                        .anyMatch(problem -> problem.code().equals(code)));
     }
 
     private void awaitNone(final Supplier<List<String>> defects) {

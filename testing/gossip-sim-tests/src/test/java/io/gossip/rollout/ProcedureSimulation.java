@@ -260,8 +260,9 @@ class ProcedureSimulation {
                                 .filter(id -> operator.application(id).isLeader())
                                 .count()
                         == 2);
-        operator.await("all are ready", () -> SIX.stream()
-                .allMatch(id -> operator.node(id).health().ready()));
+        operator.await(
+                "all are ready",
+                () -> SIX.stream().allMatch(id -> operator.node(id).health().ready()));
         SIX.forEach(id -> assertEquals(
                 3, Services.of(operator.node(id)).instances("billing").size()));
     }

@@ -17,8 +17,9 @@ final class Redeployment {
     static void prepare(
             final VirtualNode node, final BuilderSettings settings, final Map<String, NodeInfo.Entry> journal) {
         node.deploy(settings.configuration().node(), settings.operations(), memory -> {
-            new TreeMap<>(journal).forEach((key, entry) -> entry.value()
-                    .ifPresent(value -> memory.store().updateSelf(StoreKey.bytes(key), value)));
+            new TreeMap<>(journal)
+                    .forEach((key, entry) ->
+                            entry.value().ifPresent(value -> memory.store().updateSelf(StoreKey.bytes(key), value)));
             RestoredRecord.removeStaleEntries(memory);
             if (settings.operations().zone().isEmpty()) {
                 memory.store().removeSelf(ZoneRecord.KEY);

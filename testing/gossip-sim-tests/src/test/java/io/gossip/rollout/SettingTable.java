@@ -35,8 +35,12 @@ final class SettingTable {
             row("quorumProvider", node -> node.quorumProvider(QuorumProvider.noop())),
             row("voters", node -> node.voters("n[0-3]")),
             new Row("dutyTime", List.of(OPEN.and(node -> node.dutyTime(ofSeconds(6))), OPEN)),
-            new Row("keys", List.of(OPEN, OPEN.and(node -> node.keys(KEY, "plain")), OPEN.and(node -> node.keys(KEY)
-                    .requireKeys(true)))),
+            new Row(
+                    "keys",
+                    List.of(
+                            OPEN,
+                            OPEN.and(node -> node.keys(KEY, "plain")),
+                            OPEN.and(node -> node.keys(KEY).requireKeys(true)))),
             row(
                     "joinerCheck",
                     node -> node.joinerCheck((id, address) -> id.value().startsWith("n"))),

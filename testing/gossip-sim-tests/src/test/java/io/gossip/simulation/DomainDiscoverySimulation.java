@@ -229,11 +229,13 @@ class DomainDiscoverySimulation {
         final VirtualCluster cluster = connected(MembershipMode.OPEN);
         cluster.run(LIMIT);
         final List<String> domains = new ArrayList<>();
-        cluster.nodes().forEach(node -> node.gossiper().subscribe(event -> {
-            if (event instanceof GossipEvent.MemberJoined) {
-                domains.add(node.store().view().members().get(event.node()).clusterDomain());
-            }
-        }));
+        cluster.nodes()
+                .forEach(node -> node.gossiper().subscribe(event -> {
+                    if (event instanceof GossipEvent.MemberJoined) {
+                        domains.add(
+                                node.store().view().members().get(event.node()).clusterDomain());
+                    }
+                }));
         cluster.run(SETTLE);
 
         cluster.add("n4");

@@ -50,8 +50,9 @@ class EvictionSimulation {
     }
 
     private void add(final String id, final int parts, final int length) {
-        cluster.add(id).store().updateSelf(batch -> IntStream.range(0, parts)
-                .forEach(i -> batch.put(part(i), new byte[length])));
+        cluster.add(id)
+                .store()
+                .updateSelf(batch -> IntStream.range(0, parts).forEach(i -> batch.put(part(i), new byte[length])));
         cluster.run(ofSeconds(1));
     }
 

@@ -65,8 +65,9 @@ class FailedRecordEvictionSimulation {
     }
 
     private static void write(final VirtualNode node, final int size) {
-        node.store().updateSelf(batch -> IntStream.range(0, size)
-                .forEach(i -> batch.put(PARTS.key(Integer.toString(i)), new byte[1_000])));
+        node.store()
+                .updateSelf(batch -> IntStream.range(0, size)
+                        .forEach(i -> batch.put(PARTS.key(Integer.toString(i)), new byte[1_000])));
     }
 
     private void addDead(final int count, final int size) {

@@ -106,8 +106,9 @@ class FailoverSimulation {
 
     private void activate(final String domains) {
         active = domains;
-        cluster.nodes().stream().filter(VirtualNode::isLive).forEach(node -> node.gossiper()
-                .updateClusterDomainsActiveMap(activeMap()));
+        cluster.nodes().stream()
+                .filter(VirtualNode::isLive)
+                .forEach(node -> node.gossiper().updateClusterDomainsActiveMap(activeMap()));
     }
 
     private void loseSiteAndFailOver() {

@@ -40,8 +40,9 @@ class GridSimulation {
     private static final int CONFLICT_TICKS = 150;
 
     private static Stream<Arguments> grid() {
-        return IntStream.of(16, 3).boxed().flatMap(nodes -> DoubleStream.of(0.2, 0.05, 0)
-                .mapToObj(loss -> Arguments.of(nodes, loss)));
+        return IntStream.of(16, 3)
+                .boxed()
+                .flatMap(nodes -> DoubleStream.of(0.2, 0.05, 0).mapToObj(loss -> Arguments.of(nodes, loss)));
     }
 
     @ParameterizedTest(name = "N = {0}, loss {1}")

@@ -82,8 +82,10 @@ class JoinDownloadSimulation {
     @Test
     void shouldFinishWithinASecondWhenTheFirstSeedIsSlow() {
         start(3, GossipIntervals.lan());
-        cluster.nodes().forEach(node -> node.store().updateSelf(batch -> IntStream.range(0, 10)
-                .forEach(i -> batch.put(StoreKey.bytes("part" + i), new byte[RECORD_LENGTH]))));
+        cluster.nodes()
+                .forEach(node -> node.store()
+                        .updateSelf(batch -> IntStream.range(0, 10)
+                                .forEach(i -> batch.put(StoreKey.bytes("part" + i), new byte[RECORD_LENGTH]))));
         cluster.run(ofSeconds(5));
         final VirtualNode joiner = joinThroughFirstSeed();
         cluster.bandwidth("n0", Bandwidth.ofKilobits(1_000));

@@ -209,8 +209,10 @@ class LeaseSettingsSimulation {
     void shouldNameTheKeyLimitWhenTheApplicationFillsTheRecordsOfTheVoters() {
         start(THREE, "n0", "n1", "n2");
         for (final String id : LeaseCluster.VOTERS) {
-            assertThrows(LimitExceededException.class, () -> IntStream.iterate(0, user -> user + 1)
-                    .forEach(user -> cluster.node(id).store().updateSelf(StoreKey.int64("user" + user), 1L)));
+            assertThrows(
+                    LimitExceededException.class,
+                    () -> IntStream.iterate(0, user -> user + 1)
+                            .forEach(user -> cluster.node(id).store().updateSelf(StoreKey.int64("user" + user), 1L)));
         }
         final CompletableFuture<LockAttempt> attempt =
                 duties.get("n0").lock("job", HOUR).reserved().acquireAsync(Duration.ZERO);

@@ -200,8 +200,11 @@ class LeaveSimulation {
         start(nodes(size));
         cutOutgoing();
         cluster.write("n0", KEY, "last");
-        cluster.node("n1").runAfter(Duration.ofSeconds(1), () -> peers().forEach(
-                        peer -> cluster.mend("n0", peer.id().value())));
+        cluster.node("n1")
+                .runAfter(
+                        Duration.ofSeconds(1),
+                        () -> peers().forEach(
+                                        peer -> cluster.mend("n0", peer.id().value())));
 
         assertTrue(stop(TIMEOUT));
 

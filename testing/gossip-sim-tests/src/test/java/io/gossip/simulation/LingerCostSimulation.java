@@ -107,8 +107,9 @@ class LingerCostSimulation {
     void shouldKeepToTheOwnersLingerWhenMembersDiffer(final int rotation) {
         final Function<NodeId, Duration> linger =
                 id -> ofMillis(List.of(0, 20, 150).get(Math.floorMod(id.value().hashCode() + rotation, 3)));
-        final VirtualCluster cluster =
-                Clusters.settled(VirtualCluster.builder().nodes(12).beforeStart((all, node) -> Clusters.memoryOf(node)
+        final VirtualCluster cluster = Clusters.settled(VirtualCluster.builder()
+                .nodes(12)
+                .beforeStart((all, node) -> Clusters.memoryOf(node)
                         .configure(NodeOperations.none()
                                 .withDefaultByteBudgets()
                                 .withWriteLinger(linger.apply(node.config().nodeId())))));

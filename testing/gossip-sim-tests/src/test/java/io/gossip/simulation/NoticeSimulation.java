@@ -279,9 +279,16 @@ class NoticeSimulation {
     }
 
     static Stream<Arguments> partitions() {
-        return LongStream.of(Seeds.dear(2, 12)).boxed().flatMap(seed -> Stream.of(
-                        List.of(3, 1), List.of(4, 2), List.of(5, 2), List.of(6, 3), List.of(9, 4), List.of(16, 7))
-                .map(sizes -> Arguments.of(sizes.get(0), sizes.get(1), seed)));
+        return LongStream.of(Seeds.dear(2, 12))
+                .boxed()
+                .flatMap(seed -> Stream.of(
+                                List.of(3, 1),
+                                List.of(4, 2),
+                                List.of(5, 2),
+                                List.of(6, 3),
+                                List.of(9, 4),
+                                List.of(16, 7))
+                        .map(sizes -> Arguments.of(sizes.get(0), sizes.get(1), seed)));
     }
 
     /** All members have given notice, and {@code expectedMembers} is 1, so each false leave shrinks the quorum. */

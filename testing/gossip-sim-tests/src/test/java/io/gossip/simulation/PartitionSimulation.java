@@ -93,10 +93,11 @@ class PartitionSimulation {
     }
 
     private static boolean isSplit(final VirtualCluster cluster, final int nodes) {
-        return IntStream.range(0, nodes).allMatch(i -> IntStream.range(0, nodes)
-                .allMatch(j -> i == j
-                        || (i < MINORITY) == (j < MINORITY)
-                        || shown(cluster, "n" + i, "n" + j) != NodeStatus.UP));
+        return IntStream.range(0, nodes)
+                .allMatch(i -> IntStream.range(0, nodes)
+                        .allMatch(j -> i == j
+                                || (i < MINORITY) == (j < MINORITY)
+                                || shown(cluster, "n" + i, "n" + j) != NodeStatus.UP));
     }
 
     /** Longer than the reap time: both have buried each other. Longer than forgetAfter: both have forgotten even that. */

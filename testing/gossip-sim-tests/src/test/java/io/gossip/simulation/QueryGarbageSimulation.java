@@ -242,13 +242,11 @@ class QueryGarbageSimulation {
         // The small cluster goes first, so that compilation can only favour the large one.
         final long smallBytes = small.garbage(row);
         final long largeBytes = large.garbage(row);
-        final long limit =
-                switch (row.cost) {
-                    case HOT -> HOT_BYTES;
-                    case CONSTANT -> Math.min(ELEMENT_BYTES, smallBytes + HOT_BYTES);
-                    case FOLLOWS_RESULT ->
-                        Math.min(ELEMENT_BYTES, 2 * smallBytes / small.elements(row)) * large.elements(row);
-                };
+        final long limit = switch (row.cost) {
+            case HOT -> HOT_BYTES;
+            case CONSTANT -> Math.min(ELEMENT_BYTES, smallBytes + HOT_BYTES);
+            case FOLLOWS_RESULT -> Math.min(ELEMENT_BYTES, 2 * smallBytes / small.elements(row)) * large.elements(row);
+        };
         assertTrue(Math.max(smallBytes, largeBytes) <= limit, row + " small=" + smallBytes + " large=" + largeBytes);
     }
 

@@ -357,8 +357,9 @@ class QuorumCallerSimulation {
                 caller.runAfter(Duration.ZERO, next);
             });
             // A call of all() would tell the node that the caller waits for every answer.
-            caller.runAfter(timeout.plusMillis(20), () -> answers.missing()
-                    .forEach((replica, reason) -> failures.add(replica + " " + reason)));
+            caller.runAfter(
+                    timeout.plusMillis(20),
+                    () -> answers.missing().forEach((replica, reason) -> failures.add(replica + " " + reason)));
         }
     }
 }

@@ -274,8 +274,8 @@ class QuorumProblemsSimulation {
         cluster.run(Duration.ofMinutes(1));
         cluster.heal();
 
-        assertFalse(
-                cluster.runUntil(() -> downCount(cluster, "n0") + downCount(cluster, "n4") > 0, Duration.ofMinutes(1))
-                        .isPresent());
+        assertFalse(cluster.runUntil(
+                        () -> downCount(cluster, "n0") + downCount(cluster, "n4") > 0, Duration.ofMinutes(1))
+                .isPresent());
     }
 }

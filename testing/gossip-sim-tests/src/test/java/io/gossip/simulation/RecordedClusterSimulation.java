@@ -132,8 +132,9 @@ class RecordedClusterSimulation {
         final VirtualNode newcomer = cluster.add(id);
         listen(newcomer);
         cluster.await(id + " sees all", () -> newcomer.store().view().quorum().up() == live().size(), Clusters.LIMIT);
-        live().stream().filter(node -> node != newcomer).forEach(node -> newcomer.messenger()
-                .tell(node.id(), NOTES, "greeting" + id + node.id()));
+        live().stream()
+                .filter(node -> node != newcomer)
+                .forEach(node -> newcomer.messenger().tell(node.id(), NOTES, "greeting" + id + node.id()));
         run(20);
     }
 

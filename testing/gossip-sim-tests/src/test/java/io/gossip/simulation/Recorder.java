@@ -50,9 +50,10 @@ final class Recorder {
     void overtake(final VirtualNode member) {
         overtaken = member.address();
         for (final VirtualTransport socket : sockets) {
-            cluster.nodes().forEach(to -> cluster.network()
-                    .faults()
-                    .link(socket.localAddress(), to.address(), LinkModel.fixed(Duration.ZERO)));
+            cluster.nodes()
+                    .forEach(to -> cluster.network()
+                            .faults()
+                            .link(socket.localAddress(), to.address(), LinkModel.fixed(Duration.ZERO)));
         }
     }
 

@@ -31,8 +31,9 @@ final class RefreshLoad {
         this.cluster = cluster;
         this.keys = keys;
         this.valueLength = valueLength;
-        cluster.nodes().stream().limit(READERS).forEach(reader -> reader.gossiper()
-                .subscribe(event -> onEvent(reader, event), KEY));
+        cluster.nodes().stream()
+                .limit(READERS)
+                .forEach(reader -> reader.gossiper().subscribe(event -> onEvent(reader, event), KEY));
     }
 
     private void onEvent(final VirtualNode reader, final GossipEvent event) {

@@ -37,8 +37,9 @@ class RepeatedOutageSimulation {
 
     private static void write(final VirtualCluster cluster, final int seconds) {
         for (int i = 0; i < 5 * seconds; i++) {
-            cluster.nodes().forEach(node -> node.store()
-                    .updateSelf(LOAD, cluster.elapsed().toMillis()));
+            cluster.nodes()
+                    .forEach(node ->
+                            node.store().updateSelf(LOAD, cluster.elapsed().toMillis()));
             cluster.run(Duration.ofMillis(200));
         }
     }

@@ -51,8 +51,10 @@ class SlowDownloadSimulation {
     }
 
     private void write(final int values, final int length) {
-        cluster.node("n0").store().updateSelf(batch -> IntStream.range(0, values)
-                .forEach(i -> batch.put(StoreKey.bytes("v" + i), new byte[length])));
+        cluster.node("n0")
+                .store()
+                .updateSelf(batch ->
+                        IntStream.range(0, values).forEach(i -> batch.put(StoreKey.bytes("v" + i), new byte[length])));
     }
 
     private boolean hasRecord() {

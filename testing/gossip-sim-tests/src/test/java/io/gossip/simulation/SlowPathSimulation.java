@@ -52,12 +52,11 @@ class SlowPathSimulation {
         BLOCKED_DATAGRAMS;
 
         SlowPath endure(final long seed) {
-            final int roundTripMillis =
-                    switch (this) {
-                        case NEAR_QUEUE_BOTH_WAYS, NEAR_QUEUE_INBOUND, NEAR_SUDDEN_QUEUE -> 4;
-                        case BLOCKED_DATAGRAMS -> 380;
-                        default -> 80;
-                    };
+            final int roundTripMillis = switch (this) {
+                case NEAR_QUEUE_BOTH_WAYS, NEAR_QUEUE_INBOUND, NEAR_SUDDEN_QUEUE -> 4;
+                case BLOCKED_DATAGRAMS -> 380;
+                default -> 80;
+            };
             final SlowPath path = new SlowPath(roundTripMillis, seed);
             final Bandwidth narrow = Bandwidth.ofKilobits(this == WRITES_OVER_256_KILOBITS ? 256 : 128);
             switch (this) {

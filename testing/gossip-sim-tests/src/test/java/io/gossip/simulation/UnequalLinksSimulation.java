@@ -89,9 +89,10 @@ class UnequalLinksSimulation {
         for (int i = 0; i < STEPS; i++) {
             final long step = i;
             for (int writer = 0; writer < 4; writer++) {
-                cluster.node("n" + writer).store().updateSelf(batch -> batch.put(
-                                StoreKey.bytes("k" + step % 100), new byte[64])
-                        .put(STEP, step));
+                cluster.node("n" + writer)
+                        .store()
+                        .updateSelf(batch -> batch.put(StoreKey.bytes("k" + step % 100), new byte[64])
+                                .put(STEP, step));
             }
             cluster.run(Duration.ofMillis(STEP_MILLIS));
             healthy[i] = ageMillis(cluster.node("n" + (1 + i % 3)), step);

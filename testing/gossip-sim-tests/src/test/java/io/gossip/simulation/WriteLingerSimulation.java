@@ -78,10 +78,11 @@ class WriteLingerSimulation {
     private long awaitWrite(final String owner, final StoreKey<Long> key, final long value, final Duration timeout) {
         return cluster.await(
                         "the write arrives",
-                        () -> others.stream().allMatch(id -> cluster.node(id)
-                                .store()
-                                .value(NodeId.of(owner), key)
-                                .equals(Optional.of(value))),
+                        () -> others.stream()
+                                .allMatch(id -> cluster.node(id)
+                                        .store()
+                                        .value(NodeId.of(owner), key)
+                                        .equals(Optional.of(value))),
                         timeout)
                 .toMillis();
     }
@@ -230,8 +231,9 @@ class WriteLingerSimulation {
     @Test
     void shouldRefuseALingerOutsideItsRange() {
         for (final Duration linger : List.of(ofMillis(-1), ofMillis(1_001))) {
-            final String message = assertThrows(InvalidValueException.class, () -> Gossiper.builder()
-                            .writeLinger(linger))
+            final String message = assertThrows(
+                            InvalidValueException.class,
+                            () -> Gossiper.builder().writeLinger(linger))
                     .getMessage();
             assertTrue(message.contains("writeLinger"), message);
         }

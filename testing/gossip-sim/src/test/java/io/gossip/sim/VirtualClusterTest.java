@@ -172,12 +172,13 @@ class VirtualClusterTest {
         assertEquals(elsewhere, cluster.node("n3").address());
         cluster.await(
                 "new address known",
-                () -> cluster.views().all(node -> node.store()
-                        .view()
-                        .members()
-                        .get(NodeId.of("n3"))
-                        .address()
-                        .equals(Optional.of(elsewhere))),
+                () -> cluster.views()
+                        .all(node -> node.store()
+                                .view()
+                                .members()
+                                .get(NodeId.of("n3"))
+                                .address()
+                                .equals(Optional.of(elsewhere))),
                 LONG);
         awaitAllUp(cluster);
         assertTrue(cluster.traffic("n3", Lane.BEST_EFFORT).packetsSent() > before.packetsSent());

@@ -98,11 +98,12 @@ public final class ChunkStreams {
     /** {@return an answer of any sender to an asker of any state of the same life, truncated anywhere} */
     public static Arbitrary<Chunk> answers(final OwnerHistory history) {
         Arguments.notNull(history, "history");
-        return views(history).flatMap(view -> Combinators.combine(
-                        Arbitraries.longs().between(0, view.version()),
-                        Arbitraries.longs().between(0, view.version()),
-                        truncations())
-                .as((frontier, floor, maxEntries) -> answer(view, frontier, floor, maxEntries)));
+        return views(history)
+                .flatMap(view -> Combinators.combine(
+                                Arbitraries.longs().between(0, view.version()),
+                                Arbitraries.longs().between(0, view.version()),
+                                truncations())
+                        .as((frontier, floor, maxEntries) -> answer(view, frontier, floor, maxEntries)));
     }
 
     /** An asker who is level gets nothing: then somebody else asked, who knew nothing. */
@@ -115,9 +116,10 @@ public final class ChunkStreams {
     /** {@return a rumor of any sender, from any version on} */
     public static Arbitrary<Chunk> rumors(final OwnerHistory history) {
         Arguments.notNull(history, "history");
-        return views(history).flatMap(view -> Arbitraries.longs()
-                .between(0, Math.max(0, view.version() - 1))
-                .map(from -> Chunk.rumor(view, from)));
+        return views(history)
+                .flatMap(view -> Arbitraries.longs()
+                        .between(0, Math.max(0, view.version() - 1))
+                        .map(from -> Chunk.rumor(view, from)));
     }
 
     /** {@return what a sender may hold: anything the owner ever published} */

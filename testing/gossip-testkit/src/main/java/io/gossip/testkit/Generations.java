@@ -26,9 +26,11 @@ public final class Generations {
      * @param max largest number of lives, from 1
      */
     public static Arbitrary<List<Generation>> rising(final int max) {
-        return few().list().uniqueElements().ofMinSize(1).ofMaxSize(max).map(lives -> lives.stream()
-                .sorted()
-                .toList());
+        return few().list()
+                .uniqueElements()
+                .ofMinSize(1)
+                .ofMaxSize(max)
+                .map(lives -> lives.stream().sorted().toList());
     }
 
     private static Arbitrary<Generation> of(final long maxCounter, final Arbitrary<Long> nonces) {

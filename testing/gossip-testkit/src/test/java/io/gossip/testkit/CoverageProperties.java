@@ -26,13 +26,16 @@ class CoverageProperties {
     @Domain(GossipDomain.class)
     void shouldMeetPurgesAndLivesWhenHistoriesAreMade(@ForAll final OwnerHistory history) {
         Statistics.label("purged tombstone")
-                .collect(history.lives().stream().anyMatch(life -> life.writes().stream()
-                        .anyMatch(write -> write.isTombstone()
-                                && life.writes().stream()
-                                        .anyMatch(other -> other.isPurge() && other.purgedUpTo() >= write.version()))))
+                .collect(history.lives().stream()
+                        .anyMatch(life -> life.writes().stream()
+                                .anyMatch(write -> write.isTombstone()
+                                        && life.writes().stream()
+                                                .anyMatch(other ->
+                                                        other.isPurge() && other.purgedUpTo() >= write.version()))))
                 .coverage(coverage -> coverage.check(true).percentage(p -> p > 30));
-        Statistics.label("several lives").collect(history.lives().size() > 1).coverage(coverage -> coverage.check(true)
-                .percentage(p -> p > 30));
+        Statistics.label("several lives")
+                .collect(history.lives().size() > 1)
+                .coverage(coverage -> coverage.check(true).percentage(p -> p > 30));
         Statistics.label("equal counters")
                 .collect(history.lives().stream()
                                 .map(life -> life.generation().counter())
@@ -63,7 +66,8 @@ class CoverageProperties {
                     .collect(outcomes.contains(outcome))
                     .coverage(coverage -> coverage.check(true).percentage(p -> p > 5));
         }
-        Statistics.label("reset staged").collect(isResetStaged).coverage(coverage -> coverage.check(true)
-                .percentage(p -> p > 3));
+        Statistics.label("reset staged")
+                .collect(isResetStaged)
+                .coverage(coverage -> coverage.check(true).percentage(p -> p > 3));
     }
 }

@@ -203,8 +203,9 @@ public final class GoLayer implements Layer {
         final Instant now = clock.instant();
         lastWrite = now.isAfter(lastWrite) ? now : lastWrite.plusNanos(1);
         final SortedMap<String, Object> values = new TreeMap<>();
-        own.entries().forEach((key, entry) -> entry.value()
-                .ifPresent(value -> values.put(key, valueTypes.toGo(key, value))));
+        own.entries()
+                .forEach((key, entry) ->
+                        entry.value().ifPresent(value -> values.put(key, valueTypes.toGo(key, value))));
         return GoRecord.encode(List.of(new GoRecord(
                 own.id().value(),
                 generation,

@@ -134,11 +134,13 @@ class MonitorTest {
         final Path path = folder.resolve("a.counters");
         try (Gossiper a = node("a").countersFile(path).build()) {
             assertTrue(Files.exists(a.configuration().countersFile().orElseThrow()));
-            assertThrows(CountersFileException.class, () -> node("b")
-                    .jmx(true)
-                    .durableDirectory(durable)
-                    .countersFile(path)
-                    .build());
+            assertThrows(
+                    CountersFileException.class,
+                    () -> node("b")
+                            .jmx(true)
+                            .durableDirectory(durable)
+                            .countersFile(path)
+                            .build());
             assertEquals(Set.of(), beans());
             node("b").durableDirectory(durable).build().close();
         }

@@ -67,8 +67,9 @@ class PacketCheckSimulation {
     private static void sendStorm(final SwarmRun run) {
         final VirtualNode from = run.members().get(0);
         for (int i = 0; i < 1_000; i++) {
-            from.runAfter(Duration.ofNanos(300_000L * i), () -> from.messenger()
-                    .tell(NodeId.of("n1"), Topic.int64("storm"), 0L));
+            from.runAfter(
+                    Duration.ofNanos(300_000L * i),
+                    () -> from.messenger().tell(NodeId.of("n1"), Topic.int64("storm"), 0L));
         }
     }
 }

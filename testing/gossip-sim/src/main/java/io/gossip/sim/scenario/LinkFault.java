@@ -72,8 +72,9 @@ public enum LinkFault {
     }
 
     private static Stream<String> others(final VirtualCluster cluster, final VirtualNode faulty) {
-        return cluster.nodes().stream().filter(node -> node != faulty).map(node -> node.id()
-                .value());
+        return cluster.nodes().stream()
+                .filter(node -> node != faulty)
+                .map(node -> node.id().value());
     }
 
     /** @return what nodes with such links do, in words */

@@ -333,8 +333,10 @@ final class Incidents {
     }
 
     private Optional<String> findUnsettled() {
-        return workload.findOpenCall().or(workload.quorum::pending).or(() -> workload.activeMembers().stream()
-                .flatMap(node -> workload.findMissing(node).stream())
-                .findFirst());
+        return workload.findOpenCall()
+                .or(workload.quorum::pending)
+                .or(() -> workload.activeMembers().stream()
+                        .flatMap(node -> workload.findMissing(node).stream())
+                        .findFirst());
     }
 }

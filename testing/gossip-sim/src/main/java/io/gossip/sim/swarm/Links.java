@@ -78,12 +78,11 @@ final class Links {
     /** Makes the member's link long, narrow or lossy, and returns it. */
     Link degrade(final VirtualNode node) {
         final Link usual = healthy(node);
-        final Link link =
-                switch (random.nextInt(3)) {
-                    case 0 -> new Link(Draw.oneOf(random, 30, 55, 150), usual.kilobits(), 0);
-                    case 1 -> new Link(usual.latencyMillis(), Draw.oneOf(random, 128, 480, 2_000), 0);
-                    default -> new Link(usual.latencyMillis(), usual.kilobits(), Draw.oneOf(random, 5, 20, 45) / 100.0);
-                };
+        final Link link = switch (random.nextInt(3)) {
+            case 0 -> new Link(Draw.oneOf(random, 30, 55, 150), usual.kilobits(), 0);
+            case 1 -> new Link(usual.latencyMillis(), Draw.oneOf(random, 128, 480, 2_000), 0);
+            default -> new Link(usual.latencyMillis(), usual.kilobits(), Draw.oneOf(random, 5, 20, 45) / 100.0);
+        };
         degraded.put(node.id(), link);
         apply();
         return link;

@@ -140,8 +140,9 @@ public final class StoreMirror implements AutoCloseable {
         final Map<Slot, Integer> ofPeers = new HashMap<>();
         for (final String key : keys) {
             values.put(key, toSlots(key, node.values(StoreKey.bytes(key))));
-            node.storeKeyValue(key).forEach((owner, found) -> found.value()
-                    .ifPresent(value -> ofPeers.put(new Slot(owner, key), checksum(value))));
+            node.storeKeyValue(key)
+                    .forEach((owner, found) ->
+                            found.value().ifPresent(value -> ofPeers.put(new Slot(owner, key), checksum(value))));
             ofPeers.remove(new Slot(node.nodeId(), key));
         }
         final Map<Slot, Integer> entries = new HashMap<>();

@@ -128,8 +128,11 @@ public interface OwnerLaws extends StoreSubject {
         final OwnerSnapshot before = store.reader().snapshot(history.owner());
         final byte[] tooLong = new byte[Peer.LIMITS.maxValueLength() + excess];
         assertThrows(GossipException.class, () -> store.self().put(StoreKey.bytes("long"), tooLong));
-        assertThrows(GossipException.class, () -> store.self()
-                .batch(batch -> batch.put(StoreKey.bytes("short"), new byte[1]).put(StoreKey.bytes("long"), tooLong)));
+        assertThrows(
+                GossipException.class,
+                () -> store.self()
+                        .batch(batch ->
+                                batch.put(StoreKey.bytes("short"), new byte[1]).put(StoreKey.bytes("long"), tooLong)));
         assertEquals(before, store.reader().snapshot(history.owner()));
     }
 

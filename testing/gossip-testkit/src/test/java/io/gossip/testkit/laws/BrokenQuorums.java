@@ -67,10 +67,12 @@ final class BrokenQuorums {
     static final class Provincial implements QuorumProviderLaws {
         @Override
         public QuorumProvider provider() {
-            return membership -> status(membership, up -> membership.members().stream()
-                    .filter(member -> member.clusterDomain().equals(membership.selfDomain()))
-                    .map(ClusterView.Member::status)
-                    .anyMatch(status -> status.countsAsUp()));
+            return membership -> status(
+                    membership,
+                    up -> membership.members().stream()
+                            .filter(member -> member.clusterDomain().equals(membership.selfDomain()))
+                            .map(ClusterView.Member::status)
+                            .anyMatch(status -> status.countsAsUp()));
         }
     }
 

@@ -74,8 +74,8 @@ class OwnStoreProperties implements MergeLaws {
             life.set("key" + key, new byte[1]);
         }
         life.publish();
-        overwrittenKeys.forEach(
-                key -> life.set("key" + key, new byte[] {(byte) life.version()}).publish());
+        overwrittenKeys.forEach(key ->
+                life.set("key" + key, new byte[] {(byte) life.version()}).publish());
         return new OwnerHistory(OwnerHistories.owner(), List.of(life.build()));
     }
 }
