@@ -10,6 +10,7 @@ final class SettingConflicts {
     private SettingConflicts() {}
 
     /** @throws InvalidValueException if settings conflict; the message names them and the remedy */
+    @SuppressWarnings("ReferenceEquality") // the built-in providers are singletons
     static void refuse(final NodeConfig config, final NodeOperations operations, final boolean hasCommaInMembers) {
         if (operations.maxByteBudget().orElse(Long.MAX_VALUE) < config.byteBudget()) {
             throw new InvalidValueException("must be at least byteBudget, maxByteBudget="

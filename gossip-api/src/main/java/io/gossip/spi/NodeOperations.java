@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -497,7 +496,7 @@ public final class NodeOperations {
 
     @Override
     public int hashCode() {
-        return Objects.hash(values());
+        return values().hashCode();
     }
 
     @Override

@@ -63,7 +63,7 @@ final class SettingTables {
                 .filter(method -> method.getReturnType() == GossiperBuilder.class)
                 .map(Method::getName)
                 .distinct()
-                .sorted(Comparator.comparing(order::indexOf))
+                .sorted(Comparator.comparingInt(order::indexOf))
                 .forEach(name -> {
                     final String text = builder.text(name);
                     table.row(

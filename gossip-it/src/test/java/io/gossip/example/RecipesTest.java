@@ -238,7 +238,7 @@ class RecipesTest {
                 },
                 (node, cleanup) -> {
                     waiting.add(node.nodeId());
-                    final Object unused = cleanup.acquireAsync(Duration.ofMinutes(5))
+                    final Object _ = cleanup.acquireAsync(Duration.ofMinutes(5))
                             .thenAccept(attempt -> attempt.lock().ifPresent(lock -> {
                                 granted.stream().filter(FencedLock::holds).forEach(overlapping::add);
                                 granted.add(lock);

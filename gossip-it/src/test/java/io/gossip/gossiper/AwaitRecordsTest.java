@@ -337,7 +337,7 @@ class AwaitRecordsTest {
     void shouldWaitWhenAJoinIsStillQueued() {
         final Gossiper joiner = build(node("joiner").agentMode(AgentMode.INVOKER));
         joiner.start();
-        final Object unused = joiner.joinAsync(List.of(startCluster().address()));
+        final Object _ = joiner.joinAsync(List.of(startCluster().address()));
 
         assertFalse(joiner.awaitRecords(Duration.ZERO));
         assertTrue(joiner.awaitRecords(LIMIT));

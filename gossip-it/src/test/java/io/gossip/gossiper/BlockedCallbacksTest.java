@@ -109,7 +109,7 @@ class BlockedCallbacksTest {
                     once.run();
                     asked.answer("");
                 })::close);
-                final Object unused = messenger.ask(node.nodeId(), Question.utf8(name), "", LIMIT);
+                final Object _ = messenger.ask(node.nodeId(), Question.utf8(name), "", LIMIT);
             }
             case LEADERSHIP -> registrations.add(duties.election(name, new OnElected(once))::close);
             case REPLY -> whenComplete(this::timeOut, task);
@@ -146,7 +146,7 @@ class BlockedCallbacksTest {
         final Thread caller = Thread.currentThread();
         final AtomicBoolean wasEarly = new AtomicBoolean();
         do {
-            final Object unused = call.get().whenComplete((value, failure) -> {
+            final Object _ = call.get().whenComplete((value, failure) -> {
                 if (Thread.currentThread().equals(caller)) {
                     wasEarly.set(true);
                 } else {

@@ -49,7 +49,7 @@ class SharedInvokerTest {
                     .build();
             nodes.add(node);
             node.start();
-            final Object unused = node.joinAsync(List.of(nodes.get(0).address()));
+            final Object _ = node.joinAsync(List.of(nodes.get(0).address()));
         }
         driveUntil(() -> nodes.stream().allMatch(node -> node.view().quorum().up() == 3));
         events.clear();

@@ -91,8 +91,7 @@ class SimulatedHostTest {
         assertEquals(TIMEOUT.plusMillis(1_234), cluster.elapsed());
         drained.get(1, TimeUnit.MINUTES);
         drain(cluster, "b").get();
-        assertEquals(
-                "done", drain(cluster, "c").thenApplyAsync(unused -> "done").join());
+        assertEquals("done", drain(cluster, "c").thenApplyAsync(_ -> "done").join());
         assertEquals(9, cluster.elapsed().minus(TIMEOUT).toSeconds());
         return List.of(cluster.elapsed(), cluster.traceHash());
     }

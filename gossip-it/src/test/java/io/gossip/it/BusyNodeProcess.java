@@ -73,7 +73,7 @@ final class BusyNodeProcess {
         repeat("record reader", n -> node.entries(PREFIX));
         repeat("publisher", n -> node.messenger().publish(TOPIC, n));
         repeat("requester", n -> {
-            final Object unused = node.messenger().ask(PEER, QUESTION, n, Duration.ofSeconds(1));
+            final Object _ = node.messenger().ask(PEER, QUESTION, n, Duration.ofSeconds(1));
         });
         node.updateSelf(READY, 1L);
         System.in.readAllBytes();

@@ -100,7 +100,7 @@ final class HeldThreadProcess implements Runnable {
         // The rest is called for a new member.
         final Gossiper visitor = builder("visitor").build();
         visitor.start(GossipStartConfiguration.alone());
-        final Object unused = visitor.joinAsync(addresses);
+        final Object _ = visitor.joinAsync(addresses);
         HELD_COUNT.await();
         System.out.println(HELD);
         END.countDown();
@@ -178,7 +178,7 @@ final class HeldThreadProcess implements Runnable {
             }
             case ANSWERER -> {
                 node.messenger().answer(QUESTION, asked -> run());
-                final Object unused = node.messenger().ask(node.nodeId(), QUESTION, "", LEAVE);
+                final Object _ = node.messenger().ask(node.nodeId(), QUESTION, "", LEAVE);
             }
             case THREAD_FACTORY -> {
                 // None is left for the next event.

@@ -73,6 +73,7 @@ class ListenerMirrorTest {
 
     @ParameterizedTest
     @CsvSource({"UDP, OPEN", "UDP, MANAGED", "AERON, MANAGED"})
+    @SuppressWarnings("DistinctVarargsChecker") // each node has two writers
     void shouldMirrorTheStoreWithSlowListenersAndARejectingExecutor(
             final TransportUnderTest transport, final MembershipMode mode) {
         nodes.add(builder("a", transport, mode).listenerExecutor(listeners).build());

@@ -278,7 +278,7 @@ class ListenerThreadsTest {
                 asked.countDown();
             });
             for (int i = 0; i < backlog; i++) {
-                final Object unused = node.messenger()
+                final Object _ = node.messenger()
                         .ask(node.nodeId(), ECHO, "", TIMEOUT)
                         .thenRun(() -> {
                             started.incrementAndGet();

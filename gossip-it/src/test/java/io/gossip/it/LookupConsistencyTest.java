@@ -27,7 +27,7 @@ class LookupConsistencyTest {
                 final String expected = "up http " + port + " ";
                 while (!caller.value(server.nodeId(), OFFER).orElse("").startsWith(expected)) {
                     // Keeps the cache current up to the moment of the merge.
-                    final Object unused = lookups.candidates("web");
+                    final Object _ = lookups.candidates("web");
                 }
                 assertEquals(port, lookups.candidates("web").get(0).address().port());
             }

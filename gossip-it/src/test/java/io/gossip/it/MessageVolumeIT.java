@@ -122,7 +122,7 @@ class MessageVolumeIT {
             final long value = sent++;
             nodes[index].publishBlocking(EVENT, value, TIMEOUT);
             permits.acquire();
-            final var unused = nodes[index]
+            final var _ = nodes[index]
                     .messenger()
                     .ask(nodes[(index + 1 + i % 2) % NODES].nodeId(), NEGATE, value, TIMEOUT)
                     .whenComplete((answer, failure) -> {

@@ -100,13 +100,13 @@ class PassedLockTest {
     @Test
     void shouldWaitForALockThatWasDeliveredToAnotherThreadOrUsedByOne() throws Exception {
         final Case asyncStage = member -> {
-            final Object unused = member.takeLater().thenAcceptAsync(member::work, threads);
+            final Object _ = member.takeLater().thenAcceptAsync(member::work, threads);
         };
         final Case stageThatSubmits = member -> {
-            final Object unused = member.takeLater().thenAccept(lock -> threads.execute(() -> member.work(lock)));
+            final Object _ = member.takeLater().thenAccept(lock -> threads.execute(() -> member.work(lock)));
         };
         final Case composed = member -> {
-            final Object unused = CompletableFuture.completedFuture("")
+            final Object _ = CompletableFuture.completedFuture("")
                     .thenCompose(any -> member.takeLater())
                     .thenAcceptAsync(member::work, threads);
         };

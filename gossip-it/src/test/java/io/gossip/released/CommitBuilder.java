@@ -54,7 +54,7 @@ final class CommitBuilder {
         skipWithoutCommit();
         Files.createDirectories(jars.getParent());
         // A file lock excludes other processes only. A second thread that asked for it would get an exception.
-        synchronized (MONITORS.computeIfAbsent(commit, unused -> new Object())) {
+        synchronized (MONITORS.computeIfAbsent(commit, _ -> new Object())) {
             try (FileChannel lockFile = FileChannel.open(jars.resolveSibling(commit + ".lock"), CREATE, WRITE)) {
                 lockFile.lock();
                 if (!Files.isDirectory(jars)) {

@@ -185,7 +185,7 @@ public final class LoadProgram {
         }
         final String text = process + " " + asked + " " + "x".repeat(asked % 199 == 0 ? 20_000 : 50);
         permits.acquireUninterruptibly();
-        final var unused = node.messenger().ask(peer, ECHO, text, TIMEOUT).whenComplete((answer, failure) -> {
+        final var _ = node.messenger().ask(peer, ECHO, text, TIMEOUT).whenComplete((answer, failure) -> {
             if (failure == null) {
                 check(answer.equals(text), "a request got the answer to another");
                 counts.merge("answers of " + peer, 1, Integer::sum);

@@ -142,7 +142,7 @@ class ReleasedBacklogTest {
 
         void ask(final int caller, final int server) {
             open++;
-            final var unused = nodes.get(caller)
+            final var _ = nodes.get(caller)
                     .messenger()
                     .ask(nodes.get(server).id(), WORK, new byte[1_000], ofSeconds(5))
                     .whenComplete((answer, failure) -> {
@@ -157,7 +157,7 @@ class ReleasedBacklogTest {
             final List<NodeId> replicas = nodes.stream().skip(1).map(Node::id).toList();
             final Duration timeout = ofSeconds(1);
             final Answers<byte[]> update = nodes.get(0).messenger().askEach(replicas, WORK, new byte[10], timeout);
-            final var unused = update.first(2).whenComplete((quorum, failure) -> runAt(nowMillis, this::keepUpdating));
+            final var _ = update.first(2).whenComplete((quorum, failure) -> runAt(nowMillis, this::keepUpdating));
             runAt(
                     nowMillis + timeout.toMillis() + 20,
                     () -> failures += update.missing().size());

@@ -396,11 +396,11 @@ class ReleasedDutiesTest {
         final Duration atMost = Duration.ofSeconds(random.nextInt(2, 10));
         if (member instanceof PortableLeaseApplication present && random.nextBoolean()) {
             final DistributedLock lock = present.duties().lock(name, atMost);
-            final Object unused = (random.nextBoolean() ? lock.reserved() : lock)
+            final Object _ = (random.nextBoolean() ? lock.reserved() : lock)
                     .acquireAsync(Duration.ofSeconds(random.nextInt(3)))
                     .thenAccept(attempt -> attempt.lock().ifPresent(present::begin));
         } else {
-            final Object unused = member.lock(name, atMost, Duration.ofSeconds(random.nextInt(2)));
+            final Object _ = member.lock(name, atMost, Duration.ofSeconds(random.nextInt(2)));
         }
     }
 

@@ -42,7 +42,7 @@ class ReleasedRateTest {
                 request.answer("");
             });
             for (int i = 0; i < 2_000; i++) {
-                final var unused = sender.ask(OLD, JOB, "x".repeat(1_000), Duration.ofSeconds(10));
+                final var _ = sender.ask(OLD, JOB, "x".repeat(1_000), Duration.ofSeconds(10));
                 cluster.run(Duration.ofNanos(500_000));
             }
 
@@ -57,7 +57,7 @@ class ReleasedRateTest {
             final Messenger caller = join(released.newMember());
             sender.answer(JOB, request -> request.answer("x".repeat(4_000)));
             for (int i = 0; i < 500; i++) {
-                final var unused = caller.ask(NodeId.of("n0"), JOB, "", Duration.ofSeconds(10))
+                final var _ = caller.ask(NodeId.of("n0"), JOB, "", Duration.ofSeconds(10))
                         .thenAccept(answer -> received += answer.length());
                 cluster.run(Duration.ofMillis(2));
             }

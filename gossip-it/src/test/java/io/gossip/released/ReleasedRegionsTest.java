@@ -75,7 +75,7 @@ class ReleasedRegionsTest {
         final LinkModel ocean = LinkModel.of(Duration.ofMillis(40), Duration.ofMillis(48), LatencyShape.UNIFORM);
         for (final Set<NodeAddress> region : regions) {
             for (final Set<NodeAddress> other : regions) {
-                if (region != other) {
+                if (!region.equals(other)) {
                     final SharedLink link = cluster.network().faults().share(region, other);
                     link.link(ocean);
                     links.add(link);

@@ -68,7 +68,7 @@ class ReusedRequestNumbersTest {
     void shouldSkipTheUsedNumbersWhenAReleasedServerHasRefusedOne() {
         // The server remembers 256 numbers, and refuses all below them.
         for (int i = 0; i < 300; i++) {
-            final var unused = ask("old", "earlier");
+            final var _ = ask("old", "earlier");
         }
         restartWithTheClockSetBack();
 
@@ -84,7 +84,7 @@ class ReusedRequestNumbersTest {
     /** The first transmission is lost. The server refuses the direct copy, but accepts the relayed one, which has lost its session. */
     @Test
     void shouldRunARequestOnceWhenACopyHasTakenAReleasedRelay() {
-        final var unused = ask("current", "earlier");
+        final var _ = ask("current", "earlier");
         restartWithTheClockSetBack();
 
         cluster.cutDatagrams("client", "current");

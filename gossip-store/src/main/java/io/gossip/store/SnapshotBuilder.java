@@ -44,12 +44,12 @@ final class SnapshotBuilder implements EntryVisitor {
         buffer.getBytes(valueOffset, both, keyLength, valueLength);
         stateHash = hash.mix(stateHash, entryVersion, (long) kind << Integer.SIZE | keyLength, hash.hash(both));
         final String key = new String(both, 0, keyLength, StandardCharsets.UTF_8);
-        if (kind == EntryKind.SET) {
-            entries.put(key, NodeInfo.Entry.of(entryVersion, Arrays.copyOfRange(both, keyLength, both.length)));
-        } else if (kind == EntryKind.TOMBSTONE) {
-            entries.put(key, NodeInfo.Entry.tombstone(entryVersion));
-        } else if (kind == EntryKind.PURGE) {
-            purgeVersion = entryVersion;
+        switch (kind) {
+            case EntryKind.SET ->
+                entries.put(key, NodeInfo.Entry.of(entryVersion, Arrays.copyOfRange(both, keyLength, both.length)));
+            case EntryKind.TOMBSTONE -> entries.put(key, NodeInfo.Entry.tombstone(entryVersion));
+            case EntryKind.PURGE -> purgeVersion = entryVersion;
+            default -> {}
         }
     }
 

@@ -40,8 +40,7 @@ final class LockTaker {
     /** Runs an action of the library when a future completes in any way. This does not count as passing the lock on. */
     static <T> void whenDone(final CompletableFuture<T> future, final Runnable action) {
         final Supplier<CompletableFuture<T>> addition = () -> future.whenComplete((value, failure) -> action.run());
-        final Object unused =
-                future instanceof Delivery<T> delivery ? delivery.addBlindStage(addition) : addition.get();
+        final Object _ = future instanceof Delivery<T> delivery ? delivery.addBlindStage(addition) : addition.get();
     }
 
     /**

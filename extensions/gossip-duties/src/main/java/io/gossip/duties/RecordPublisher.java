@@ -88,7 +88,7 @@ final class RecordPublisher {
 
     /** Until the node is closed, a failed write is retried, but only the latest: its bound is at least that of the earlier ones. */
     private void awaitDisk(final VoterAgent agent, final DutyRecord record, final long number, final Runnable action) {
-        final Object unused = node.durable().whenComplete((done, failure) -> {
+        final Object _ = node.durable().whenComplete((done, failure) -> {
             if (failure == null) {
                 agent.onWritten(record);
             } else if (!(failure instanceof LifecycleException)) {

@@ -87,7 +87,7 @@ final class ReservationClient {
         final List<T> replies = new CopyOnWriteArrayList<>();
         final List<NodeId> missing = new CopyOnWriteArrayList<>();
         for (final NodeId voter : voters) {
-            final Object unused = node.messenger()
+            final Object _ = node.messenger()
                     .ask(voter, question, request, ROUND_TIMEOUT)
                     .whenComplete((text, failure) -> {
                         Optional.ofNullable(text)

@@ -99,7 +99,7 @@ final class ThreadedModuleNode extends ForwardingModuleSupport implements Module
     @Override
     public void runAfter(final Duration delay, final Runnable task) {
         try {
-            final Object unused = protocol.schedule(() -> runNumbered(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+            final Object _ = protocol.schedule(() -> runNumbered(task), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (final RejectedExecutionException e) {
             throw new LifecycleException("this Duties instance is closed, nodeId=" + node.nodeId());
         }

@@ -66,7 +66,7 @@ final class VoterClient {
         for (int i = 0; i < voters.size(); i++) {
             if (only < 0 || only == i) {
                 final int index = i;
-                final Object unused = send(voters.get(i), Ballot.QUESTION, text, limit)
+                final Object _ = send(voters.get(i), Ballot.QUESTION, text, limit)
                         .whenComplete((answer, failure) ->
                                 loop.tryExecute(() -> onAnswer(ballot, round, index, answer, failure)));
             }
@@ -75,7 +75,7 @@ final class VoterClient {
 
     /** See {@link Holder.Effects#poll}. */
     void poll(final long requester, final long number, final int index) {
-        final Object unused = send(voters.get(index), QueueStatus.POLL, Long.toString(requester), timeout)
+        final Object _ = send(voters.get(index), QueueStatus.POLL, Long.toString(requester), timeout)
                 .whenComplete((answer, failure) -> {
                     final QueueStatus status = Optional.ofNullable(answer)
                             .flatMap(QueueStatus::read)

@@ -85,7 +85,7 @@ final class VoterListCheck {
     private void ask(final NodeId peer) {
         awaited.add(peer);
         try {
-            final Object unused = node.messenger()
+            final Object _ = node.messenger()
                     .ask(peer, Ballot.QUESTION, request, TIMEOUT)
                     .whenComplete((answer, failure) -> loop.tryExecute(() -> onAnswer(peer, answer, failure)));
         } catch (final LimitExceededException e) {

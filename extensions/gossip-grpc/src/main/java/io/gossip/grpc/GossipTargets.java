@@ -69,7 +69,7 @@ public final class GossipTargets extends NameResolverProvider implements AutoClo
         }
         final String service = path.substring(1);
         // Rejects an invalid name now instead of at the first call.
-        final Object unused = services.instances(service);
+        final Object _ = services.instances(service);
         return new ServiceResolver(services, service, arguments, InetAddress::getAllByName);
     }
 

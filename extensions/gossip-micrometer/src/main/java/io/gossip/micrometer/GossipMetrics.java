@@ -149,6 +149,7 @@ public final class GossipMetrics implements MeterBinder, AutoCloseable {
     }
 
     /** Removes a meter, unless a later node with the same id has replaced it with its own. */
+    @SuppressWarnings("ReferenceEquality") // meters with equal ids are equal
     static void removeIfRegistered(final MeterRegistry registry, final Meter meter) {
         final Meter.Id id = meter.getId();
         if (registry.find(id.getName()).tags(id.getTags()).meters().stream().anyMatch(found -> found == meter)) {

@@ -40,7 +40,7 @@ final class RestartListener implements GossipListener, ModuleListener {
         if (!hasRun && !generation().equals(stoppedGeneration)) {
             hasRun = true;
             task.run();
-            final Object unused = subscription.thenAccept(Subscription::close);
+            final Object _ = subscription.thenAccept(Subscription::close);
         }
     }
 }

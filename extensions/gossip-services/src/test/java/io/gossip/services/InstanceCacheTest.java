@@ -97,7 +97,7 @@ class InstanceCacheTest {
         final InstanceCache.Lookup unknown = cache.get("unknown");
         assertSame(unknown, cache.get("unknown"));
         for (int i = 0; i < InstanceCache.SPARE_NAMES; i++) {
-            final Object unused = cache.get("unknown" + i);
+            final Object _ = cache.get("unknown" + i);
         }
         assertSame(offered, cache.get("WEB"));
         assertNotSame(unknown, cache.get("unknown"));

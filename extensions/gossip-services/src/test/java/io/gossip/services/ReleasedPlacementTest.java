@@ -52,7 +52,8 @@ class ReleasedPlacementTest {
         final Map<NodeId, PlaceRecord> records = new HashMap<>();
         for (int i = 0; i < members; i++) {
             final int weight = spread == 2 ? 1 << random.nextInt(20) : 1_000 + spread * random.nextInt(2_000);
-            final int zone = Math.min(random.nextInt(zones), random.nextInt(zones));
+            final int firstDraw = random.nextInt(zones);
+            final int zone = Math.min(firstDraw, random.nextInt(zones));
             records.put(NodeId.of("n" + i), new PlaceRecord(weight, zone == 0 ? "" : "z" + zone, ""));
         }
         return records;

@@ -68,7 +68,7 @@ final class CatalogHeartbeat implements SmartLifecycle {
 
         void schedule() {
             if (!isScheduled.getAndSet(true)) {
-                final Future<?> unused = executor.schedule(this::publishIfChanged, DELAY_MS, TimeUnit.MILLISECONDS);
+                final Future<?> _ = executor.schedule(this::publishIfChanged, DELAY_MS, TimeUnit.MILLISECONDS);
             }
         }
 

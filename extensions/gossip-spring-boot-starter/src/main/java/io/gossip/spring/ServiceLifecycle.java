@@ -70,7 +70,7 @@ final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<Avai
             }
             warningTimer = new CompletableFuture<Void>()
                     .completeOnTimeout(null, WARNING_DELAY.toNanos(), TimeUnit.NANOSECONDS);
-            final Object unused = warningTimer.thenRunAsync(this::warnIfNotOffered);
+            final Object _ = warningTimer.thenRunAsync(this::warnIfNotOffered);
         });
         isRunning = true;
     }
@@ -134,7 +134,7 @@ final class ServiceLifecycle implements SmartLifecycle, ApplicationListener<Avai
     public void stop(final Runnable callback) {
         isRunning = false;
         change(this::clearOffer);
-        final Object unused = drained.whenComplete((mayStop, failure) -> callback.run());
+        final Object _ = drained.whenComplete((mayStop, failure) -> callback.run());
     }
 
     private void clearOffer() {

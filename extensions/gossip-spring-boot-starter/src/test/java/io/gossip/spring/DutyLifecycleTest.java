@@ -90,7 +90,7 @@ class DutyLifecycleTest {
             try (ConfigurableApplicationContext context = run(voter, awaitsTermination)) {
                 context.getBean(Duties.class).handOverTimeout(handOverTimeout);
                 final LockingTaskExecutor jobs = new DefaultLockingTaskExecutor(context.getBean(LockProvider.class));
-                final Object unused = context.getBean(TaskScheduler.class).schedule(() -> runJob(jobs), Instant.now());
+                final Object _ = context.getBean(TaskScheduler.class).schedule(() -> runJob(jobs), Instant.now());
                 final Thread closing = new Thread(context::close);
                 try {
                     assertTrue(started.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS));

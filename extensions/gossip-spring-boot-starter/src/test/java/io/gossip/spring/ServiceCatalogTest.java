@@ -33,7 +33,7 @@ class ServiceCatalogTest {
         long least = Long.MAX_VALUE;
         for (int i = 0; i < 5; i++) {
             final long before = threads.getCurrentThreadAllocatedBytes();
-            final Object unused = call.get();
+            final Object _ = call.get();
             least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
         }
         return least;

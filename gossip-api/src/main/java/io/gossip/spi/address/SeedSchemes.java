@@ -30,6 +30,7 @@ public final class SeedSchemes {
      *
      * @throws GossipException if one cannot be loaded
      */
+    @SuppressWarnings("ReferenceEquality") // class loaders have identity
     public static Map<String, SeedSourceProvider> providers() {
         final ClassLoader own = SeedSchemes.class.getClassLoader();
         final ClassLoader context = Thread.currentThread().getContextClassLoader();

@@ -58,7 +58,7 @@ record MessageLoad(int inFlight, long millis) {
         long sent = 0;
         for (; System.nanoTime() - endNs < 0; sent++) {
             permits.acquire();
-            final var unused = cluster.ask(payload).whenComplete((answer, failure) -> {
+            final var _ = cluster.ask(payload).whenComplete((answer, failure) -> {
                 if (failure == null) {
                     answered.incrementAndGet();
                 }
@@ -66,7 +66,7 @@ record MessageLoad(int inFlight, long millis) {
             });
         }
         // Requests that are still open after this wait count as failed.
-        final boolean unused = permits.tryAcquire(inFlight, MessageCluster.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+        final boolean _ = permits.tryAcquire(inFlight, MessageCluster.TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
         return sent;
     }
 }

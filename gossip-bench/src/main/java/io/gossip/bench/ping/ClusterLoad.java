@@ -41,7 +41,7 @@ final class ClusterLoad {
         for (int sent = 0; System.nanoTime() - beginNs < durationNs; sent++) {
             permits.acquireUninterruptibly();
             final Gossiper peer = nodes.get(1 + sent % (nodes.size() - 1));
-            final var unused = nodes.get(0)
+            final var _ = nodes.get(0)
                     .messenger()
                     .ask(peer.nodeId(), ECHO, payload, TIMEOUT)
                     .whenComplete((answer, failure) -> {

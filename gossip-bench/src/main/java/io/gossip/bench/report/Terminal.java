@@ -11,6 +11,7 @@ public final class Terminal {
     private Terminal() {}
 
     /** {@return whether the standard streams of this process are a terminal} */
+    @SuppressWarnings("SystemConsoleNull") // without a terminal there is no console
     public static boolean isAttached() {
         final Console console = System.console();
         return console != null && console.isTerminal();

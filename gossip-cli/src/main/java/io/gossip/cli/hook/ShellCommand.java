@@ -93,7 +93,7 @@ final class ShellCommand {
             } finally {
                 // The command has the file open by now. Windows therefore deletes it only after the command has ended.
                 if (!file.toFile().delete() && process != null) {
-                    final var unused = process.onExit().thenRun(file.toFile()::delete);
+                    final var _ = process.onExit().thenRun(file.toFile()::delete);
                 }
             }
         } catch (final IOException e) {

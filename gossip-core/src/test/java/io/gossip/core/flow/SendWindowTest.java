@@ -58,6 +58,10 @@ class SendWindowTest {
 
     @Test
     void shouldPauseButKeepSendingWhileTheDelayLasts() {
+        assertPausesDuringALongDelay();
+    }
+
+    private void assertPausesDuringALongDelay() {
         sample(600);
         sample(600);
         assertTrue(round(600) > 1);
@@ -73,7 +77,7 @@ class SendWindowTest {
 
     @Test
     void shouldGrowUntilItIsUnlimitedWhenTheQueueHasDrained() {
-        shouldPauseButKeepSendingWhileTheDelayLasts();
+        assertPausesDuringALongDelay();
         final long drainedNs = nowNs;
 
         while (window.isLimited(nowNs)) {

@@ -28,18 +28,23 @@ class MemberRingTest {
             final int n = 1 + random.nextInt(30);
             final Member member = parts.member(n);
             final int change = member == null ? -1 : random.nextInt(6);
-            if (change == 0) {
-                table.move(member, Zones.number(random.nextLong() & 3L << 62));
-            } else if (change == 1) {
-                // A member that has been removed must not displace its successor.
-                table.tryRemove(member);
-                parts.membership.apply(Cluster.claim(MemberState.ALIVE, n, Cluster.inc(1_000 + step, 0)), true, 0);
-                table.move(member, Zones.number(random.nextLong()));
-            } else if (change == 2) {
-                parts.kill(n, member.incarnation(), 0);
-            } else {
-                final MemberState state = change == 3 ? MemberState.LEFT : MemberState.ALIVE;
-                parts.membership.apply(Cluster.claim(state, n, Cluster.inc(1_000 + step, 0)), true, 0);
+            switch (change) {
+                case 0 -> {
+                    table.move(member, Zones.number(random.nextLong() & 3L << 62));
+                }
+                case 1 -> {
+                    // A member that has been removed must not displace its successor.
+                    table.tryRemove(member);
+                    parts.membership.apply(Cluster.claim(MemberState.ALIVE, n, Cluster.inc(1_000 + step, 0)), true, 0);
+                    table.move(member, Zones.number(random.nextLong()));
+                }
+                case 2 -> {
+                    parts.kill(n, member.incarnation(), 0);
+                }
+                default -> {
+                    final MemberState state = change == 3 ? MemberState.LEFT : MemberState.ALIVE;
+                    parts.membership.apply(Cluster.claim(state, n, Cluster.inc(1_000 + step, 0)), true, 0);
+                }
             }
             assertEquals(sortedBy(Member::hash), table.sortedPeers(false));
             assertEquals(sortedBy(table::placeOf), table.sortedPeers(true));

@@ -46,6 +46,10 @@ class AesSivTest {
 
     @Test
     void shouldSealAsTheStandardsExamplesS1() {
+        assertMatchesTheStandardsExamples();
+    }
+
+    private void assertMatchesTheStandardsExamples() {
         AesSiv.selfTest();
         final byte[] key = hex("7f7e7d7c 7b7a7978 77767574 73727170 40414243 44454647 48494a4b 4c4d4e4f");
         final byte[][] associated = {
@@ -64,6 +68,10 @@ class AesSivTest {
     /** Around all borders of blocks and pieces, and with keys of all lengths. */
     @Test
     void shouldSealAsAPlainImplementationOfTheStandardS1() throws GeneralSecurityException {
+        assertMatchesTheReference();
+    }
+
+    private void assertMatchesTheReference() throws GeneralSecurityException {
         final Random random = new Random(5_297);
         for (int length = 0; length < 5_000; length += length < 70 || length % 2_048 > 2_030 ? 1 : 17) {
             final byte[] key = new byte[32 + random.nextInt(3) * 16];
@@ -85,8 +93,8 @@ class AesSivTest {
         Security.insertProviderAt(holding, 1);
         try {
             assertEquals(holding, Cipher.getInstance("AES/CBC/NoPadding").getProvider());
-            shouldSealAsTheStandardsExamplesS1();
-            shouldSealAsAPlainImplementationOfTheStandardS1();
+            assertMatchesTheStandardsExamples();
+            assertMatchesTheReference();
         } finally {
             Security.removeProvider(holding.getName());
         }

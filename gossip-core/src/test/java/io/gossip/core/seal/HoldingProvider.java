@@ -41,7 +41,7 @@ public final class HoldingProvider extends Provider {
         }
     }
 
-    private static class Holding extends CipherSpi {
+    static class Holding extends CipherSpi {
         private final Cipher cipher;
         private byte[] held = {};
 

@@ -165,7 +165,7 @@ class KeyChangeTableTest {
         final Host seed = nodes.start("10.0.0.2", node("seed", seedKey));
         final List<Sent> packets = nodes.intercept(guard, seed);
         if (state == State.STANDBY) {
-            final Object unused = guard.node.joinAsync(List.of(seed.address));
+            final Object _ = guard.node.joinAsync(List.of(seed.address));
             guard.activate("own");
         } else {
             guard.node.start(seed.address);
@@ -186,7 +186,7 @@ class KeyChangeTableTest {
         final Host seed = nodes.start("10.0.0.2", node("seed", "1"));
 
         goOnline();
-        final Object unused = guard.node.joinAsync(List.of(seed.address));
+        final Object _ = guard.node.joinAsync(List.of(seed.address));
         nodes.run(Duration.ofSeconds(5));
 
         assertEquals(2, seed.node.view().members().size());

@@ -120,12 +120,12 @@ class LoneNodeProperties {
             }
             GossipStartConfiguration start = GossipStartConfiguration.alone();
             final Map<NodeId, NodeUpdate> all = declaration(size, domains, Cluster.address(1));
-            if (members == Members.START_CONFIGURATION) {
-                start = new GossipStartConfiguration(peersOf(all), List.of());
-            } else if (members == Members.UPDATE_BEFORE_START) {
-                node.updateCluster(all);
-            } else if (members == Members.ADD_NODE) {
-                all.forEach((id, update) -> node.addNode(id, NodeStatus.DOWN, true, update.clusterDomain()));
+            switch (members) {
+                case START_CONFIGURATION -> start = new GossipStartConfiguration(peersOf(all), List.of());
+                case UPDATE_BEFORE_START -> node.updateCluster(all);
+                case ADD_NODE ->
+                    all.forEach((id, update) -> node.addNode(id, NodeStatus.DOWN, true, update.clusterDomain()));
+                default -> {}
             }
             if (isMapGivenAtStart) {
                 start = start.withActiveMap(activeMap(active));

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Adds the import that docs/installation.md recommends to an application on Spring Boot 3.5, which uses JUnit 5. */
 @Tag("long")
 class BomImportIT {
+    @SuppressWarnings("InlineFormatString") // a whole file
     private static final String POM = """
             <project>
               <modelVersion>4.0.0</modelVersion>

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A project outside the checkout runs the README's program with the TCP transport as its only dependency, and without a name or flag. */
 @Tag("long")
 class TcpAloneIT {
+    @SuppressWarnings("InlineFormatString") // a whole file
     private static final String POM = """
             <project>
               <modelVersion>4.0.0</modelVersion>
@@ -38,6 +39,7 @@ class TcpAloneIT {
               <dependencies>%s</dependencies>
             </project>
             """;
+
     private static final String DROP_UDP = """
             add table inet filter
             add chain inet filter input { type filter hook input priority 0; }

@@ -115,7 +115,7 @@ class WaysToEndIT {
     }
 
     /** The result is that of {@code stop}, and empty if the application does not get one. */
-    private record Row(Way way, Situation situation, String report, String result, Log log) {
+    record Row(Way way, Situation situation, String report, String result, Log log) {
         /** The other rows are slow, or have close relatives in the other tests of shutdowns. */
         boolean isUsual() {
             return way == Way.OWN_HOOK || (way == Way.LIBRARY_HOOK && situation != Situation.PROMPT);

@@ -106,7 +106,7 @@ public final class SoakProcess {
             request.answer(request.value());
         });
         node.start();
-        final var unused = Executors.newSingleThreadScheduledExecutor()
+        final var _ = Executors.newSingleThreadScheduledExecutor()
                 .scheduleWithFixedDelay(this::step, 0, STEP_MS, TimeUnit.MILLISECONDS);
         final BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
         for (String query = input.readLine(); query != null; query = input.readLine()) {
@@ -177,7 +177,7 @@ public final class SoakProcess {
 
     private void ask(final NodeId peer, final long stamp) {
         final String request = REQUEST_PADDING + stamp;
-        final var unused = node.messenger()
+        final var _ = node.messenger()
                 .ask(peer, ECHO, request, Duration.ofSeconds(5))
                 .whenComplete((answer, error) -> {
                     if (error == null) {

@@ -24,6 +24,8 @@ final class LongPath implements AutoCloseable {
     private static final String HOST = "path";
     private static final String MBIT_PER_SECOND = "1000";
     private static final String QUEUE_MS = "100";
+
+    @SuppressWarnings("InlineFormatString") // a whole file
     private static final String LOSS = """
             add table ip loss
             add chain ip loss input { type filter hook input priority 0; }

@@ -156,7 +156,7 @@ public final class LongPathProcess {
     private void ask(final Gossiper from, final Gossiper to) throws InterruptedException {
         if (openRequests.tryAcquire(10, TimeUnit.MILLISECONDS)) {
             sent++;
-            final var unused = from.messenger()
+            final var _ = from.messenger()
                     .ask(to.nodeId(), ECHO, VALUE, REQUEST_TIMEOUT)
                     .whenComplete((answer, failure) -> {
                         answers.addAndGet(failure == null ? 1 : 0);

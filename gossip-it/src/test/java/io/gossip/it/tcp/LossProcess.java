@@ -46,10 +46,10 @@ public final class LossProcess {
         final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
         for (int i = 0; i < NODES; i++) {
             final Gossiper node = nodes.get(i);
-            final var unused = writer.scheduleAtFixedRate(
+            final var _ = writer.scheduleAtFixedRate(
                     () -> node.updateSelf(KEY, System.nanoTime()), 1_000L * i / NODES, 1_000, TimeUnit.MILLISECONDS);
         }
-        final boolean unused = failure.await(Long.parseLong(arguments[1]), TimeUnit.SECONDS);
+        final boolean _ = failure.await(Long.parseLong(arguments[1]), TimeUnit.SECONDS);
         for (final String label : List.of(
                 "members failed", "suspicions begun", "probes", "probes that needed help", "duty cycle stalls")) {
             System.out.println(label + "="

@@ -25,6 +25,7 @@ final class Sidecar implements AutoCloseable {
     private static final String LOADED = "Loading success";
 
     /** The server 0.0.0.0 is the connection's original destination. A replaced worker cuts its connections after a second. */
+    @SuppressWarnings("InlineFormatString") // a whole file
     private static final String CONFIGURATION = """
             global
                 nbthread 1
@@ -44,6 +45,7 @@ final class Sidecar implements AutoCloseable {
                 server node %4$s:%5$d source %6$s
             """;
 
+    @SuppressWarnings("InlineFormatString") // a whole file
     private static final String REDIRECT = """
             add table ip mesh
             add chain ip mesh outbound { type nat hook output priority -100; }

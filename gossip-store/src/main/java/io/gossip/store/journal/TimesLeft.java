@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -102,7 +103,7 @@ final class TimesLeft {
             }
             keys.add(note.key());
         }
-        return keys;
+        return Collections.unmodifiableList(keys);
     }
 
     /**

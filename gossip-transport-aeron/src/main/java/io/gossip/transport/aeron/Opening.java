@@ -244,6 +244,7 @@ final class Opening {
     }
 
     /** Waits until the driver has bound the endpoint. A refusal is retried for a while, because a previous socket may still be closing. */
+    @SuppressWarnings("ReferenceEquality") // each failure is a new exception
     private void take(final DriverConnection connection, final AeronEndpoint endpoint, final Waiter waiter) {
         final long beginNs = clock.getAsLong();
         final long bindTimeoutNs = bindTimeoutNs(connection);

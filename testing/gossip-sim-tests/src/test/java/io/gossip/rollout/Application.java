@@ -122,7 +122,7 @@ final class Application {
         }
         if (!isWaiting) {
             isWaiting = true;
-            final Object unused = acquire("shared").thenAccept(this::useSharedLock);
+            final Object _ = acquire("shared").thenAccept(this::useSharedLock);
         }
     }
 
@@ -133,7 +133,7 @@ final class Application {
             // The operator notices if no later event arrives either.
         }
         for (final Instance instance : services.instances("billing")) {
-            final Object unused = node.messenger()
+            final Object _ = node.messenger()
                     .ask(instance.node(), ECHO, time, TIMEOUT)
                     .thenAccept(answer -> answersMs.merge(instance.node(), Long.parseLong(answer), Math::max));
         }

@@ -176,7 +176,7 @@ final class Operator {
     }
 
     void run(final Duration time) {
-        final Object unused = cluster.runUntil(
+        final Object _ = cluster.runUntil(
                 () -> {
                     pollFault();
                     return false;

@@ -68,7 +68,7 @@ class BlackHoleSimulation {
         final Messenger sender = cluster.node("n0").messenger();
         final String text = "x".repeat(1_250);
         narrowPathsOf(cluster, "n2");
-        final var unused = sender.ask(NodeId.of("n2"), Question.utf8("look-up"), text, Duration.ofSeconds(15));
+        final var _ = sender.ask(NodeId.of("n2"), Question.utf8("look-up"), text, Duration.ofSeconds(15));
         cluster.await("the report", () -> Problems.codes(cluster, "n0").contains(PROBLEM), Duration.ofSeconds(15));
         final Topic<String> topic = Topic.utf8("note");
         final AtomicInteger received = new AtomicInteger();

@@ -117,7 +117,7 @@ class DeadConnectionSimulation {
     private void ask(final int length) {
         final long askedStep = step;
         if (step % 4 == 0) {
-            final var unused = cluster.node("n0")
+            final var _ = cluster.node("n0")
                     .messenger()
                     .ask(NodeId.of("n1"), ECHO, "x".repeat(length), Duration.ofSeconds(5))
                     .thenRun(() -> answeredStep.accumulateAndGet(askedStep, Math::max));

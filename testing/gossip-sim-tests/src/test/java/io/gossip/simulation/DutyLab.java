@@ -236,7 +236,7 @@ final class DutyLab {
         final DistributedLock plain = duties.get(id).lock(name, atMost);
         final CompletableFuture<LockAttempt> attempt = (random.nextInt(3) == 0 ? plain.reserved() : plain)
                 .acquireAsync(random.nextBoolean() ? Duration.ZERO : after);
-        final Object unused = attempt.thenAccept(result -> result.lock().ifPresent(lock -> {
+        final Object _ = attempt.thenAccept(result -> result.lock().ifPresent(lock -> {
             onHeld(name, id, lock);
             mine.put(1_000 + number, lock);
             moves++;
@@ -255,7 +255,7 @@ final class DutyLab {
 
     /** A member asks for a lock for ever. */
     void take(final String id, final String name, final Duration atLeast, final List<DutyLock> taken) {
-        final Object unused = duties.get(id)
+        final Object _ = duties.get(id)
                 .takeLater(name, Duration.ofDays(1), atLeast)
                 .thenAccept(lock -> lock.ifPresent(taken::add));
     }

@@ -80,8 +80,7 @@ class DutyNamesSimulation {
         vote();
         final Duties many = duties("n3");
         for (int i = 0; i < 1_500; i++) {
-            final Object unused =
-                    many.takeLater("lock of the customer number " + i, Duration.ofHours(1), Duration.ZERO);
+            final Object _ = many.takeLater("lock of the customer number " + i, Duration.ofHours(1), Duration.ZERO);
             if (i < 2 || i % 20 == 0) {
                 cluster.run(Duration.ofMillis(i < 2 ? 4_000 : 20));
             }

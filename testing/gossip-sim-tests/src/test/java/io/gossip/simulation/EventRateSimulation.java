@@ -173,7 +173,7 @@ class EventRateSimulation {
                 .link(LinkModel.fixed(ofNanos(100_000)))
                 .keepsEvents(false)
                 .checkInterval(ofNanos(250_000))
-                .beforeStart((unused, node) -> {
+                .beforeStart((_, node) -> {
                     if (node.config().nodeId().value().equals("n1")) {
                         Clusters.memoryOf(node)
                                 .messageLimits(MessageLimits.defaults().withBytesPerSecond(32_000));

@@ -163,7 +163,7 @@ class HandOverSimulation {
             final Duration runTime = Duration.ofMillis(lab.random.nextInt(7_000));
             final CompletableFuture<LockAttempt> attempt =
                     lab.duties.get(id).lock("job", HOUR).acquireAsync(Duration.ofSeconds(lab.random.nextInt(3)));
-            final Object unused = attempt.thenAccept(result -> result.lock().ifPresent(lock -> {
+            final Object _ = attempt.thenAccept(result -> result.lock().ifPresent(lock -> {
                 runs++;
                 runners.add(id);
                 node.runAfter(runTime, () -> {

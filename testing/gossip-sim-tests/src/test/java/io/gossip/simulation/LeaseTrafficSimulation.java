@@ -61,7 +61,7 @@ class LeaseTrafficSimulation {
         for (final String voter : VOTERS) {
             messenger(voter).answer(WORK, asked -> {});
             for (int i = 0; i < 600; i++) {
-                final Object unused = messenger("n3").ask(NodeId.of(voter), WORK, "", HOUR);
+                final Object _ = messenger("n3").ask(NodeId.of(voter), WORK, "", HOUR);
                 // Requests that overtake each other by hundreds would be refused instead.
                 lab.cluster.run(Duration.ofNanos(50_000));
             }
@@ -168,7 +168,7 @@ class LeaseTrafficSimulation {
             done.complete(null);
             return;
         }
-        final Object unused = lock.acquireAsync(HOUR).thenAccept(attempt -> {
+        final Object _ = lock.acquireAsync(HOUR).thenAccept(attempt -> {
             attempt.lock().orElseThrow().close();
             messenger("n3").tell(NodeId.of("n4"), NOISE, "");
             lockRepeatedly(lock, count - 1, done);

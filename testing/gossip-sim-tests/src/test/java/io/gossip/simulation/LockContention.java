@@ -34,7 +34,7 @@ final class LockContention {
                 Duration.ofMillis(10L * random.nextInt(2, 11))
                         .minusNanos(leases.cluster.elapsed().toNanos() % 10_000_000),
                 () -> contend(id, timeout));
-        final Object unused = leases.duties(id)
+        final Object _ = leases.duties(id)
                 .lock("job", LeaseCluster.HOUR)
                 .acquireAsync(timeout)
                 .thenAccept(attempt -> attempt.lock()

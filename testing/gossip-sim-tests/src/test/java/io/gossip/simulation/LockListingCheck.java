@@ -67,7 +67,7 @@ final class LockListingCheck {
         run.countOperations(count);
         releaseStep = step + HOLD_STEPS;
         for (int i = 0; i < count; i++) {
-            final Object unused = duties.lock(node.id() + "-" + i, LeaseCluster.HOUR)
+            final Object _ = duties.lock(node.id() + "-" + i, LeaseCluster.HOUR)
                     .acquireAsync(Duration.ZERO)
                     .thenAccept(attempt -> attempt.lock().ifPresent(held::add));
         }

@@ -50,7 +50,7 @@ class LockProgressSimulation {
     }
 
     private void keepTrying(final String id, final Duration timeout, final Duration pause) {
-        final Object unused = job(id).acquireAsync(timeout).thenAccept(attempt -> {
+        final Object _ = job(id).acquireAsync(timeout).thenAccept(attempt -> {
             grants += attempt.outcome() == ACQUIRED ? 1 : 0;
             attempt.lock().ifPresent(FencedLock::close);
             lab.cluster.node(id).runAfter(pause, () -> keepTrying(id, timeout, pause));

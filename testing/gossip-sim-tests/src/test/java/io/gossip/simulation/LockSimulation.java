@@ -119,7 +119,7 @@ class LockSimulation {
     }
 
     private void contend(final String id, final int[] turns, final int caller) {
-        final Object unused = job(id).acquireAsync(Duration.ofSeconds(2)).thenAccept(attempt -> {
+        final Object _ = job(id).acquireAsync(Duration.ofSeconds(2)).thenAccept(attempt -> {
             if (attempt.lock().isEmpty()) {
                 timeouts++;
                 return;

@@ -101,7 +101,7 @@ class LongQuerySimulation {
         handled = 0;
         answered = 0;
         for (int i = 0; i < QUERIES; i++) {
-            final var unused = cluster.node("a")
+            final var _ = cluster.node("a")
                     .messenger()
                     .ask(cluster.node("b").id(), WORK, "x".repeat(length), timeout)
                     .thenRun(() -> answered++);

@@ -31,7 +31,7 @@ final class MinimumHoldCheck {
     void attempt(final Duties duties) {
         final Duration asked = run.cluster().elapsed();
         final int restarts = faults.restarts();
-        final Object unused = duties.lock("minimum", HOLD)
+        final Object _ = duties.lock("minimum", HOLD)
                 .atLeast(HOLD)
                 .acquireAsync(Duration.ZERO)
                 .thenAccept(attempt -> attempt.lock().ifPresent(lock -> onAcquired(lock, asked, restarts)));

@@ -143,7 +143,7 @@ class QueryGarbageSimulation {
     }
 
     /** @param name the type and the method, and optionally the case after a space */
-    private record Row(String name, Cost cost, Function<Caller, Object> call) {
+    record Row(String name, Cost cost, Function<Caller, Object> call) {
         @Override
         public String toString() {
             return name;
@@ -208,7 +208,7 @@ class QueryGarbageSimulation {
             for (int i = 0; i < 8; i++) {
                 writeLoads();
                 final long before = threads.getCurrentThreadAllocatedBytes();
-                final Object unused = row.call.apply(this);
+                final Object _ = row.call.apply(this);
                 least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
             }
             return least;

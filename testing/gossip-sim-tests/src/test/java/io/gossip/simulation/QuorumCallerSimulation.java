@@ -134,7 +134,7 @@ class QuorumCallerSimulation {
         for (int i = 0; i < 120; i++) {
             final NodeId replica = REPLICAS.get(i % 2);
             load.caller.runAfter(ofMillis(100L * i), () -> {
-                final var unused = load.caller.messenger().ask(replica, READ, "", Duration.ofSeconds(timeoutSeconds));
+                final var _ = load.caller.messenger().ask(replica, READ, "", Duration.ofSeconds(timeoutSeconds));
             });
         }
 
@@ -256,7 +256,7 @@ class QuorumCallerSimulation {
     }
 
     private static void keepReading(final VirtualNode caller, final int[] failures) {
-        final var unused = caller.messenger()
+        final var _ = caller.messenger()
                 .askEach(REPLICAS, UPDATE, "", Duration.ofSeconds(1))
                 .first(2)
                 .whenComplete((quorum, failure) -> {
@@ -303,7 +303,7 @@ class QuorumCallerSimulation {
 
         void download(final NodeId replica) {
             if (!isEnding) {
-                final var unused = caller.messenger()
+                final var _ = caller.messenger()
                         .ask(replica, READ, "", Duration.ofSeconds(20))
                         .whenComplete((answer, failure) -> caller.runAfter(Duration.ZERO, () -> download(replica)));
             }
@@ -352,7 +352,7 @@ class QuorumCallerSimulation {
 
         private void call(final Runnable next) {
             final Answers<byte[]> answers = caller.messenger().askEach(REPLICAS, UPDATE, request, timeout);
-            final var unused = answers.first(2).whenComplete((quorum, failure) -> {
+            final var _ = answers.first(2).whenComplete((quorum, failure) -> {
                 failedQuorums += failure != null || quorum.size() < 2 ? 1 : 0;
                 caller.runAfter(Duration.ZERO, next);
             });

@@ -91,7 +91,7 @@ class RateWarningSimulation {
     }
 
     private void askEveryMillisecond(final NodeId member) {
-        final var unused = client.ask(member, OTHER, "", TIMEOUT);
+        final var _ = client.ask(member, OTHER, "", TIMEOUT);
         cluster.node("n0").runAfter(Duration.ofMillis(1), () -> askEveryMillisecond(member));
     }
 

@@ -115,7 +115,7 @@ class RequestBurstSimulation {
         cluster.node("n1").messenger().subscribe(NOTE, note -> received.add(note.value()));
 
         for (int i = 0; i < 500; i++) {
-            final var unused = cluster.node("n0").messenger().ask(SERVER, OTHER, "item", Duration.ofSeconds(5));
+            final var _ = cluster.node("n0").messenger().ask(SERVER, OTHER, "item", Duration.ofSeconds(5));
         }
         cluster.node("n0").messenger().tell(SERVER, NOTE, "commit");
         cluster.leave("n0");

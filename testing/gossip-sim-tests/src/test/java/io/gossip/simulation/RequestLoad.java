@@ -101,7 +101,7 @@ final class RequestLoad {
         final int id = asked++;
         final Map<String, Integer> counts = outcomes;
         open++;
-        final var unused = cluster.node(client)
+        final var _ = cluster.node(client)
                 .messenger()
                 .ask(NodeId.of(server), WORK, text(id, length), Duration.ofMillis(timeoutMillis))
                 .whenComplete((answer, failure) -> {

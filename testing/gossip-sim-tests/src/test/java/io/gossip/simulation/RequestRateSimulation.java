@@ -99,7 +99,7 @@ class RequestRateSimulation {
         load.serve("n1", 1, 0);
         cluster.node("n1").messenger().answer(HOLD, request -> {});
         for (int i = 0; i < count; i++) {
-            final var unused = client().ask(SERVER, HOLD, "x".repeat(length), Duration.ofMinutes(1));
+            final var _ = client().ask(SERVER, HOLD, "x".repeat(length), Duration.ofMinutes(1));
         }
         cluster.run(Duration.ofMillis(10));
 
@@ -153,7 +153,7 @@ class RequestRateSimulation {
         cluster.run(SECOND);
         load.awaitEnd();
         for (int i = 0; i < 1_000; i++) {
-            final var unused = client().ask(SERVER, HOLD, "x".repeat(length), SECOND);
+            final var _ = client().ask(SERVER, HOLD, "x".repeat(length), SECOND);
         }
         cluster.run(Duration.ofMillis(10));
 
@@ -176,7 +176,7 @@ class RequestRateSimulation {
     void shouldQueueTheRequestsOfManyQuestionsInConstantMemoryEach() {
         start();
         for (int i = 0; i < 5_000; i++) {
-            final var unused = client().ask(SERVER, Question.utf8("shard" + i % 500), "x".repeat(1_000), SECOND);
+            final var _ = client().ask(SERVER, Question.utf8("shard" + i % 500), "x".repeat(1_000), SECOND);
         }
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         final long before = threads.getCurrentThreadAllocatedBytes();
@@ -278,7 +278,7 @@ class RequestRateSimulation {
         cluster.node("n1").messenger().answer(HOLD, request -> notesAtRequest.add(notes));
         cluster.cut("n1", "n0");
         for (int i = 0; i < 50; i++) {
-            final var unused = client().ask(SERVER, HOLD, "x".repeat(1_000), Duration.ofSeconds(5));
+            final var _ = client().ask(SERVER, HOLD, "x".repeat(1_000), Duration.ofSeconds(5));
             cluster.run(Duration.ofMillis(3));
         }
         assertTrue(notesAtRequest.size() < 50);

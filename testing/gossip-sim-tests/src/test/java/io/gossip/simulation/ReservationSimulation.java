@@ -170,7 +170,7 @@ class ReservationSimulation {
             final Duration runTime = Duration.ofMillis(random.nextInt(8_000));
             final CompletableFuture<LockAttempt> attempt =
                     lab.duties(id).lock(name, AT_MOST).reserved().acquireAsync(Duration.ZERO);
-            final Object unused = attempt.thenAccept(result -> result.lock().ifPresent(lock -> {
+            final Object _ = attempt.thenAccept(result -> result.lock().ifPresent(lock -> {
                 if (cluster.elapsed().compareTo(blockedUntil.getOrDefault(name, Duration.ZERO)) < 0) {
                     breaches.add(id + " started " + name + " at " + cluster.elapsed());
                 }

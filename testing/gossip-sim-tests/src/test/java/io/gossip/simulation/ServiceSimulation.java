@@ -153,7 +153,7 @@ class ServiceSimulation {
                     && cluster.views().allSeeTheLive()
                     && cluster.nodes().stream().allMatch(VirtualNode::isLive);
             final int faultsBefore = faults;
-            final Object unused = services.get(id).drain(SERVICE).thenRun(() -> {
+            final Object _ = services.get(id).drain(SERVICE).thenRun(() -> {
                 services.forEach((other, theirs) -> {
                     if (isWhole && faults == faultsBefore && ports(theirs).contains(ended)) {
                         breaches.add(other + " would still ask " + id + " elapsed=" + cluster.elapsed());

@@ -46,7 +46,7 @@ class SettingEndsSimulation {
     private static final StoreKey<String> KEY = StoreKey.utf8("k");
     private static final Question<String, String> ECHO = Question.utf8("e");
 
-    private interface Setting extends UnaryOperator<VirtualClusterBuilder> {}
+    interface Setting extends UnaryOperator<VirtualClusterBuilder> {}
 
     private static Named<Setting> of(final GossipIntervals intervals) {
         return named(intervals.toString(), builder -> builder.intervals(intervals));

@@ -118,7 +118,7 @@ class SlowMinoritySimulation {
                 }
                 final long nowMs = cluster.elapsed().toMillis() - startMs;
                 HEALTHY.forEach(id -> cluster.write(id, TIME, nowMs));
-                final Object unused = cluster.node(HEALTHY.get(step % HEALTHY.size()))
+                final Object _ = cluster.node(HEALTHY.get(step % HEALTHY.size()))
                         .messenger()
                         .ask(NodeId.of(HEALTHY.get((step + 1) % HEALTHY.size())), ECHO, "", Duration.ofMillis(STEP_MS))
                         .thenRun(() -> answers++);

@@ -51,7 +51,7 @@ class SlowRecipientSimulation {
     }
 
     private void call(final int length) {
-        final Object unused = cluster.node("n0")
+        final Object _ = cluster.node("n0")
                 .messenger()
                 .askAll(QUESTION, new byte[length], ofMinutes(1))
                 .all()

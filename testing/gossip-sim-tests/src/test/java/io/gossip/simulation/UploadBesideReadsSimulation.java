@@ -36,7 +36,7 @@ class UploadBesideReadsSimulation {
     }
 
     private void ask(final Question<byte[], byte[]> question, final int length, final Runnable onEnd) {
-        final var unused = cluster.node("n0")
+        final var _ = cluster.node("n0")
                 .messenger()
                 .ask(NodeId.of("n1"), question, new byte[length], ofSeconds(5))
                 .whenComplete((answer, failure) -> {

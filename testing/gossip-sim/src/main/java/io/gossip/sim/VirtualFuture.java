@@ -37,7 +37,7 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
             final VirtualCluster cluster, final VirtualNode node, final CompletableFuture<Void> end) {
         final VirtualFuture<Void> start = new VirtualFuture<>(new Delay(cluster, node, node.gossiper(), end));
         start.complete(null);
-        return start.thenCompose(unused -> end);
+        return start.thenCompose(_ -> end);
     }
 
     @Override

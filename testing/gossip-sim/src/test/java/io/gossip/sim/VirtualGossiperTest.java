@@ -75,7 +75,7 @@ class VirtualGossiperTest {
         final List<Throwable> thrown = new ArrayList<>();
         cluster.node("b").gossiper().messenger().answer(ECHO, asked -> asked.answer(asked.value() + '!'));
         final var answer = node.messenger().ask(B, ECHO, "hi", SECOND);
-        final var unused = answer.thenAccept(text -> {
+        final var _ = answer.thenAccept(text -> {
             try {
                 node.await(store -> false, SECOND);
             } catch (final LifecycleException e) {

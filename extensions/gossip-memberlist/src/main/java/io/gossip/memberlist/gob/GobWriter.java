@@ -123,16 +123,13 @@ final class GobWriter {
 
     private void any(final Object value) {
         final GobWriter single = new GobWriter().uint(0);
-        if (value instanceof final String text) {
-            text("string").integer(STRING).message(single.text(text));
-        } else if (value instanceof final Long number) {
-            text("int").integer(INT).message(single.integer(number));
-        } else if (value instanceof final Boolean bool) {
-            text("bool").integer(BOOL).message(single.uint(bool ? 1 : 0));
-        } else if (value instanceof final Bytes bytes) {
-            text("[]uint8").integer(BYTES).message(single.bytes(bytes.toArray()));
-        } else {
-            throw new IllegalArgumentException("the type cannot be encoded for Go, type=" + value.getClass());
+        switch (value) {
+            case String text -> text("string").integer(STRING).message(single.text(text));
+            case Long number -> text("int").integer(INT).message(single.integer(number));
+            case Boolean bool -> text("bool").integer(BOOL).message(single.uint(bool ? 1 : 0));
+            case Bytes bytes -> text("[]uint8").integer(BYTES).message(single.bytes(bytes.toArray()));
+            default ->
+                throw new IllegalArgumentException("the type cannot be encoded for Go, type=" + value.getClass());
         }
     }
 }

@@ -19,6 +19,7 @@ public final class GoValueTypes {
     }
 
     /** Returns the value as a {@code String}, {@code Long}, {@code Boolean} or {@link Bytes}. */
+    @SuppressWarnings("ReferenceEquality") // the built-in codecs are singletons
     Object toGo(final String key, final byte[] value) {
         final ValueCodec<?> codec = codecs.get(key);
         if (codec == ValueCodec.utf8()) {

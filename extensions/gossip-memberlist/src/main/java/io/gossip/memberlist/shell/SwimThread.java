@@ -213,6 +213,7 @@ public final class SwimThread implements Network, UserCode.Steps {
     }
 
     /** Reads input before it runs the timers, because acks may have arrived during a pause. */
+    @SuppressWarnings("ReferenceEquality") // channels have identity
     private void cycle() throws IOException {
         final long deadlineNs = Math.min(node.deadlineNs(), connections.deadlineNs());
         final long waitNs = deadlineNs - nowNs();

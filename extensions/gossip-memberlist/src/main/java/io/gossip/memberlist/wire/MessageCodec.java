@@ -38,41 +38,41 @@ public final class MessageCodec {
     /** Encodes a message for a packet. {@link StreamCodec} handles the messages whose stream form differs. */
     public static byte[] encode(final SwimMessage message) {
         final MsgPackWriter out = new MsgPackWriter();
-        if (message instanceof final Ping ping) {
-            out.type(PING).map(2 + sourceFields(ping.source(), ping.sourceNode()));
-            out.text("Node").text(ping.node());
-            out.text("SeqNo").integer(ping.sequence());
-            source(out, ping.source(), ping.sourceNode());
-        } else if (message instanceof final IndirectPing ping) {
-            out.type(INDIRECT_PING).map(5 + sourceFields(ping.source(), ping.sourceNode()));
-            out.text("Nack").bool(ping.nack());
-            out.text("Node").text(ping.node());
-            out.text("Port").integer(ping.target().port());
-            out.text("SeqNo").integer(ping.sequence());
-            source(out, ping.source(), ping.sourceNode());
-            out.text("Target").bytes(ping.target().ip());
-        } else if (message instanceof final Ack ack) {
-            out.type(ACK).map(2).text("Payload").bytes(ack.payload());
-            out.text("SeqNo").integer(ack.sequence());
-        } else if (message instanceof final Nack nack) {
-            out.type(NACK).map(1).text("SeqNo").integer(nack.sequence());
-        } else if (message instanceof final Suspect suspect) {
-            accusation(out.type(SUSPECT), suspect.incarnation(), suspect.node(), suspect.from());
-        } else if (message instanceof final Dead dead) {
-            accusation(out.type(DEAD), dead.incarnation(), dead.node(), dead.from());
-        } else if (message instanceof final Alive alive) {
-            out.type(ALIVE).map(6).text("Addr").bytes(alive.endpoint().ip());
-            out.text("Incarnation").integer(alive.incarnation());
-            out.text("Meta").bytes(alive.meta());
-            out.text("Node").text(alive.node());
-            out.text("Port").integer(alive.endpoint().port());
-            out.text("Vsn").bytes(alive.versions());
-        } else if (message instanceof final User user) {
-            out.type(USER).append(user.body());
-        } else if (message instanceof final Refusal refusal) {
-            out.type(REFUSAL).map(1).text("Error").text(refusal.error());
-        } else {
-            throw new IllegalArgumentException("the message cannot be sent in a packet, message=" + message);
+        switch (message) {
+            case Ping ping -> {
+                out.type(PING).map(2 + sourceFields(ping.source(), ping.sourceNode()));
+                out.text("Node").text(ping.node());
+                out.text("SeqNo").integer(ping.sequence());
+                source(out, ping.source(), ping.sourceNode());
+            }
+            case IndirectPing ping -> {
+                out.type(INDIRECT_PING).map(5 + sourceFields(ping.source(), ping.sourceNode()));
+                out.text("Nack").bool(ping.nack());
+                out.text("Node").text(ping.node());
+                out.text("Port").integer(ping.target().port());
+                out.text("SeqNo").integer(ping.sequence());
+                source(out, ping.source(), ping.sourceNode());
+                out.text("Target").bytes(ping.target().ip());
+            }
+            case Ack ack -> {
+                out.type(ACK).map(2).text("Payload").bytes(ack.payload());
+                out.text("SeqNo").integer(ack.sequence());
+            }
+            case Nack nack -> out.type(NACK).map(1).text("SeqNo").integer(nack.sequence());
+            case Suspect suspect ->
+                accusation(out.type(SUSPECT), suspect.incarnation(), suspect.node(), suspect.from());
+            case Dead dead -> accusation(out.type(DEAD), dead.incarnation(), dead.node(), dead.from());
+            case Alive alive -> {
+                out.type(ALIVE).map(6).text("Addr").bytes(alive.endpoint().ip());
+                out.text("Incarnation").integer(alive.incarnation());
+                out.text("Meta").bytes(alive.meta());
+                out.text("Node").text(alive.node());
+                out.text("Port").integer(alive.endpoint().port());
+                out.text("Vsn").bytes(alive.versions());
+            }
+            case User user -> out.type(USER).append(user.body());
+            case Refusal refusal -> out.type(REFUSAL).map(1).text("Error").text(refusal.error());
+            default -> throw new IllegalArgumentException("the message cannot be sent in a packet, message=" + message);
         }
         return out.toArray();
     }

@@ -122,7 +122,7 @@ public final class CallbackThreads implements Executor, ListenerScheduler.Timer,
 
     private static <T> CompletableFuture<T> handOver(final CompletableFuture<T> source, final Executor threads) {
         final HandOver<T> handOver = new HandOver<>(threads);
-        final Object unused = source.whenComplete(handOver);
+        final Object _ = source.whenComplete(handOver);
         return handOver.copy;
     }
 

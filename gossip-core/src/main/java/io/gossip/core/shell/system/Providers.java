@@ -16,6 +16,7 @@ public final class Providers {
      * @param what describes a provider in error messages
      * @throws GossipException if a provider cannot be loaded
      */
+    @SuppressWarnings("ReferenceEquality") // class loaders have identity
     public static <T> List<T> find(final Class<T> type, final String what) {
         final ClassLoader own = Providers.class.getClassLoader();
         final ClassLoader context = Thread.currentThread().getContextClassLoader();

@@ -304,6 +304,7 @@ final class ThreadStarter {
             }
         }
 
+        @SuppressWarnings("ReferenceEquality") // the task is a sentinel
         private void startOrRun(final CallbackPool pool, final Runnable task) {
             try {
                 pool.startWorker(task);

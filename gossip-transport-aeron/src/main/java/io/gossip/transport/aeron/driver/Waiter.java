@@ -116,6 +116,7 @@ public final class Waiter {
         selectedNs = clock.getAsLong();
     }
 
+    @SuppressWarnings("ReferenceEquality") // the listener is a sentinel
     private void dispatch() {
         for (int i = 0; i < ready.size(); i++) {
             final SelectionKey key = ready.get(i);

@@ -118,7 +118,7 @@ public final class FaultyPathWorkload implements Workload {
             copiesBefore = copies();
         }
         for (; open < maxOpen; open++, asked++) {
-            final var unused = client.messenger()
+            final var _ = client.messenger()
                     .ask(NodeId.of("n0"), WORK, "x".repeat(1_000), Duration.ofSeconds(10))
                     .whenComplete((answer, failure) -> {
                         open--;

@@ -62,7 +62,7 @@ final class LookupWorkload implements Workload {
             case 1, 2 -> member.election.resign();
             case 3, 4, 5 -> member.services.withdraw(service);
             case 6, 7, 8 -> {
-                final Object unused = member.services.drain(service);
+                final Object _ = member.services.drain(service);
             }
             default -> member.services.offer(service, 1 + random.nextInt(3));
         }

@@ -185,7 +185,7 @@ public final class MessageWorkload implements Workload {
 
     private void ask(final VirtualNode client, final int length) {
         final int id = newId();
-        final var unused = client.messenger()
+        final var _ = client.messenger()
                 .ask(server.id(), WORK, text(id, length), TIMEOUT)
                 .whenComplete((answer, failure) -> {
                     if (failure == null) {

@@ -129,7 +129,7 @@ public final class SteadyLoad {
             answers.forEach((server, answer) -> {});
         }
         outcome.open++;
-        final CompletableFuture<?> unused = endOf(answers, asked.size()).thenAccept(received -> {
+        final CompletableFuture<?> _ = endOf(answers, asked.size()).thenAccept(received -> {
             outcome.open--;
             outcome.answers += received.size();
             outcome.longestMillis = Math.max(

@@ -122,22 +122,21 @@ final class JavaExpression {
 
     private String ofNumber(final Number number) {
         final String type = nameOf(number.getClass());
-        if (number instanceof Long) {
-            return number + "L";
-        } else if (number instanceof Byte || number instanceof Short) {
-            return "(" + type.toLowerCase(Locale.ROOT) + ") " + number;
-        } else if (number instanceof Float || number instanceof Double) {
-            final double value = number.doubleValue();
-            if (Double.isNaN(value)) {
-                return type + ".NaN";
-            } else if (Double.isInfinite(value)) {
-                return type + (value > 0 ? ".POSITIVE_INFINITY" : ".NEGATIVE_INFINITY");
+        return switch (number) {
+            case Long _ -> number + "L";
+            case Byte _, Short _ -> "(" + type.toLowerCase(Locale.ROOT) + ") " + number;
+            case Float _, Double _ -> {
+                final double value = number.doubleValue();
+                if (Double.isNaN(value)) {
+                    yield type + ".NaN";
+                } else if (Double.isInfinite(value)) {
+                    yield type + (value > 0 ? ".POSITIVE_INFINITY" : ".NEGATIVE_INFINITY");
+                }
+                yield number instanceof Float ? number + "f" : number.toString();
             }
-            return number instanceof Float ? number + "f" : number.toString();
-        } else if (number instanceof BigDecimal || number instanceof BigInteger) {
-            return "new " + type + "(\"" + number + "\")";
-        }
-        return placeholder(number);
+            case BigDecimal _, BigInteger _ -> "new " + type + "(\"" + number + "\")";
+            default -> placeholder(number);
+        };
     }
 
     private String ofArray(final Object array) {

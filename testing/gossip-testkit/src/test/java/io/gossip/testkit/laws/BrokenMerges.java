@@ -10,7 +10,7 @@ import net.jqwik.api.Provide;
 final class BrokenMerges {
     private BrokenMerges() {}
 
-    private abstract static class Laws implements ValueMergeLaws<Integer> {
+    abstract static class Laws implements ValueMergeLaws<Integer> {
         @Override
         @Provide
         public Arbitrary<Integer> values() {

@@ -23,6 +23,7 @@ final class RetryQueue {
     private int extraRetries;
 
     /** Returns whether a query that is due may retry now. If not, its timer expires again when it may. */
+    @SuppressWarnings("ReferenceEquality") // queries have identity
     boolean tryAdmit(final OutboundQuery query, final long nowNs) {
         due.add(query);
         final boolean isFirst = first() == query;
