@@ -67,8 +67,9 @@ class ReportTest {
                 .toString();
         assertTrue(text.chars().allMatch(c -> c >= ' ' && c < 0x7F), text);
         final JsonNode read = new ObjectMapper().readTree(text);
-        assertEquals(hostile, read.get("text").textValue());
-        assertEquals(1, read.get(hostile).intValue());
+        final String wellFormed = hostile.replace("\uD800", "\uFFFD");
+        assertEquals(wellFormed, read.get("text").textValue());
+        assertEquals(1, read.get(wellFormed).intValue());
         assertEquals(Long.MIN_VALUE, read.get("number").longValue());
         assertTrue(read.get("flag").booleanValue());
         assertTrue(read.get("none").isNull());

@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  * and everything that a terminal or a line-based reader could stumble over escaped. One thread.
  */
 public final class Json {
+    /** Replaces an unpaired surrogate, for which strict parsers reject the whole document. */
+    private static final int REPLACEMENT = 0xFFFD;
+
     private final StringBuilder out = new StringBuilder();
 
     private Json() {}
@@ -139,10 +142,16 @@ public final class Json {
             } else if (c >= ' ' && c < 0x7F) {
                 out.append(c);
             } else {
-                out.append(String.format("\\u%04x", (int) c));
+                out.append(String.format("\\u%04x", isUnpairedSurrogate(text, i) ? REPLACEMENT : (int) c));
             }
         }
         out.append('"');
+    }
+
+    private static boolean isUnpairedSurrogate(final String text, final int index) {
+        return Character.isSurrogate(text.charAt(index))
+                && Character.isBmpCodePoint(text.codePointAt(index))
+                && Character.isBmpCodePoint(text.codePointBefore(index + 1));
     }
 
     /** The value as text, without a line end. */
