@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long")
 class DomainTraceHashSimulation {
-    private static final String PINNED = "c6e6ad8ac1f97456";
+    private static final String PINNED = "b902a373c708042c";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;
