@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The flag that the error names is the one that is needed, and all that is needed, on this JDK; with {@code -Dlong} on the others, too. */
+/** The flag that the error names is the one that is needed, and all that is needed. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
 class AeronFlagIT {

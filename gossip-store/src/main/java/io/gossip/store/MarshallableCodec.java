@@ -17,7 +17,7 @@ import org.agrona.MutableDirectBuffer;
  * readMarshallable}. No reflection; bytes are those that the type writes. Reads behind the end are errors, and so are bytes
  * left over. The first encode or decode of a process starts Chronicle, which takes some tenths of a second.
  *
- * <p>Chronicle touches memory by {@code sun.misc.Unsafe}. JDK 24 and 25 allow that and print a warning; a later one may
+ * <p>Chronicle touches memory by {@code sun.misc.Unsafe}. JDK 25 allows that and prints a warning; a later one may
  * need {@code --sun-misc-unsafe-memory-access=allow}. Where the JVM denies it, each encode and decode throws a {@link
  * GossipException} that names this flag. Nothing else of gossip depends on it.
  *

@@ -28,7 +28,7 @@ final class ComparisonRun {
 
     private final Profile profile;
     private final List<Pattern> includes;
-    private final List<String> flags = ForkFlags.FOR_THIS_JDK;
+    private final List<String> flags = ForkFlags.FOR_ALL;
 
     /** An empty list of includes selects all benchmarks. */
     ComparisonRun(final Profile profile, final List<Pattern> includes) {

@@ -53,9 +53,7 @@ final class PlainJmhRun {
 
     /** {@return the user's options, completed with the profile's} */
     Options options() {
-        // The version of a JVM that the user names is unknown.
-        final List<String> flags = given.getJvm().hasValue() ? ForkFlags.FOR_ANY_JDK : ForkFlags.FOR_THIS_JDK;
-        final ChainedOptionsBuilder options = profile.complete(given, flags);
+        final ChainedOptionsBuilder options = profile.complete(given, ForkFlags.FOR_ALL);
         if (given.getJvmArgsAppend().hasValue()) {
             // This option replaces the value in a benchmark's annotation.
             final List<String> appended = new ArrayList<>(List.of(ForkFlags.FOR_AERON));

@@ -94,12 +94,6 @@ class BenchCommandTest {
         assertTrue(out.toString().contains("--quick"), out::toString);
     }
 
-    @Test
-    void shouldGiveNoJvmAFlagItDoesNotKnow() {
-        assertFalse(ForkFlags.FOR_ANY_JDK.toString().contains("unsafe"));
-        assertTrue(ForkFlags.FOR_THIS_JDK.toString().contains("--sun-misc-unsafe-memory-access=allow"));
-    }
-
     @ParameterizedTest
     @ValueSource(strings = {"QUICK", "FULL"})
     void shouldMeasureInForksWithTheProfilerOfAllocations(final String name) {

@@ -59,9 +59,9 @@ class JmhArgumentsTest {
     }
 
     @Test
-    void shouldPassOnlyPortableFlagsWhenTheUserNamesAJvm() throws CommandLineOptionException {
+    void shouldPassTheSameFlagsWhenTheUserNamesAJvm() throws CommandLineOptionException {
         assertEquals(
-                ForkFlags.FOR_ANY_JDK,
+                ForkFlags.FOR_ALL,
                 List.copyOf(
                         options(Profile.FULL, "-jvm other/java").getJvmArgs().get()));
     }

@@ -2,7 +2,8 @@ package io.gossip.core.spread;
 
 /**
  * Remembers recent broadcasts, so that a duplicate is not forwarded again. An entry that is evicted early sends a few members a second
- * copy. The table is set-associative, because two detours that evicted each other would circulate without end. Protocol thread only.
+ * copy. Detours have no hop limit, so those that evict each other keep circulating. In this set-associative table, that takes five live
+ * entries in one set. Protocol thread only.
  */
 final class DuplicateFilter {
     private static final int CAPACITY = 1 << 10;

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A user adds one dependency and pastes the README's example: it compiles, runs and is silent, on any Java, in any way. Others
+ * A user adds one dependency and pastes the README's example: it compiles, runs and is silent, in any way. Others
  * pick one of two transports, or write one.
  */
 @Timeout(value = 1_200, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)

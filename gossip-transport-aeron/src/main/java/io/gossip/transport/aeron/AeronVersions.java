@@ -14,11 +14,12 @@ import org.agrona.concurrent.status.CountersReader;
 
 /** Checks the versions of Aeron and Agrona that the application has put on the class path. */
 final class AeronVersions {
-    static final String SUPPORTED = "1.44 to 1.54";
+    static final String SUPPORTED = "1.44 to 1.51 and 1.54";
     /** The version of a library whose version class is missing, for example from a minimised jar. It is not refused. */
     static final String UNKNOWN = "unknown";
 
     private static final int OLDEST_MINOR = 44;
+    private static final int LAST_OLDER_MINOR = 51;
     private static final int NEWEST_MINOR = 54;
     private static final int FIRST_MINOR_WITH_AGRONA_2 = 47;
     private static final int FIRST_MINOR_WITH_SESSION_LIMIT = 45;
@@ -36,7 +37,7 @@ final class AeronVersions {
      * Checks the libraries that are present.
      *
      * @param needsDriver whether the transport embeds a driver
-     * @param warnings receives a message if Aeron is newer than the supported versions
+     * @param warnings receives a message if this version of Aeron has not been tested
      * @throws TransportException when they are not supported
      */
     static void require(final boolean needsDriver, final Consumer<String> warnings) {
@@ -72,7 +73,7 @@ final class AeronVersions {
                             + "; declare the version of Agrona that this Aeron depends on",
                     null);
         }
-        if (major > 1 || minor > NEWEST_MINOR) {
+        if (major > 1 || !isTested(minor)) {
             warnings.accept("this version of Aeron has not been tested, found=" + client + " supported=" + SUPPORTED
                     + "; " + HOW_TO_SILENCE);
         }
@@ -93,7 +94,7 @@ final class AeronVersions {
     static void checkExternalDriver(final String version, final Consumer<String> warnings) {
         final Matcher matcher = VERSION.matcher(version);
         final int minor = matcher.matches() && matcher.group(1).equals("1") ? Integer.parseInt(matcher.group(2)) : -1;
-        if (minor < OLDEST_MINOR || minor > NEWEST_MINOR) {
+        if (!isTested(minor)) {
             warnings.accept("this version of the media driver has not been tested, found=" + version + " supported="
                     + SUPPORTED + "; " + HOW_TO_SILENCE);
         } else if (minor < FIRST_MINOR_WITH_REVOKE) {
@@ -103,6 +104,10 @@ final class AeronVersions {
                     + ", found=" + version + "; use a driver of version 1." + FIRST_MINOR_WITH_REVOKE + " or later; "
                     + HOW_TO_SILENCE);
         }
+    }
+
+    private static boolean isTested(final int minor) {
+        return (minor >= OLDEST_MINOR && minor <= LAST_OLDER_MINOR) || minor == NEWEST_MINOR;
     }
 
     /** Returns whether Agrona is of version 2, without loading a class that needs a JVM flag. */

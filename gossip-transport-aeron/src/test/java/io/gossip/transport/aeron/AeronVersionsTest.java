@@ -28,6 +28,7 @@ class AeronVersionsTest {
         "1.43.0, not been tested",
         "1.44.1, cannot limit the sessions",
         "1.47.4, cannot revoke",
+        "1.52.0, not been tested",
         "1.55.0, not been tested",
         "2.48.0, not been tested"
     })
@@ -45,7 +46,9 @@ class AeronVersionsTest {
     void shouldNameBothVersionsWhenAeronIsTooOld(final String version) {
         final TransportException thrown = assertThrows(
                 TransportException.class, () -> AeronVersions.require(version, version, true, warnings::add));
-        assertTrue(thrown.getMessage().contains("found=" + version + " supported=1.44 to 1.54"), thrown::getMessage);
+        assertTrue(
+                thrown.getMessage().contains("found=" + version + " supported=1.44 to 1.51 and 1.54"),
+                thrown::getMessage);
     }
 
     @Test
@@ -62,12 +65,13 @@ class AeronVersionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1.55.0", "2.0.0"})
+    @ValueSource(strings = {"1.52.0", "1.55.0", "2.0.0"})
     void shouldOnlyWarnOfANewerVersion(final String version) {
         AeronVersions.require("1.54.3", "1.54.3", true, warnings::add);
         AeronVersions.require(version, version, true, warnings::add);
         assertEquals(1, warnings.size());
-        assertTrue(warnings.get(0).contains("found=" + version + " supported=1.44 to 1.54"), warnings::toString);
+        assertTrue(
+                warnings.get(0).contains("found=" + version + " supported=1.44 to 1.51 and 1.54"), warnings::toString);
     }
 
     @Test
@@ -80,6 +84,8 @@ class AeronVersionsTest {
                         () -> provider.open(new TransportConfiguration(
                                 new NodeAddress("127.0.0.1", 0), Optional.empty(), Map.of())))
                 .getMessage();
-        assertTrue(message.contains("aeron-client=1.54.4") && message.contains("supported=1.44 to 1.54"), message);
+        assertTrue(
+                message.contains("aeron-client=1.54.4") && message.contains("supported=1.44 to 1.51 and 1.54"),
+                message);
     }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.AeronVersion;
 import io.gossip.jqwik.DriverFolder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -55,7 +56,8 @@ class OlderAeronTest {
     @Test
     void shouldCoverTheSupportedRange() {
         final int first = Integer.parseInt(OlderAeron.V1_44.version().substring(2, 4));
-        assertEquals(AeronVersions.SUPPORTED, "1." + first + " to 1." + (first + OlderAeron.values().length));
+        final int last = first + OlderAeron.values().length - 1;
+        assertEquals(AeronVersions.SUPPORTED, "1." + first + " to 1." + last + " and 1." + AeronVersion.MINOR_VERSION);
     }
 
     @ParameterizedTest
