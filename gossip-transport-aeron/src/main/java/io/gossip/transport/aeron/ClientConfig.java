@@ -16,7 +16,7 @@ import org.agrona.SystemUtil;
  * @param messageStreamId the stream id of reliable messages on UDP channels. Use the same value on all nodes
  * @param channelParameters parameters added to every UDP channel, written as in an Aeron URI
  * @param threadingMode the threading mode of an embedded driver. With {@code INVOKER} the nodes' threads run it; {@code SHARED}, {@code
- *     SHARED_NETWORK} and {@code DEDICATED} give it one, two and three threads
+ *     SHARED_NETWORK} and {@code DEDICATED} give it one, three and four threads
  * @param checkVersion whether a version of Aeron that is too old or does not fit its libraries is refused, and a newer one is reported
  * @param tcpPort the TCP port through which peers detect the exit of this process: a number, 0 for any free port, or {@code bind} for
  *     the number of the UDP port
