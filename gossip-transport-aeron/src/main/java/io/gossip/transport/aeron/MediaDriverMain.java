@@ -3,6 +3,7 @@ package io.gossip.transport.aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.gossip.spi.Arguments;
+import io.gossip.transport.aeron.driver.CommandQueues;
 import io.gossip.transport.aeron.driver.DriverFiles;
 import io.gossip.transport.aeron.driver.DriverStorage;
 import io.gossip.transport.aeron.driver.Pauses;
@@ -123,6 +124,7 @@ public final class MediaDriverMain {
         if (System.getProperty("aeron.shared.idle.strategy") == null) {
             context.sharedIdleStrategy(new Pauses(MAX_PAUSE_NS));
         }
+        CommandQueues.enlarge(context);
         return context;
     }
 }

@@ -13,8 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
+import org.agrona.concurrent.QueuedPipe;
+import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("sets a system property")
 class DriverContextsTest {
@@ -40,6 +44,19 @@ class DriverContextsTest {
             final ThreadFactory factory = (ThreadFactory) getter.invoke(context);
             assertTrue(factory != null && factory.newThread(() -> {}).isDaemon(), getter::getName);
         }
+    }
+
+    /** A driver whose agents share a thread hangs if more images end at once than a queue holds. */
+    @ParameterizedTest
+    @ValueSource(strings = {"nativeResourceAgentCommandQueue", "receiverCommandQueue", "senderCommandQueue"})
+    void shouldHaveRoomForOneCommandPerCounter(final String name) throws ReflectiveOperationException {
+        final MediaDriver.Context context = DriverContexts.create(SETTINGS, 0);
+        final Method getter = MediaDriver.Context.class.getDeclaredMethod(name);
+        getter.setAccessible(true);
+
+        final QueuedPipe<?> queue = (QueuedPipe<?>) getter.invoke(context);
+
+        assertEquals(context.counterValuesBufferLength() / CountersReader.COUNTER_LENGTH, queue.capacity());
     }
 
     @Test
