@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Who waits for a node in a virtual thread leaves the thread below to others. There is only one here, so a single wait that keeps it is found,
- * such as one in native code.
+ * A virtual thread that waits for a node must release its carrier thread. The test has only one carrier, so it detects any wait that pins it.
  */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("long")
