@@ -9,6 +9,7 @@ import io.gossip.core.probe.PortTracker.NewMember;
 import io.gossip.spi.SignHandler;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,6 +36,8 @@ public final class ConnectionMonitor implements SignHandler {
     private final long stepNs;
     private final ArrayDeque<NewMember> joiners = new ArrayDeque<>();
     private List<Peer> monitored = List.of();
+    /** The monitored addresses that have accepted no connection since their monitoring began. */
+    private final Set<NodeAddress> unconnected = new HashSet<>();
     /** The member table's change count when the monitored peers were selected. */
     private long selectedAtChange = STALE;
 
@@ -132,8 +135,11 @@ public final class ConnectionMonitor implements SignHandler {
         // Close the old connections first: one to an earlier generation at the same address says nothing about the new
         // one.
         parts.outbox().destinations().watch(addresses);
+        unconnected.retainAll(addresses);
         for (final Peer peer : peers) {
-            addresses.add(peer.address());
+            if (addresses.add(peer.address())) {
+                unconnected.add(peer.address());
+            }
         }
         parts.outbox().destinations().watch(addresses);
         monitored = peers;
@@ -158,11 +164,20 @@ public final class ConnectionMonitor implements SignHandler {
     public void onRefused(final NodeAddress address) {
         ports.onRefused(address);
         confirmer.onRefused(address);
+        if (unconnected.remove(address) && wasOpenAtJoin(monitoredAtOrNull(address))) {
+            onEnded(address);
+        }
         for (int i = 0; i < checks.size(); i++) {
             if (checks.get(i).member.address().equals(address)) {
                 checks.get(i).onRefused(parts.outbox().nowNs());
             }
         }
+    }
+
+    /** A process that exits right after its join leaves no connection to end, so the closing of its port counts instead. */
+    private boolean wasOpenAtJoin(final Member member) {
+        return member.hasOpenPort()
+                && ports.hasJustJoined(member, parts.outbox().nowNs());
     }
 
     @Override
@@ -172,6 +187,7 @@ public final class ConnectionMonitor implements SignHandler {
 
     @Override
     public void onAccepted(final NodeAddress address, final long roundTripNs) {
+        unconnected.remove(address);
         PortTracker.markOpen(monitoredAtOrNull(address), address, roundTripNs);
         ports.onAccepted(address, roundTripNs);
         for (int i = 0; i < checks.size(); i++) {

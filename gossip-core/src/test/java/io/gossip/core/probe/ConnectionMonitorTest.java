@@ -18,6 +18,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The system of a member says that its port is open, or refuses, or that a connection has ended. */
 class ConnectionMonitorTest extends FailureDetectorCase {
@@ -142,6 +144,28 @@ class ConnectionMonitorTest extends FailureDetectorCase {
         final Member ended = parts.table.suspects().get(0);
         assertEquals(neighbour, ended.address());
         assertEquals(Evidence.ENDED, ended.suspicion().evidence());
+    }
+
+    /** Only a port that closes between the join and the first watch shows an exit. A firewall explains the other refusals as well. */
+    @ParameterizedTest(name = "new={0} port was open={1} watch has opened={2}")
+    @CsvSource({"true,true,false,true", "false,true,false,false", "true,false,false,false", "true,true,true,false"})
+    void shouldTakeARefusedWatchForAnExitOnlyRightAfterAJoin(
+            final boolean isNew, final boolean wasOpen, final boolean isWatched, final boolean isExit) {
+        if (isNew) {
+            detector.ports().onJoined(suspect, 0);
+        }
+        if (wasOpen) {
+            suspect.onPortOpen(Long.MAX_VALUE);
+        }
+        connections.onAdmitted(suspect, 0);
+        update(0);
+        if (isWatched) {
+            connections.onAccepted(suspect.address());
+        }
+
+        refuse(3);
+
+        assertEquals(isExit ? List.of(suspect) : List.of(), parts.table.suspects());
     }
 
     @Test
