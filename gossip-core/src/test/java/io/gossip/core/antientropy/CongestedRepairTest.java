@@ -75,6 +75,30 @@ class CongestedRepairTest {
         }
     }
 
+    /** The peer is behind this node, so its reply would not bring the write. */
+    @Test
+    void shouldPullAWriteAtOnceWhenASlowPeerHasJustBeenToldOfItsOwner() {
+        final long owner = parts.identity.hash();
+        parts.store.self().put(StoreKey.bytes("key"), new byte[3_000]);
+        congest();
+        assertTrue(parts.outbox.flow().peers().isThrottled(peer.link(), nowNs));
+        final DeltaSender sender = new DeltaSender(
+                parts.store.replica(), parts.outbox, Exchange.bulkSenderOf(parts), pulls, PathDoubts.NONE, parts.table);
+        for (int offer = 0; offer < 2; offer++) {
+            sender.begin(peer, nowNs);
+            sender.onUnsolicited();
+            sender.add(nothingOfOwnRecord());
+            sender.end();
+            pulls.flush(peer);
+        }
+        assertEquals(1, parts.transport.take().size(), "one announcement in a tick");
+
+        pulls.want(owner, nowNs + 1);
+        pulls.flush(parts.member(2));
+
+        assertEquals(1, parts.transport.take().size());
+    }
+
     private boolean startsPathCheck() {
         final PathCheck check = new PathCheck(
                 parts.context(),
