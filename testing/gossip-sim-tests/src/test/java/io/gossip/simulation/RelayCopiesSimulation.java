@@ -96,6 +96,44 @@ class RelayCopiesSimulation {
         assertCopiesOfAtMost(8);
     }
 
+    /** The open requests are more than twice what the queue of a relay holds, and the relay's probes wait in that queue too. */
+    @ParameterizedTest(name = "relays of {0} kbit/s")
+    @ValueSource(strings = {"2000", "2000 2000", "2000 480"})
+    void shouldSendRequestsAboutOnceWhenEveryRelayIsTooNarrowForThem(final String rates) {
+        final String[] kilobits = rates.split(" ", -1);
+        for (final long seed : Seeds.few(8)) {
+            start(kilobits.length, seed);
+            for (int i = 0; i < kilobits.length; i++) {
+                cluster.bandwidth("n" + (2 + i), Bandwidth.ofKilobits(Integer.parseInt(kilobits[i])));
+            }
+            cluster.run(ofSeconds(5));
+            cutAndAsk(1_000, 300);
+            cluster.run(ofSeconds(4));
+
+            measure(ofSeconds(10));
+        }
+        assertCopiesOfAtMost(15);
+    }
+
+    /** The narrow relay reduces the window to a few requests, and carries about 100 in this time. The search for another is random. */
+    @Test
+    void shouldSpeedUpAtOnceWhenADistantRelayReplacesANarrowOne() {
+        final long[] seeds = Seeds.few(24);
+        for (final long seed : seeds) {
+            start(2, seed);
+            linkBothWays("n1", "n2", latency(150));
+            cluster.bandwidth("n3", Bandwidth.ofKilobits(128));
+            cluster.run(ofSeconds(5));
+            cluster.cut("n0", "n2");
+            cutAndAsk(1_000, 200);
+            cluster.run(ofSeconds(4));
+            cluster.mend("n0", "n2");
+
+            measure(ofSeconds(8));
+        }
+        assertTrue(answers > seeds.length * 400L, "answers=" + answers);
+    }
+
     /** Two relays deliver a single request in half the time of the third, but lose three of five. */
     @Test
     void shouldNotReturnToALossyRelayWhenItDeliversOneRequestQuickly() {
