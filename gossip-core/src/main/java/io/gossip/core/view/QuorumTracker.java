@@ -15,6 +15,7 @@ import io.gossip.core.probe.CheckPinger;
 import io.gossip.core.probe.DownReportTracker;
 import io.gossip.core.probe.Pinger;
 import io.gossip.core.probe.ProbeParts;
+import io.gossip.core.probe.RefutationTracker;
 import io.gossip.core.task.TimedTask;
 import io.gossip.core.wire.DeclarationMessage;
 import io.gossip.core.wire.MemberState;
@@ -24,6 +25,7 @@ import io.gossip.store.OwnerStore;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +63,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
             DomainWatch domains,
             Silence silence,
             DownReportTracker downReports,
+            RefutationTracker refutations,
             DeclarationExchange declarations,
             VerdictListener verdicts) {}
 
@@ -117,6 +120,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
             final ProbeParts parts,
             final CheckPinger checkPinger,
             final Pinger pinger,
+            final RefutationTracker refutations,
             final BiConsumer<PacketEncoder, Member> introduction,
             final VerdictListener verdicts,
             final long nowNs) {
@@ -126,6 +130,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
                 new DomainWatch(config.probation(), snapshots, this, parts.table(), pinger, random),
                 new Silence(config, parts.table(), snapshots, timeouts, checkPinger, nowNs),
                 new DownReportTracker(parts, timeouts, config.intervals().probeTimeoutNs(), random, introduction),
+                refutations,
                 new DeclarationExchange(config, parts, checkPinger, snapshots, store.hash(), findings),
                 verdicts);
         snapshots.declare(last -> last.withPeerDomains(last.peerDomains().withMetHalf(false)));
@@ -374,9 +379,20 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
                 && last.selfIncarnation().equals(online.parts.self().incarnation());
     }
 
+    /** Returns the present members that do not receive this node's packets. */
+    private Set<NodeId> denying() {
+        final Set<NodeId> unreached = online.refutations.unreached();
+        if (unreached.isEmpty()) {
+            return online.downReports.denying();
+        }
+        final Set<NodeId> all = new HashSet<>(unreached);
+        all.addAll(online.downReports.denying());
+        return all;
+    }
+
     /** Creates no iterator in the common case that no member is denying. */
     private boolean areSameDenying(final TableSnapshot last) {
-        final Set<NodeId> denying = online.downReports.denying();
+        final Set<NodeId> denying = denying();
         return denying.isEmpty()
                 ? last.denying().isEmpty()
                 : last.denying().keySet().equals(denying);
@@ -387,7 +403,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
             return last.denying();
         }
         final Map<NodeId, Instant> since = new HashMap<>();
-        for (final NodeId id : online.downReports.denying()) {
+        for (final NodeId id : denying()) {
             since.put(id, last.denying().getOrDefault(id, snapshots.now()));
         }
         return Map.copyOf(since);

@@ -22,7 +22,7 @@ import java.util.Set;
  * @param buriedFailures the failed members that have been removed, but still count in open membership
  * @param suspected members that failed, suspected to have done so together with their whole failure domain
  * @param silentSince since when nothing was heard of any quorum member for so long that none counts; empty while they do
- * @param denying present members that do not count, since they hold this node for DOWN, and since when
+ * @param denying present members that do not count, because they do not receive this node's packets, and since when
  * @param dates since when things are so, for display
  */
 public record TableSnapshot(

@@ -41,6 +41,7 @@ final class TrackedQuorum {
                 parts.probeParts(),
                 parts.detector().pinger(),
                 new Pinger(parts.probeParts(), Cluster.MS),
+                parts.detector().verifier().refutations(),
                 (packet, member) -> {},
                 verdict -> {},
                 0);
