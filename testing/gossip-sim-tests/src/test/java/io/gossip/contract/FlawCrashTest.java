@@ -153,6 +153,7 @@ class FlawCrashTest {
         net.get("b1").stop();
         net.get("c1").stop();
         net.awaitShown("b1", NodeStatus.SUSPECT_DOWN, "a1");
+        net.awaitShown("c1", NodeStatus.SUSPECT_DOWN, "a1");
         assertEquals(NodeStatus.SUSPECT_NOT_IN_QUORUM, a.self());
         a.stop();
         a.events().clear();
