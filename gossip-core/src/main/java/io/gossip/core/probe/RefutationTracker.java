@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * this node still refutes the accusations of others. If it does so often enough, no suspicion of this node times out.
  *
  * <p>Such a member stops counting when it has been silent for longer than any suspicion lasts. It is pinged from half of that time on,
- * and any ack makes it count again. Nothing is sent while most of the cluster answers, because all nodes may have checked the same
+ * also through relays, and counts again when it answers a probe or a check. Nothing is sent while most of the cluster answers, because all nodes may have checked the same
  * member. Protocol thread only.
  */
 public final class RefutationTracker implements TimedTask {
@@ -31,7 +31,7 @@ public final class RefutationTracker implements TimedTask {
         final Member member;
         final Incarnation incarnation;
         long sinceNs;
-        int pings;
+        long pings;
 
         Unanswered(final Member member, final long sinceNs) {
             this.member = member;
@@ -49,7 +49,7 @@ public final class RefutationTracker implements TimedTask {
     private final RelayTracker relays;
     private final long intervalNs;
     private final Map<Member, Unanswered> unanswered = new LinkedHashMap<>();
-    private Set<NodeId> unreached = Set.of();
+    private Set<NodeId> excluded = Set.of();
     private long deadlineNs = NEVER;
     private int nextTurn;
 
@@ -62,8 +62,8 @@ public final class RefutationTracker implements TimedTask {
     }
 
     /** Returns the present members that do not count for this node's quorum. */
-    public Set<NodeId> unreached() {
-        return unreached;
+    public Set<NodeId> excluded() {
+        return excluded;
     }
 
     /** Notes that a check has pinged the member. */
@@ -74,11 +74,16 @@ public final class RefutationTracker implements TimedTask {
         }
     }
 
+    /** Returns whether this tracker has pinged the member since its last answer. */
+    boolean hasPinged(final Member member) {
+        final Unanswered each = unanswered.get(member);
+        return each != null && each.pings > 0;
+    }
+
     /** Notes that the member has answered, directly or through a relay. */
     void onAck(final Member member) {
-        if (unanswered.remove(member) != null && unreached.contains(member.id())) {
-            unreached =
-                    unreached.stream().filter(id -> !id.equals(member.id())).collect(Collectors.toUnmodifiableSet());
+        if (unanswered.remove(member) != null && excluded.contains(member.id())) {
+            excluded = excluded.stream().filter(id -> !id.equals(member.id())).collect(Collectors.toUnmodifiableSet());
         }
         deadlineNs = unanswered.isEmpty() ? NEVER : deadlineNs;
     }
@@ -86,7 +91,7 @@ public final class RefutationTracker implements TimedTask {
     /** Silence during a pause of this node does not count. */
     void onStalled(final long stallNs) {
         for (final Unanswered each : unanswered.values()) {
-            each.sinceNs += unreached.contains(each.member.id()) ? 0 : stallNs;
+            each.sinceNs += excluded.contains(each.member.id()) ? 0 : stallNs;
         }
     }
 
@@ -111,15 +116,18 @@ public final class RefutationTracker implements TimedTask {
         final long unsuspected =
                 overdue.stream().filter(each -> each.member.suspicion() == null).count();
         if (parts.membership().isMajorityWithout((int) unsuspected)) {
-            unreached = Set.of();
+            excluded = Set.of();
             return;
         }
-        unreached = overdue.stream()
+        excluded = overdue.stream()
                 .filter(each -> each.pings >= MIN_PINGS && nowNs - each.sinceNs >= timeoutNs)
                 .map(each -> each.member.id())
                 .collect(Collectors.toUnmodifiableSet());
+        final List<Member> candidates = parts.table().peers().stream()
+                .filter(peer -> !unanswered.containsKey(peer) && !peer.link().isRelayed())
+                .toList();
         for (int i = 0; i < Math.min(MAX_PINGED, overdue.size()); i++) {
-            ping(overdue.get(Math.floorMod(nextTurn++, overdue.size())));
+            ping(overdue.get(Math.floorMod(nextTurn++, overdue.size())), candidates);
         }
     }
 
@@ -130,9 +138,13 @@ public final class RefutationTracker implements TimedTask {
                         .equals(each.member.incarnation().generation());
     }
 
-    private void ping(final Unanswered each) {
-        each.pings = Math.min(MIN_PINGS, each.pings + 1);
+    /** The known relay may have been found for another member, so the members that answer directly are asked in turn too. */
+    private void ping(final Unanswered each, final List<Member> candidates) {
+        each.pings++;
         pinger.pingOnBothLanes(each.member);
         relays.ask(each.member);
+        if (!candidates.isEmpty()) {
+            pinger.pingThrough(candidates.get(Math.floorMod(each.pings, candidates.size())), each.member, intervalNs);
+        }
     }
 }

@@ -327,7 +327,7 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
         apply(StateEvent.TIMEOUT, nowNs);
     }
 
-    /** Publishes a new snapshot if the last one is out of date. Does not allocate otherwise. */
+    /** Publishes a new snapshot if the last one is out of date. Does not allocate otherwise, while all present members count. */
     public void publish() {
         final TableSnapshot last = snapshots.table();
         if (online == null) {
@@ -381,12 +381,13 @@ public final class QuorumTracker implements TimedTask, Supplier<NodeStatus> {
 
     /** Returns the present members that do not receive this node's packets. */
     private Set<NodeId> denying() {
-        final Set<NodeId> unreached = online.refutations.unreached();
-        if (unreached.isEmpty()) {
-            return online.downReports.denying();
+        final Set<NodeId> refuting = online.refutations.excluded();
+        final Set<NodeId> reporting = online.downReports.denying();
+        if (refuting.isEmpty() || reporting.isEmpty()) {
+            return refuting.isEmpty() ? reporting : refuting;
         }
-        final Set<NodeId> all = new HashSet<>(unreached);
-        all.addAll(online.downReports.denying());
+        final Set<NodeId> all = new HashSet<>(refuting);
+        all.addAll(reporting);
         return all;
     }
 

@@ -66,9 +66,9 @@ class RefutationTrackerTest {
         runUntil(timeoutNs / 2 - 1);
         assertEquals(List.of(), parts.transport.take());
         runUntil(timeoutNs - 1);
-        assertEquals(ids(), tracker.unreached());
+        assertEquals(ids(), tracker.excluded());
         runUntil(timeoutNs + INTERVAL_NS);
-        assertEquals(ids(1, 2, 3), tracker.unreached());
+        assertEquals(ids(1, 2, 3), tracker.excluded());
     }
 
     @Test
@@ -77,7 +77,7 @@ class RefutationTrackerTest {
 
         runUntil(3 * timeoutNs);
 
-        assertEquals(ids(), tracker.unreached());
+        assertEquals(ids(), tracker.excluded());
         assertEquals(List.of(), parts.transport.take());
     }
 
@@ -87,7 +87,7 @@ class RefutationTrackerTest {
 
         runUntil(3 * timeoutNs);
 
-        assertEquals(ids(), tracker.unreached());
+        assertEquals(ids(), tracker.excluded());
         assertEquals(List.of(), parts.transport.take());
     }
 
@@ -100,8 +100,8 @@ class RefutationTrackerTest {
 
         verifier.onAck(ping.target(), ping.sequence(), nowNs);
 
-        assertEquals(3, tracker.unreached().size());
-        assertFalse(tracker.unreached().contains(parts.table.find(ping.target()).id()));
+        assertEquals(3, tracker.excluded().size());
+        assertFalse(tracker.excluded().contains(parts.table.find(ping.target()).id()));
     }
 
     @Test
@@ -111,7 +111,7 @@ class RefutationTrackerTest {
 
         verifier.onAnswered(parts.member(1));
 
-        assertEquals(ids(2, 3, 4), tracker.unreached());
+        assertEquals(ids(2, 3, 4), tracker.excluded());
     }
 
     @Test
@@ -127,7 +127,33 @@ class RefutationTrackerTest {
 
         verifier.onAck(relay.hash(), request.sequence(), nowNs);
 
-        assertEquals(ids(1, 3), tracker.unreached());
+        assertEquals(ids(1, 3), tracker.excluded());
+    }
+
+    @Test
+    void shouldAskAMemberThatAnswersWhenNoRelayIsKnownAndRememberIt() {
+        checkAndRefute(3);
+        runUntil(timeoutNs / 2);
+        final Heard.PingRequest request =
+                Packets.all(parts.transport.take(), Heard.PingRequest.class).getFirst();
+
+        verifier.onAck(Cluster.hash(4), request.sequence(), nowNs);
+
+        assertEquals(Cluster.hash(4), parts.table.find(request.target()).link().relay());
+        runUntil(3 * timeoutNs);
+        assertEquals(ids(), tracker.excluded());
+    }
+
+    @Test
+    void shouldForgetAMemberThatHasLeft() {
+        checkAndRefute(4);
+        runUntil(2 * timeoutNs);
+
+        parts.membership.apply(
+                Cluster.claim(MemberState.LEFT, 1, parts.member(1).incarnation()), true, nowNs);
+        runUntil(nowNs + INTERVAL_NS);
+
+        assertEquals(ids(2, 3, 4), tracker.excluded());
     }
 
     @Test
@@ -139,7 +165,7 @@ class RefutationTrackerTest {
                 Cluster.claim(MemberState.ALIVE, 1, Cluster.inc(Cluster.FIRST_COUNTER + 1, 0)), true, nowNs);
         runUntil(nowNs + INTERVAL_NS);
 
-        assertEquals(ids(2, 3, 4), tracker.unreached());
+        assertEquals(ids(2, 3, 4), tracker.excluded());
     }
 
     /** The check may have been the last packet of an outage long ago. */
@@ -153,9 +179,9 @@ class RefutationTrackerTest {
         }
 
         runUntil(nowNs + 4 * INTERVAL_NS);
-        assertEquals(ids(), tracker.unreached());
+        assertEquals(ids(), tracker.excluded());
         runUntil(nowNs + INTERVAL_NS);
-        assertEquals(ids(1, 2, 3), tracker.unreached());
+        assertEquals(ids(1, 2, 3), tracker.excluded());
     }
 
     @Test
@@ -165,8 +191,8 @@ class RefutationTrackerTest {
         verifier.onStalled(timeoutNs);
 
         runUntil(2 * timeoutNs - 1);
-        assertTrue(tracker.unreached().isEmpty());
+        assertTrue(tracker.excluded().isEmpty());
         runUntil(2 * timeoutNs + INTERVAL_NS);
-        assertEquals(ids(1, 2, 3), tracker.unreached());
+        assertEquals(ids(1, 2, 3), tracker.excluded());
     }
 }
