@@ -189,7 +189,7 @@
         <data name="value" id="10" type="longData" description="for the kind held: u63 counter, u64 nonce and u63 version of the source's record"/>
     </sbe:message>
 
-    <sbe:message name="Part" id="16" sinceVersion="1" description="A fragment of a packet that is too long for a datagram: a single large write, or any delta for a member that the reliable lane does not reach">
+    <sbe:message name="Part" id="16" sinceVersion="1" description="A fragment of a packet that is too long for a datagram: a single large write, or any delta, letter or member table for a member that the reliable lane does not reach">
         <field name="number" id="1" type="uint32" description="identifies the fragmented packet"/>
         <field name="index" id="2" type="uint16" description="position of the fragment, from 0 and below count"/>
         <field name="count" id="3" type="uint16" description="number of fragments, at most 128"/>

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.Gossiper;
 import io.gossip.Messenger;
 import io.gossip.NodeId;
+import io.gossip.NodeStatus;
 import io.gossip.Question;
 import io.gossip.Topic;
 import io.gossip.core.seal.SealKey;
@@ -16,6 +17,7 @@ import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -60,6 +62,58 @@ class BlackHoleSimulation {
         assertEquals(MEMBERS, joiner.values(KEY).size());
         cluster.await(
                 "the seed reports it", () -> Problems.codes(cluster, "n0").contains(PROBLEM), Duration.ofSeconds(15));
+    }
+
+    /** Neither member has seen the other fail, so neither contacts the other. Only a member table can tell them that both are back. */
+    @ParameterizedTest
+    @CsvSource({"30, false, 1", "30, true, 1", "5, true, 1", "5, true, 2", "5, true, 3"})
+    void shouldReuniteTwoMembersWhenEachHasMissedTheReturnOfTheOther(
+            final int members, final boolean blocksTcp, final long seed) {
+        final VirtualCluster cluster =
+                settled(VirtualCluster.builder().nodes(members).seedNodes(1).seed(seed));
+        final Runnable repair = () -> {
+            cluster.heal();
+            for (final String id : List.of("n1", "new")) {
+                if (blocksTcp) {
+                    blockTcpOf(cluster, id);
+                } else {
+                    narrowPathsOf(cluster, id);
+                }
+            }
+        };
+        cluster.pause("n1");
+        cluster.run(Duration.ofSeconds(10));
+        cluster.add("new");
+        cluster.run(Duration.ofSeconds(5));
+        repair.run();
+        cluster.partition("new");
+        cluster.run(Duration.ofSeconds(20));
+        cluster.crash("n1");
+        cluster.restart("n1");
+        cluster.run(Duration.ofSeconds(20));
+
+        // The first return is too short for n1 to validate the address, and the second falls into the backoff that
+        // follows.
+        repair.run();
+        cluster.cut("n1", "new");
+        cluster.await(
+                "the first return",
+                () -> cluster.node("n0").node().status(NodeId.of("new")) == NodeStatus.UP,
+                Duration.ofMinutes(1));
+        cluster.partition("new");
+        cluster.run(Duration.ofSeconds(3));
+        repair.run();
+
+        cluster.await("all see all", cluster.views()::allSeeTheLive, Duration.ofMinutes(2));
+    }
+
+    private static void blockTcpOf(final VirtualCluster cluster, final String id) {
+        for (final VirtualNode node : cluster.nodes()) {
+            if (!node.id().value().equals(id)) {
+                cluster.cutStreams(id, node.id().value());
+                cluster.cutStreams(node.id().value(), id);
+            }
+        }
     }
 
     @Test
