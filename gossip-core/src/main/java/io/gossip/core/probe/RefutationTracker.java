@@ -66,6 +66,14 @@ public final class RefutationTracker implements TimedTask {
         return excluded;
     }
 
+    /** Returns the number of unsuspected members that a check has pinged in vain for a probe interval or longer. */
+    public int countUnanswered() {
+        final long latestNs = parts.outbox().nowNs() - intervalNs;
+        return (int) unanswered.values().stream()
+                .filter(each -> each.sinceNs <= latestNs && !isObsolete(each) && each.member.suspicion() == null)
+                .count();
+    }
+
     /** Notes that a check has pinged the member. */
     void onPing(final Member member, final long nowNs) {
         if (!unanswered.containsKey(member)) {

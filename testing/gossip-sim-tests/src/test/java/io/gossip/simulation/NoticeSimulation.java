@@ -13,10 +13,12 @@ import io.gossip.NodeId;
 import io.gossip.NodeStatus;
 import io.gossip.Question;
 import io.gossip.QuorumProvider;
+import io.gossip.Retention;
 import io.gossip.StoreKey;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualClusterBuilder;
 import io.gossip.sim.VirtualNode;
+import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
 import java.util.List;
@@ -151,6 +153,54 @@ class NoticeSimulation {
         cluster.run(SETTLE);
 
         assertKillIsALeaveFor("n1");
+    }
+
+    @Test
+    void shouldRepeatTheNoticeWhenTheEarlierGenerationIsRemovedBeforeTheAdmission() {
+        final Retention retention = new Retention(ofSeconds(20), ofMinutes(1), ofSeconds(5));
+        start(nodes(3).seedNodes(1).configure(config -> config.retention(retention)));
+        assertTrue(cluster.node("n2").gossiper().stop(SETTLE));
+        cluster.run(ofSeconds(13));
+        // The validation by n1 fails, and its backoff outlasts the retention.
+        cluster.cut("n1", "n2");
+        cluster.restart("n2");
+        cluster.write("n2", KEY, "again");
+        cluster.run(ofMillis(100));
+        cluster.pause("n2");
+        cluster.run(ofMillis(2_500));
+        cluster.resume("n2");
+        cluster.mend("n1", "n2");
+        giveNotice(ids(2, 3));
+        cluster.run(SETTLE);
+        awaitAllUp();
+        cluster.run(SETTLE);
+        // The other member would report the leave too.
+        cluster.crash("n0");
+        cluster.run(SETTLE);
+
+        cluster.crash("n2");
+        cluster.run(SETTLE);
+
+        assertTrue(cluster.node("n1").hasLeft(NodeId.of("n2")));
+    }
+
+    /** Packets of the remote members still arrive, so their checks last longer than the suspicion of the local one. */
+    @Test
+    void shouldReportAFailureWhenALocalMemberWithANoticeAndARemoteMajorityCannotHearThisNode() {
+        cluster = nodes(7).start();
+        ids(3, 7).forEach(id -> cluster.link(id, LinkModel.fixed(ofMillis(20))));
+        awaitAllUp();
+        giveNotice(ids(0, 1));
+        cluster.run(ofMinutes(1));
+
+        for (final String id : List.of("n0", "n3", "n4", "n5", "n6")) {
+            cluster.cut("n1", id);
+            cluster.cut("n2", id);
+        }
+        cluster.run(ofSeconds(30));
+
+        assertFalse(cluster.node("n1").hasLeft(CLOSING));
+        assertFalse(cluster.node("n2").hasLeft(CLOSING));
     }
 
     /** A node holds connections to only three members, and finds the ports of the others closed after it has declared them DOWN. */
