@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gossip.NodeCounter;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LatencyShape;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.List;
@@ -96,42 +97,37 @@ class RelayCopiesSimulation {
         assertCopiesOfAtMost(8);
     }
 
-    /** The open requests are more than twice what the queue of a relay holds, and the relay's probes wait in that queue too. */
-    @ParameterizedTest(name = "relays of {0} kbit/s")
-    @ValueSource(strings = {"2000", "2000 2000", "2000 480"})
-    void shouldSendRequestsAboutOnceWhenEveryRelayIsTooNarrowForThem(final String rates) {
-        final String[] kilobits = rates.split(" ", -1);
-        for (final long seed : Seeds.few(8)) {
-            start(kilobits.length, seed);
-            for (int i = 0; i < kilobits.length; i++) {
-                cluster.bandwidth("n" + (2 + i), Bandwidth.ofKilobits(Integer.parseInt(kilobits[i])));
-            }
-            cluster.run(ofSeconds(5));
-            cutAndAsk(1_000, 300);
-            cluster.run(ofSeconds(4));
-
-            measure(ofSeconds(10));
-        }
-        assertCopiesOfAtMost(15);
-    }
-
-    /** The narrow relay reduces the window to a few requests, and carries about 100 in this time. The search for another is random. */
+    /** The relays have no queue, so a congestion window that took their jitter for one would starve the requests. */
     @Test
-    void shouldSpeedUpAtOnceWhenADistantRelayReplacesANarrowOne() {
-        final long[] seeds = Seeds.few(24);
-        for (final long seed : seeds) {
-            start(2, seed);
-            linkBothWays("n1", "n2", latency(150));
-            cluster.bandwidth("n3", Bandwidth.ofKilobits(128));
+    void shouldAnswerNearlyAllRequestsWhenTheRelaysHaveJitterAndLoss() {
+        for (final long seed : Seeds.dear(6, 20)) {
+            cluster = VirtualCluster.builder()
+                    .nodes(4)
+                    .seed(seed)
+                    .link(latency(10))
+                    .keepsEvents(false)
+                    .start();
+            load = new RequestLoad(cluster).serve("n1", 1, 0);
+            for (final String relay : List.of("n2", "n3")) {
+                cluster.link(
+                        relay,
+                        LinkModel.of(ofMillis(10), ofMillis(150), LatencyShape.UNIFORM)
+                                .withLoss(0.05));
+            }
+            cluster.run(ofSeconds(12));
+            cluster.cut("n0", "n1");
+            cluster.cut("n1", "n0");
             cluster.run(ofSeconds(5));
-            cluster.cut("n0", "n2");
-            cutAndAsk(1_000, 200);
-            cluster.run(ofSeconds(4));
-            cluster.mend("n0", "n2");
 
-            measure(ofSeconds(8));
+            for (int i = 0; i < 4_000; i++) {
+                load.ask("n0", "n1", 1_000, 3_000);
+                cluster.run(ofMillis(5));
+            }
+            load.awaitEnd();
+
+            final long answered = load.count(RequestLoad.ANSWERED);
+            assertTrue(answered >= 3_960, "seed=" + seed + " answered=" + answered);
         }
-        assertTrue(answers > seeds.length * 400L, "answers=" + answers);
     }
 
     /** Two relays deliver a single request in half the time of the third, but lose three of five. */

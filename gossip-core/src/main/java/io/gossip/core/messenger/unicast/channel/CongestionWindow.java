@@ -59,16 +59,6 @@ final class CongestionWindow {
         halvedAtNs = 0;
     }
 
-    /**
-     * Raises the window to at least the given length and lets it grow quickly, because it was fitted to the previous relay. The limit
-     * stays in force, because the next relay may be as narrow.
-     */
-    void onRelayChanged(final long minLength) {
-        length = Math.min(UNLIMITED, Math.max(length, minLength));
-        step = length;
-        halvedAtNs = 0;
-    }
-
     void onSent(final int bytes) {
         inFlight += bytes;
     }

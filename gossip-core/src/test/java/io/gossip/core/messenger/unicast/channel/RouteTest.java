@@ -28,14 +28,11 @@ class RouteTest {
         route.onAcknowledged(new SentLetter(peer, via, nowNs - roundTripMs * MS), via, nowNs);
     }
 
-    /** Only letters that were first sent through the relay count for its average. Its history then expires. */
     @BeforeEach
     void establishRoute() {
         for (int i = 0; i < 100; i++) {
-            nowNs += 100 * MS;
-            acknowledgeRepeated(current, 100);
+            acknowledge(current, 100, 100);
         }
-        acknowledge(current, 10_000, 100);
     }
 
     @ParameterizedTest
@@ -92,18 +89,6 @@ class RouteTest {
         acknowledgeRepeated(current, 300);
 
         assertEquals(current, routeAfterFastLetter(3));
-    }
-
-    @Test
-    void shouldNotBlameARelayForLettersThatAnotherHasLost() {
-        final SentLetter repeated = new SentLetter(peer, current, nowNs - 100 * MS);
-        repeated.firstRelay = other;
-        repeated.firstSentNs = nowNs - 900 * MS;
-        route.onAcknowledged(repeated, current, nowNs);
-
-        acknowledge(other, 1, 60);
-
-        assertEquals(current, route.relay());
     }
 
     @Test
