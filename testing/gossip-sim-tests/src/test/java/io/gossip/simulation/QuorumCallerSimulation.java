@@ -226,6 +226,23 @@ class QuorumCallerSimulation {
         }
     }
 
+    /** The requests to the two healthy replicas need between one and four times the default rate. */
+    @ParameterizedTest(name = "requests of {0} bytes, {1} calls a second, timeout of {2} ms")
+    @CsvSource({"8000, 66, 1000", "9000, 66, 1000", "4000, 125, 1000", "12000, 83, 500"})
+    void shouldReachNearlyEveryQuorumOfASteadyCallerWithLongRequestsBesideAFrozenReplica(
+            final int length, final int rate, final int timeoutMillis) {
+        final Load load = new Load(
+                VirtualCluster.builder().toleratedPause(Duration.ofSeconds(30)),
+                ofMillis(timeoutMillis),
+                "x".repeat(length));
+        load.serve(20, 300_000, 300_000);
+        load.cluster.pause("n3");
+
+        load.runSteadily(rate);
+
+        assertTrue(100 * load.failedQuorums <= load.calls, "failed=" + load.failedQuorums + " calls=" + load.calls);
+    }
+
     private static VirtualClusterBuilder nearby(final long seed) {
         return VirtualCluster.builder().seed(seed).link(LinkModel.lan().withLatency(ofMillis(4), ofNanos(4_400_000)));
     }
@@ -272,6 +289,7 @@ class QuorumCallerSimulation {
         private final Duration timeout;
         private final Set<String> failures = new TreeSet<>();
         private final int[] applied = new int[REPLICAS.size()];
+        private int calls;
         private int failedQuorums;
         private boolean isEnding;
 
@@ -351,6 +369,7 @@ class QuorumCallerSimulation {
         }
 
         private void call(final Runnable next) {
+            calls++;
             final Answers<byte[]> answers = caller.messenger().askEach(REPLICAS, UPDATE, request, timeout);
             final var _ = answers.first(2).whenComplete((quorum, failure) -> {
                 failedQuorums += failure != null || quorum.size() < 2 ? 1 : 0;
