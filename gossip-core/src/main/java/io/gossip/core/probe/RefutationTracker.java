@@ -17,7 +17,10 @@ import java.util.stream.Collectors;
  *
  * <p>Such a member stops counting when it has been silent for longer than any suspicion lasts. It is pinged from half of that time on,
  * also through relays, and counts again when it answers a probe or a check. Nothing is sent while most of the cluster answers, because all nodes may have checked the same
- * member. Protocol thread only.
+ * member.
+ *
+ * <p>All this applies only while a link works in one direction, so that the packets of such a member arrive. Without that sign, the
+ * members may be behind a chain of relays, which carries accusations and writes both ways but no probes. Protocol thread only.
  */
 public final class RefutationTracker implements TimedTask {
     /** The members pinged in one probe interval. So few need no tokens, which the checks of the same members have spent. */
@@ -53,6 +56,9 @@ public final class RefutationTracker implements TimedTask {
     private long deadlineNs = NEVER;
     private int nextTurn;
 
+    /** Until when the last packet of an overdue member shows that a link works in only one direction. */
+    private long oneWayUntilNs = Long.MIN_VALUE;
+
     RefutationTracker(
             final ProbeParts parts, final CheckPinger pinger, final RelayTracker relays, final long intervalNs) {
         this.parts = parts;
@@ -79,6 +85,15 @@ public final class RefutationTracker implements TimedTask {
         if (!unanswered.containsKey(member)) {
             unanswered.put(member, new Unanswered(member, nowNs));
             deadlineNs = Math.min(deadlineNs, nowNs + timeoutNs() / 2);
+        }
+    }
+
+    /** Notes a packet of the member. It counts once a packet from before the cut can no longer be under way. */
+    public void onPacket(final Member member) {
+        final Unanswered each = unanswered.get(member);
+        final long nowNs = parts.outbox().nowNs();
+        if (each != null && nowNs - each.sinceNs >= timeoutNs() / 4) {
+            oneWayUntilNs = nowNs + 2 * timeoutNs();
         }
     }
 
@@ -123,7 +138,7 @@ public final class RefutationTracker implements TimedTask {
                 .toList();
         final long unsuspected =
                 overdue.stream().filter(each -> each.member.suspicion() == null).count();
-        if (parts.membership().isMajorityWithout((int) unsuspected)) {
+        if (nowNs > oneWayUntilNs || parts.membership().isMajorityWithout((int) unsuspected)) {
             excluded = Set.of();
             return;
         }

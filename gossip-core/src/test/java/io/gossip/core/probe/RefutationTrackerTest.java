@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The checks of a node among five are ended by refutations, and get no acks. */
+/** The checks of a node among five are ended by refutations, and get no acks, although other packets of the members arrive. */
 class RefutationTrackerTest {
     private static final long INTERVAL_NS = Cluster.intervals().probeIntervalNs();
 
@@ -30,6 +30,7 @@ class RefutationTrackerTest {
     private final SuspicionTimeouts timeouts = parts.membership.timeouts();
     private final long timeoutNs = timeouts.maxNs(5) + timeouts.silenceNs();
     private long nowNs;
+    private boolean isHeard = true;
 
     private void check(final int count) {
         for (int n = 1; n <= count; n++) {
@@ -51,6 +52,9 @@ class RefutationTrackerTest {
         while (tracker.deadlineNs() <= endNs) {
             nowNs = Math.max(nowNs, tracker.deadlineNs());
             parts.outbox.at(nowNs);
+            if (isHeard) {
+                parts.table.peers().forEach(verifier::onPacketFrom);
+            }
             tracker.run(nowNs);
         }
     }
@@ -79,6 +83,31 @@ class RefutationTrackerTest {
 
         assertEquals(ids(), tracker.excluded());
         assertEquals(List.of(), parts.transport.take());
+    }
+
+    @Test
+    void shouldSendNothingWhenOnlyPacketsFromBeforeTheCutArrive() {
+        isHeard = false;
+        checkAndRefute(3);
+        verifier.onPacketFrom(parts.member(1));
+
+        runUntil(3 * timeoutNs / 2);
+
+        assertEquals(ids(), tracker.excluded());
+        assertEquals(List.of(), parts.transport.take());
+    }
+
+    @Test
+    void shouldCountTheMembersAgainWhenTheirPacketsStopArriving() {
+        checkAndRefute(3);
+        runUntil(2 * timeoutNs);
+
+        isHeard = false;
+
+        runUntil(3 * timeoutNs);
+        assertEquals(ids(1, 2, 3), tracker.excluded());
+        runUntil(5 * timeoutNs);
+        assertEquals(ids(), tracker.excluded());
     }
 
     @Test

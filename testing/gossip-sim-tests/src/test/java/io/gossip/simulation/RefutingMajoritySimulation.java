@@ -8,20 +8,20 @@ import io.gossip.NodeStatus;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.LinkModel;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The largest possible minority hears the other members, but cannot send to them. Those have cuts among themselves, so they accuse each
- * other and refute more often than a suspicion of the minority can time out.
- */
+/** Members that do not answer a node refute its suspicions before they time out. */
 @Tag("long")
 class RefutingMajoritySimulation {
     private static final int CUT_PERCENT = 60;
 
+    /** The largest possible minority hears the other members, but cannot send to them. Those accuse each other, because they have cuts too. */
     @ParameterizedTest(name = "{0} members")
     @ValueSource(ints = {9, 21, 36})
     void shouldLoseTheQuorumWithinTheDocumentedTimeAndRegainItWhenTheCutsEnd(final int size) {
@@ -47,6 +47,28 @@ class RefutingMajoritySimulation {
                     "all are UP, seed=" + seed,
                     () -> upAmongFirst(cluster, size).size() == size,
                     ofSeconds(10));
+        }
+    }
+
+    /** The nodes n0 and n1 form a site whose only link to the five others is between n0 and n2. Those keep accusing n1, and n1 them. */
+    @Test
+    void shouldKeepTheQuorumWhenAChainOfRelaysConnectsTheNodeWithTheMajority() {
+        for (final long seed : Seeds.few(3)) {
+            final VirtualCluster cluster =
+                    VirtualCluster.builder().nodes(7).seed(seed).start();
+            cluster.run(ofSeconds(15));
+
+            for (int other = 2; other < 7; other++) {
+                for (final String id : other == 2 ? List.of("n1") : List.of("n0", "n1")) {
+                    cluster.cut(id, "n" + other);
+                    cluster.cut("n" + other, id);
+                }
+            }
+
+            assertEquals(
+                    Optional.empty(),
+                    cluster.runUntil(() -> upAmongFirst(cluster, 7).size() < 7, ofSeconds(120)),
+                    "seed=" + seed);
         }
     }
 
