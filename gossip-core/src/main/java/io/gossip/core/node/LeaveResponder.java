@@ -55,9 +55,7 @@ final class LeaveResponder {
             state |= KNOWS_LEFT;
         }
         if (holds(source, fields[0], fields[1], fields[2])) {
-            // The notice of a generation that is not admitted yet must be repeated, because its predecessor may be
-            // removed with it.
-            state |= order < 0 || messaging.isWaitingFor(source.hash()) ? 0 : HAS_WRITES;
+            state |= messaging.isWaitingFor(source.hash()) ? 0 : HAS_WRITES;
             if (order == 0 && source.state() == MemberState.LEFT) {
                 messaging.onLeaveConfirmed(source);
             }

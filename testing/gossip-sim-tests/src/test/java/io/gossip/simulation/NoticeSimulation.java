@@ -161,15 +161,8 @@ class NoticeSimulation {
         start(nodes(3).seedNodes(1).configure(config -> config.retention(retention)));
         assertTrue(cluster.node("n2").gossiper().stop(SETTLE));
         cluster.run(ofSeconds(13));
-        // The validation by n1 fails, and its backoff outlasts the retention.
-        cluster.cut("n1", "n2");
-        cluster.restart("n2");
-        cluster.write("n2", KEY, "again");
-        cluster.run(ofMillis(100));
-        cluster.pause("n2");
-        cluster.run(ofMillis(2_500));
-        cluster.resume("n2");
-        cluster.mend("n1", "n2");
+        // The backoff of the validation outlasts the retention.
+        restartAndFailTheValidationByN1();
         giveNotice(ids(2, 3));
         cluster.run(SETTLE);
         awaitAllUp();
@@ -182,6 +175,31 @@ class NoticeSimulation {
         cluster.run(SETTLE);
 
         assertTrue(cluster.node("n1").hasLeft(NodeId.of("n2")));
+    }
+
+    /** A member must hold the writes of a leaving node, but need not have admitted its generation. */
+    @Test
+    void shouldNotWaitInALeaveForAMemberThatHasNotAdmittedTheNodeYet() {
+        start(nodes(3).seedNodes(1));
+        assertTrue(cluster.node("n2").gossiper().stop(SETTLE));
+        restartAndFailTheValidationByN1();
+        cluster.run(ofSeconds(1));
+        final Duration before = cluster.elapsed();
+
+        assertTrue(cluster.node("n2").gossiper().stop(ofSeconds(30)));
+
+        assertTrue(cluster.elapsed().minus(before).compareTo(ofSeconds(2)) < 0);
+    }
+
+    private void restartAndFailTheValidationByN1() {
+        cluster.cut("n1", "n2");
+        cluster.restart("n2");
+        cluster.write("n2", KEY, "again");
+        cluster.run(ofMillis(100));
+        cluster.pause("n2");
+        cluster.run(ofMillis(2_500));
+        cluster.resume("n2");
+        cluster.mend("n1", "n2");
     }
 
     /** Packets of the remote members still arrive, so their checks last longer than the suspicion of the local one. */
