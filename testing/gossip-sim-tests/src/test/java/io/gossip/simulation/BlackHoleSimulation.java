@@ -66,7 +66,7 @@ class BlackHoleSimulation {
 
     /** Neither member has seen the other fail, so neither contacts the other. Only a member table can tell them that both are back. */
     @ParameterizedTest
-    @CsvSource({"30, false, 1", "30, true, 1", "5, true, 1", "5, true, 2", "5, true, 3"})
+    @CsvSource({"30, false, 1", "30, true, 1", "5, true, 1", "5, true, 2", "5, true, 3", "5, true, 4"})
     void shouldReuniteTwoMembersWhenEachHasMissedTheReturnOfTheOther(
             final int members, final boolean blocksTcp, final long seed) {
         final VirtualCluster cluster =

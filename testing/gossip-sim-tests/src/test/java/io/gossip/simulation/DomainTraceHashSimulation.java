@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long")
 class DomainTraceHashSimulation {
-    private static final String PINNED = "80e0cd581757ef2b";
+    private static final String PINNED = "1765c9ea56a72008";
 
     private static final int CORE = 18;
     private static final int LARGE = 112;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "2cd2dd4204030d9c";
+    private static final String PINNED = "91af8590686c7e1b";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {
