@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Requests whose direct path is cut are repeated if they are lost, and hardly at all if their relay is only slow. */
@@ -76,10 +77,13 @@ class RelayCopiesSimulation {
         assertCopiesOfAtMost(5);
     }
 
-    /** The reliable lane repairs its losses by itself, so they only delay the requests. */
+    /**
+     * The reliable lane repairs its losses by itself, so they only delay the requests. Groups of eight seeds need up to 4 and 9 % of
+     * copies. Release 12 needs at least 7 and 14 %.
+     */
     @ParameterizedTest(name = "the other relay is narrow: {0}")
-    @ValueSource(booleans = {false, true})
-    void shouldSendLongRequestsAboutOnceBesideALossyRelay(final boolean isOtherNarrow) {
+    @CsvSource({"false, 6", "true, 12"})
+    void shouldSendLongRequestsAboutOnceBesideALossyRelay(final boolean isOtherNarrow, final int maxPercent) {
         for (final long seed : Seeds.few(8)) {
             start(2, seed);
             cluster.link("n2", latency(2).withLoss(0.05));
@@ -94,7 +98,7 @@ class RelayCopiesSimulation {
 
             measure(ofSeconds(8));
         }
-        assertCopiesOfAtMost(8);
+        assertCopiesOfAtMost(maxPercent);
     }
 
     /** The relays have no queue, so a congestion window that took their jitter for one would starve the requests. */
