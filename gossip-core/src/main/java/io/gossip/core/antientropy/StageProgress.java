@@ -30,6 +30,9 @@ final class StageProgress {
     /** The chunks whose target moved further than they advanced the stage. */
     private int setbacks;
 
+    /** A download that has stalled measures its speed anew, although its chunk may have been in transfer all the time. */
+    private long lastChunkNs;
+
     private long convergingUntilNs = Long.MIN_VALUE;
 
     /** Prepares a reused instance for another download. */
@@ -44,9 +47,10 @@ final class StageProgress {
         convergingUntilNs = Long.MIN_VALUE;
     }
 
-    /** Notes a staged chunk that has arrived {@code intervalNs} after the previous one. */
-    void onChunk(final ChunkSource chunk, final long intervalNs, final long tickNs, final long nowNs) {
-        convergingUntilNs = trackTarget(chunk, intervalNs, tickNs) ? nowNs + KEEP_NS : Long.MIN_VALUE;
+    /** Notes a staged chunk. */
+    void onChunk(final ChunkSource chunk, final long tickNs, final long nowNs) {
+        convergingUntilNs = trackTarget(chunk, nowNs - lastChunkNs, tickNs) ? nowNs + KEEP_NS : Long.MIN_VALUE;
+        lastChunkNs = nowNs;
     }
 
     /** Notes the target of a chunk, and returns whether the download approaches its end. */

@@ -182,6 +182,15 @@ class DownloadTrackerTest {
         assertTrue(convergesWith(chunk(81, 100), 2 * SECOND_NS));
     }
 
+    /** The second chunk is in transfer throughout the stall, and arrives just after a new request. */
+    @Test
+    void shouldTolerateASetbackWhenTheChunkHasOutlastedTheRetries() {
+        runUntil(10 * SECOND_NS);
+        downloads.onAnnounced(OWNER, KeyedHash.NO_LIFE, 40, parts.member(1), TICK_NS, nowNs);
+
+        assertTrue(convergesWith(chunk(20, 40), Cluster.MS));
+    }
+
     @Test
     void shouldNotTrustARestingTargetOnAFastLinkAfterThreeSetbacks() {
         assertFalse(convergesWith(chunk(20, 40), Cluster.MS));
