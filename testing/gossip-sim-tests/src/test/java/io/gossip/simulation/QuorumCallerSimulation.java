@@ -103,10 +103,10 @@ class QuorumCallerSimulation {
     }
 
     /** The answers of the download take room in the queue, which therefore fills before the held answers need half of their timeout. */
-    @ParameterizedTest(name = "{0} downloaders, latency of {1} ms")
-    @CsvSource({"64, 40", "64, 20"})
+    @ParameterizedTest(name = "{0} downloaders, latency of {1} ms, {2} calls a second")
+    @CsvSource({"64, 40, 100", "64, 20, 100", "64, 5, 60", "8, 5, 300"})
     void shouldReachEveryQuorumOfASteadyCallerBesideAFrozenReplicaAndADownload(
-            final int downloaders, final int latencyMillis) {
+            final int downloaders, final int latencyMillis, final int rate) {
         final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(10), "likes += 1");
         load.addLatency(latencyMillis);
         load.serve(20_000, 300_000, 300_000);
@@ -116,7 +116,7 @@ class QuorumCallerSimulation {
         }
         load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
 
-        load.runSteadily(100);
+        load.runSteadily(rate);
 
         assertEquals(0, load.failedQuorums);
     }
@@ -208,6 +208,28 @@ class QuorumCallerSimulation {
 
             assertEquals(Set.of(), load.failures, "seed=" + seed);
         }
+    }
+
+    /** The held answers fill more than half of the queue, but they do not grow, so they need no room for the ramp-up of the credit. */
+    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} s, {2} workers, latency of {3} ms, {4} downloaders")
+    @CsvSource({"50000, 8, 61, 40, 0", "20000, 5, 85, 70, 0", "20000, 8, 97, 70, 16", "50000, 1, 7, 20, 32"})
+    void shouldDeliverEveryUpdateToTheSlowReplicaWhenManyWorkersAreFarAway(
+            final int answerLength,
+            final int timeoutSeconds,
+            final int workers,
+            final int latencyMillis,
+            final int downloaders) {
+        final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(timeoutSeconds), "likes += 1");
+        load.addLatency(latencyMillis);
+        load.serve(answerLength, 300_000, 400L * answerLength);
+        load.serveReads(60_000);
+        for (int i = 0; i < downloaders; i++) {
+            load.download(REPLICAS.get(i % 2));
+        }
+
+        load.run(workers);
+
+        assertEquals(Set.of(), load.failures);
     }
 
     /** The lead over the frozen replica keeps crossing the threshold at which the requests lose their credit. */

@@ -39,7 +39,7 @@ final class ResponseCache {
             query.asker.backlog.onAdded(query.reverseLength(), reply.value().length, nowNs);
         }
         bytes += reply.value().length;
-        countUnsent(query, reply.value().length);
+        countUnsent(query, reply, 1);
     }
 
     void onSent(final InboundQuery query) {
@@ -51,14 +51,16 @@ final class ResponseCache {
         final boolean wasUnsent = unsent.remove(query);
         if (wasUnsent) {
             query.asker.backlog.onRemoved();
-            countUnsent(query, query.reply == null ? 0 : -query.reply.value().length);
+        }
+        if (wasUnsent && query.reply != null) {
+            countUnsent(query, query.reply, -1);
         }
         return wasUnsent;
     }
 
-    private void countUnsent(final InboundQuery query, final int change) {
-        unsentBytes += change;
-        warnedBytes += query.letter.hasRateWarning() ? change : 0;
+    private void countUnsent(final InboundQuery query, final Letter reply, final int sign) {
+        unsentBytes += (long) sign * reply.value().length;
+        warnedBytes += query.letter.hasRateWarning() ? (long) sign * reply.encodedLength() : 0;
     }
 
     /** If memory has run out, the query may be in both sets, or in one without its response. */
@@ -73,7 +75,11 @@ final class ResponseCache {
         return unsent.size();
     }
 
-    /** Returns the length of the unsent responses to queries with a rate warning. */
+    long unsentBytes() {
+        return unsentBytes;
+    }
+
+    /** Returns the encoded length of the unsent responses to queries with a rate warning. */
     long warnedBytes() {
         return warnedBytes;
     }
