@@ -295,6 +295,57 @@ class JoinEventsSimulation {
         assertEquals(List.of(), log.lines);
     }
 
+    /** Lets a node join two seeds. The seed n1 admits it, but its reply is lost. */
+    private Log joinWithoutTheReplyOfN1(final long seed, final Runnable atStart) {
+        cluster = VirtualCluster.builder()
+                .nodes(2)
+                .seedNodes(2)
+                .seed(seed)
+                .link(LinkModel.fixed(Duration.ofMillis(5)))
+                .start();
+        cluster.run(LIMIT);
+        final Log log = subscribe(cluster.add("joiner"));
+        atStart.run();
+        cluster.run(Duration.ofMillis(12));
+        cluster.cut("n1", "joiner");
+        cluster.await("the admission", () -> seesUp("n1", "joiner"), LIMIT);
+        return log;
+    }
+
+    @Test
+    void shouldReportMissedEventsWhenTheFirstTableShowsThatTheirPublisherLeftDuringTheJoin() {
+        final Log log = joinWithoutTheReplyOfN1(1, () -> cluster.cut("n0", "joiner"));
+        publish("n1", "after");
+        cluster.node("n1").gossiper().stop(Duration.ofMillis(100));
+
+        cluster.mend("n0", "joiner");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of("missed 1"), log.lines);
+    }
+
+    /** The table of n0 waits for a connection. It still lists n1 as alive, or as having left less than a millisecond before. */
+    @ParameterizedTest
+    @ValueSource(ints = {30, 200})
+    void shouldNotSkipEventsSilentlyWhenTheLeaveOfTheirPublisherOvertakesTheFirstTable(final int oneWayMs) {
+        for (final long seed : Seeds.few(9)) {
+            final Log log = joinWithoutTheReplyOfN1(seed, () -> {
+                cluster.network().modelTcp();
+                cluster.link("n0", "joiner", LinkModel.fixed(Duration.ofMillis(oneWayMs)));
+                cluster.link("joiner", "n0", LinkModel.fixed(Duration.ofMillis(oneWayMs)));
+            });
+            cluster.await("the admission by n0", () -> seesUp("n0", "joiner"), LIMIT);
+            cluster.mend("n1", "joiner");
+            publish("n1", "after");
+
+            cluster.node("n1").gossiper().stop(Duration.ofMillis(4));
+            cluster.run(LIMIT);
+
+            assertTrue(List.of("after", "missed 1").containsAll(log.lines), "seed=" + seed);
+            assertEquals(1, log.lines.size(), "seed=" + seed);
+        }
+    }
+
     @Test
     void shouldReportTheEventsThatWereClearedBeforeTheFirstRecordArrived() {
         start(1, LinkModel.fixed(Duration.ofMillis(5)), 1);
@@ -371,7 +422,7 @@ class JoinEventsSimulation {
     }
 
     @Test
-    void shouldDeliverTheHeldEventsOfAPublisherThatIsRemovedAndReturns() {
+    void shouldDeliverOnlyWhatFollowsTheJoinWhenThePublisherIsRemovedBeforeItAnswersAndReturns() {
         final Retention retention = new Retention(Duration.ofMillis(200), Duration.ofMinutes(5), LIMIT);
         cluster = VirtualCluster.builder()
                 .nodes(3)
@@ -380,7 +431,7 @@ class JoinEventsSimulation {
                 .configure(config -> config.retention(retention))
                 .start();
         cluster.run(LIMIT);
-        publish("n2", "held");
+        publish("n2", "before");
         cluster.run(Duration.ofSeconds(1));
         cluster.pause("n2");
         cluster.await(
@@ -401,9 +452,10 @@ class JoinEventsSimulation {
         assertEquals(List.of(), log.lines);
 
         cluster.resume("n2");
+        publish("n2", "after");
         cluster.run(LIMIT);
 
-        assertEquals(List.of("held"), log.lines);
+        assertEquals(List.of("after"), log.lines);
     }
 
     @Test
