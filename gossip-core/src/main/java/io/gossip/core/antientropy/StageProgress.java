@@ -30,7 +30,7 @@ final class StageProgress {
     /** The chunks whose target moved further than they advanced the stage. */
     private int setbacks;
 
-    /** A download that has stalled measures its speed anew, although its chunk may have been in transfer all the time. */
+    /** When the last chunk was staged. Unlike the download's measurement of speed, this is not reset by a stall. */
     private long lastChunkNs;
 
     private long convergingUntilNs = Long.MIN_VALUE;

@@ -56,7 +56,7 @@ public final class RefutationTracker implements TimedTask {
     private long deadlineNs = NEVER;
     private int nextTurn;
 
-    /** Until when the last packet of an overdue member shows that a link works in only one direction. */
+    /** Until when the last packet of a member that does not answer shows that a link works in only one direction. */
     private long oneWayUntilNs = Long.MIN_VALUE;
 
     RefutationTracker(

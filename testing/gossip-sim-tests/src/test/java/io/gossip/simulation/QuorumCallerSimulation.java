@@ -102,6 +102,25 @@ class QuorumCallerSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** A quarter of the answers are long. The default rate would drain a full queue in half of the timeout. */
+    @Test
+    void shouldReachEveryQuorumOfASteadyCallerWithMixedAnswersAndALongTimeoutBesideAFrozenReplica() {
+        final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(30), "likes += 1");
+        load.addLatency(20);
+        for (final NodeId replica : REPLICAS) {
+            final Random random = new Random(1);
+            load.cluster
+                    .node(replica.value())
+                    .messenger()
+                    .answer(UPDATE, asked -> asked.answer(new byte[random.nextInt(4) == 0 ? 20_000 : 20]));
+        }
+        load.cluster.pause("n3");
+
+        load.runSteadily(700);
+
+        assertEquals(0, load.failedQuorums);
+    }
+
     /** The answers of the download take room in the queue, which therefore fills before the held answers need half of their timeout. */
     @ParameterizedTest(name = "{0} downloaders, latency of {1} ms, {2} calls a second")
     @CsvSource({"64, 40, 100", "64, 20, 100", "64, 5, 60", "8, 5, 300"})

@@ -2,7 +2,7 @@ package io.gossip.core.messenger.unicast.channel;
 
 /**
  * Predicts how much further the backlog of one flow of the {@link SendQueue} will grow. Workers that wait for their responses build up
- * their backlog at once, and it then only fluctuates. That of a caller with a steady rate reaches a new peak again and again. Protocol
+ * their backlog at once, and it then only fluctuates. The backlog of a caller with a steady rate keeps rising. Protocol
  * thread only.
  */
 public final class BacklogGrowth {
@@ -15,14 +15,13 @@ public final class BacklogGrowth {
     private static final long RAMP_UP_NS = 500_000_000;
     private static final int RAMP_UP_ROUND_TRIPS = 20;
 
-    /** The rise of the peak in each of the last periods, in bytes per nanosecond. */
+    /** The rise of the backlog in each of the last periods, in bytes per nanosecond. */
     private final double[] rates = new double[PERIODS];
 
     private int nextPeriod;
     private long periodStartNs;
-    private long peakAtPeriodStart;
+    private long lengthAtPeriodStart;
     private long length;
-    private long peak;
     private long peakOfOthers;
 
     BacklogGrowth(final long nowNs) {
@@ -31,7 +30,6 @@ public final class BacklogGrowth {
 
     void onChange(final int bytes) {
         length += bytes;
-        peak = Math.max(peak, length);
     }
 
     /** Returns the bytes that wait in the flow. */
@@ -47,10 +45,10 @@ public final class BacklogGrowth {
         final long others = Math.max(0, totalLength - length);
         peakOfOthers = Math.max(peakOfOthers, others);
         if (nowNs - periodStartNs >= Math.max(MIN_PERIOD_NS, roundTripNs)) {
-            rates[nextPeriod] = (double) (peak - peakAtPeriodStart) / (nowNs - periodStartNs);
+            rates[nextPeriod] = (double) Math.max(0, length - lengthAtPeriodStart) / (nowNs - periodStartNs);
             nextPeriod = (nextPeriod + 1) % PERIODS;
             periodStartNs = nowNs;
-            peakAtPeriodStart = peak;
+            lengthAtPeriodStart = length;
         }
         double rate = Double.MAX_VALUE;
         for (final double each : rates) {

@@ -29,8 +29,10 @@ class BacklogGrowthTest {
     }
 
     @Test
-    void shouldPredictNothingWhenTheBacklogOnlyReturnsToItsPeak() {
-        assertEquals(0, predictAfter(0, 9_000, -6_000, 2_000, 2_000, 2_000));
+    void shouldPredictGrowthBelowAnEarlierPeak() {
+        assertEquals(0, predictAfter(0, 9_000, -8_000, 2_000, 2_000));
+
+        assertEquals(10_000, predictAfter(0, 2_000), 1);
     }
 
     @Test
