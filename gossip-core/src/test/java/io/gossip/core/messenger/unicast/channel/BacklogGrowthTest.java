@@ -11,14 +11,14 @@ class BacklogGrowthTest {
     private long nowNs;
 
     /** Changes the backlog once in each period, and returns the last prediction. */
-    private long predictAfter(final long others, final int... changes) {
+    private double predictAfter(final long others, final int... changes) {
         long predicted = 0;
         for (final int change : changes) {
             nowNs += PERIOD_NS;
             growth.onChange(change);
             predicted = growth.predict(growth.length() + others, 0, nowNs);
         }
-        return predicted;
+        return (double) predicted;
     }
 
     @Test
