@@ -295,6 +295,21 @@ class JoinEventsSimulation {
         assertEquals(List.of(), log.lines);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50, 100})
+    void shouldReportNothingWhenAMemberThatNeverPublishedLeavesDuringTheJoinAndRestarts(final int delayMs) {
+        start(3, LinkModel.fixed(Duration.ofMillis(40)), 1);
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.run(Duration.ofMillis(delayMs));
+        assertTrue(cluster.node("n2").gossiper().stop());
+        cluster.run(LIMIT);
+
+        cluster.restart("n2");
+        cluster.run(LIMIT);
+
+        assertEquals(List.of(), log.lines);
+    }
+
     /** Lets a node join two seeds. The seed n1 admits it, but its reply is lost. */
     private Log joinWithoutTheReplyOfN1(final long seed, final Runnable atStart) {
         cluster = VirtualCluster.builder()
@@ -421,8 +436,7 @@ class JoinEventsSimulation {
         assertEquals(List.of("missed 2", "last"), log.lines);
     }
 
-    @Test
-    void shouldDeliverOnlyWhatFollowsTheJoinWhenThePublisherIsRemovedBeforeItAnswersAndReturns() {
+    private Log joinAndRemoveThePublisherBeforeItAnswers() {
         final Retention retention = new Retention(Duration.ofMillis(200), Duration.ofMinutes(5), LIMIT);
         cluster = VirtualCluster.builder()
                 .nodes(3)
@@ -450,6 +464,30 @@ class JoinEventsSimulation {
         cluster.await("the removal", () -> !lists("joiner", "n2"), LIMIT);
         cluster.run(LIMIT);
         assertEquals(List.of(), log.lines);
+        return log;
+    }
+
+    /** The publisher has forgotten the times of the events around the join. */
+    @Test
+    void shouldDeliverTheRetainedEventsWhenARemovedPublisherReturnsAfterVeryMany() {
+        final Log log = joinAndRemoveThePublisherBeforeItAnswers();
+        cluster.interfaceDown("n2");
+        cluster.resume("n2");
+        cluster.run(LIMIT);
+        for (int i = 1; i <= 1_100; i++) {
+            publish("n2", "event " + i);
+            cluster.run(Duration.ofMillis(100));
+        }
+
+        cluster.interfaceUp("n2");
+        cluster.run(Duration.ofMinutes(1));
+
+        assertEquals("event 1100", log.lines.getLast());
+    }
+
+    @Test
+    void shouldDeliverOnlyWhatFollowsTheJoinWhenThePublisherIsRemovedBeforeItAnswersAndReturns() {
+        final Log log = joinAndRemoveThePublisherBeforeItAnswers();
 
         cluster.resume("n2");
         publish("n2", "after");

@@ -1,6 +1,7 @@
 package io.gossip.simulation;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -67,7 +68,7 @@ class RefutingMajoritySimulation {
 
             assertEquals(
                     Optional.empty(),
-                    cluster.runUntil(() -> upAmongFirst(cluster, 7).size() < 7, ofSeconds(120)),
+                    cluster.runUntil(() -> upAmongFirst(cluster, 7).size() < 7, ofMinutes(2)),
                     "seed=" + seed);
         }
     }
