@@ -310,6 +310,52 @@ class JoinEventsSimulation {
         assertEquals(List.of(), log.lines);
     }
 
+    /** The members find their only seed one by one, so it can have the same present members as they before it gets a table. */
+    @Test
+    @Tag("long")
+    void shouldDeliverNoEarlierEventsWhenTheirPublisherHasLeftJustBeforeTheOnlySeedRestarts() {
+        for (final long seed : Seeds.few(3)) {
+            for (int delayMs = 0; delayMs <= 800; delayMs += 100) {
+                start(4, LinkModel.fixed(Duration.ofMillis(40)), seed);
+                cluster.network().modelTcp();
+                publish("n2", "before");
+                assertTrue(cluster.node("n0").gossiper().stop());
+                cluster.run(Duration.ofSeconds(2));
+                assertTrue(cluster.node("n2").gossiper().stop());
+                cluster.run(Duration.ofMillis(delayMs));
+
+                cluster.restart("n0");
+                final Log log = subscribe(cluster.node("n0"));
+                cluster.run(LIMIT);
+
+                assertFalse(log.lines.contains("before"), "seed=" + seed + " delayMs=" + delayMs);
+            }
+        }
+    }
+
+    /** The gossip about the leave reaches the joiner before the reply to its join, and the record before the table. */
+    @Test
+    @Tag("long")
+    void shouldDeliverNoEarlierEventsWhenTheirPublisherIsLeavingAsTheJoinBegins() {
+        for (final long seed : Seeds.few(8)) {
+            start(4, LinkModel.fixed(Duration.ofMillis(5)), seed);
+            cluster.network().modelTcp();
+            publish("n2", "before");
+            cluster.run(Duration.ofSeconds(2));
+            final Log log = subscribe(cluster.add("joiner"));
+            cluster.run(Duration.ofMillis(12));
+            // The seed admits the joiner, but its reply is lost.
+            cluster.cut("n0", "joiner");
+            cluster.leave("n2");
+            cluster.run(Duration.ofMillis(5));
+
+            cluster.mend("n0", "joiner");
+            cluster.run(LIMIT);
+
+            assertFalse(log.lines.contains("before"), "seed=" + seed);
+        }
+    }
+
     /** Lets a node join two seeds. The seed n1 admits it, but its reply is lost. */
     private Log joinWithoutTheReplyOfN1(final long seed, final Runnable atStart) {
         cluster = VirtualCluster.builder()
