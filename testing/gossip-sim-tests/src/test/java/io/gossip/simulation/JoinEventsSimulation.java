@@ -356,6 +356,35 @@ class JoinEventsSimulation {
         }
     }
 
+    /** The joiner learns of the job only from a later table, which shows it as departed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Tag("long")
+    void shouldDeliverTheEventsOfAJobThatComesAndGoesWhileTheJoinerIsPaused(final boolean crashes) {
+        for (int pauseAtMs = 200; pauseAtMs <= 400; pauseAtMs += 40) {
+            for (final int pauseMs : List.of(500, 1_500, 2_500)) {
+                start(4, LinkModel.fixed(Duration.ofMillis(40)), 1);
+                final Log log = subscribe(cluster.add("joiner"));
+                cluster.run(Duration.ofMillis(pauseAtMs));
+                cluster.pause("joiner");
+                cluster.node("n1").runAfter(Duration.ofMillis(pauseMs), () -> cluster.resume("joiner"));
+                cluster.add("job");
+                cluster.await("the job's join", () -> seesUp("job", "n0"), LIMIT);
+                publish("job", "after");
+                cluster.run(Duration.ofMillis(100));
+
+                if (crashes) {
+                    cluster.crash("job");
+                } else {
+                    cluster.leave("job");
+                }
+                cluster.run(LIMIT);
+
+                assertEquals(List.of("after"), log.lines, "pauseAtMs=" + pauseAtMs + " pauseMs=" + pauseMs);
+            }
+        }
+    }
+
     /** Lets a node join two seeds. The seed n1 admits it, but its reply is lost. */
     private Log joinWithoutTheReplyOfN1(final long seed, final Runnable atStart) {
         cluster = VirtualCluster.builder()
