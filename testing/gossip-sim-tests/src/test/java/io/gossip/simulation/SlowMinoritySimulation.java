@@ -38,6 +38,9 @@ class SlowMinoritySimulation {
     private static final long STEP_MS = 100;
     private static final long LEASE_MS = 3_000;
 
+    /** Others take over an expired lease when the slow member's record says so. Its request and reply each wait in a full queue. */
+    private static final long RECORD_MS = 2 * 500;
+
     /** A crashed member loses its leases once. A slow one withdraws after its second loss, and may have begun a third term by then. */
     private static final int LOSSES = 3;
 
@@ -59,7 +62,7 @@ class SlowMinoritySimulation {
         assertTrue(slow.ageMs <= crashed.ageMs + STEP_MS, both);
         assertTrue(slow.answers >= 0.99 * crashed.answers, both);
         assertTrue(slow.locks >= 0.9 * crashed.locks, both);
-        assertTrue(slow.unheldMs <= crashed.unheldMs + LOSSES * exposed * LEASE_MS, both);
+        assertTrue(slow.unheldMs <= crashed.unheldMs + LOSSES * exposed * (LEASE_MS + RECORD_MS), both);
         assertTrue(slow.moves <= crashed.moves + 2 * LOSSES * exposed, both);
         assertTrue(slow.leaders <= crashed.leaders + LOSSES, both);
         assertEquals(0, slow.downs, both);
