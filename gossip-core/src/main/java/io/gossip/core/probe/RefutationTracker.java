@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * also through relays, and counts again when it answers a probe or a check. Nothing is sent while most of the cluster answers, because all nodes may have checked the same
  * member.
  *
- * <p>All this applies only while a link works in one direction, so that the packets of such a member arrive. Without that sign, the
+ * <p>All this applies only during a one-way cut, in which the packets of such a member still arrive. If none arrives, the
  * members may be behind a chain of relays, which carries accusations and writes both ways but no probes. Protocol thread only.
  */
 public final class RefutationTracker implements TimedTask {
@@ -56,7 +56,7 @@ public final class RefutationTracker implements TimedTask {
     private long deadlineNs = NEVER;
     private int nextTurn;
 
-    /** Until when the last packet of a member that does not answer shows that a link works in only one direction. */
+    /** Until this time a one-way cut is assumed, because a packet has arrived from a member that does not answer. */
     private long oneWayUntilNs = Long.MIN_VALUE;
 
     RefutationTracker(
@@ -72,7 +72,7 @@ public final class RefutationTracker implements TimedTask {
         return excluded;
     }
 
-    /** Returns the number of unsuspected members that a check has pinged in vain for a probe interval or longer. */
+    /** Returns the number of unsuspected members that a check has pinged without an answer for a probe interval or longer. */
     public int countUnanswered() {
         final long latestNs = parts.outbox().nowNs() - intervalNs;
         return (int) unanswered.values().stream()

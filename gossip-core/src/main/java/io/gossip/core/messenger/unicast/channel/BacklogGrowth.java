@@ -6,7 +6,7 @@ package io.gossip.core.messenger.unicast.channel;
  * thread only.
  */
 public final class BacklogGrowth {
-    /** A single rise is shorter than a period, so it shows in at most two of them. */
+    /** A burst that is shorter than a period raises the backlog in at most two periods, so it does not count as growth. */
     private static final int PERIODS = 3;
 
     private static final long MIN_PERIOD_NS = 100_000_000;
