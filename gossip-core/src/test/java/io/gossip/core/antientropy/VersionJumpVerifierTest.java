@@ -97,6 +97,24 @@ class VersionJumpVerifierTest {
         assertEquals(VersionJumpVerifier.NEVER, versionJumps.deadlineNs(), "nothing is left");
     }
 
+    @Test
+    void shouldKeepVerifyingWhenAChunkThatFollowsThePingIsAheadOfTheAck() {
+        assertTrue(comes(chunk(1, 40), 0));
+        final Heard.Ping ping = pings().get(0);
+        assertTrue(comes(chunk(1, 80), 1));
+
+        answer(1, ping, 40, 2);
+
+        assertEquals(40, shown(1));
+        pulls.retry(parts.member(200), TICK_NS);
+        assertEquals(
+                List.of(Cluster.hash(1)),
+                Packets.all(parts.transport.take(), Heard.Digest.class).get(0).exactOwners());
+        assertTrue(comes(chunk(1, 80), TICK_NS));
+        answer(1, pings().get(0), 80, TICK_NS);
+        assertEquals(80, shown(1));
+    }
+
     /** The value of the first chunk fits the buffer, but not together with the overhead of its entry. */
     @Test
     void shouldStayWithinItsBufferWhenAChunkAlmostFits() {
