@@ -9,17 +9,13 @@ import io.gossip.Generation;
 import io.gossip.GossipEvent;
 import io.gossip.JoinResult;
 import io.gossip.MembershipMode;
-import io.gossip.Message;
-import io.gossip.MessageListener;
 import io.gossip.NodeAddress;
 import io.gossip.NodeId;
 import io.gossip.Retention;
-import io.gossip.Topic;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -32,55 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node receives the events from its join on, and none from before. */
-class JoinEventsSimulation {
-    private static final Topic<String> TOPIC = Topic.utf8("topic");
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-
-    private Retention usualRetention = Retention.defaults();
-    private VirtualCluster cluster;
-
-    /** Records each event as its value, marks earlier ones, and records each call of {@code onMissed}. */
-    private static final class Log implements MessageListener<String> {
-        final List<String> lines = new ArrayList<>();
-
-        @Override
-        public void onMessage(final Message<String> message) {
-            lines.add((message.isEarlier() ? "earlier " : "") + message.value());
-        }
-
-        @Override
-        public void onMissed(final NodeId from, final long atMost) {
-            lines.add("missed " + atMost);
-        }
-    }
-
-    private void start(final int size, final LinkModel link, final long seed) {
-        cluster = VirtualCluster.builder()
-                .nodes(size)
-                .seedNodes(1)
-                .seed(seed)
-                .link(link)
-                .checkInterval(Duration.ofNanos(100_000))
-                .membershipMode(MembershipMode.OPEN)
-                .configure(node -> node.retention(usualRetention))
-                .start();
-        cluster.run(Duration.ofSeconds(15));
-    }
-
-    private static Log subscribe(final VirtualNode node) {
-        final Log log = new Log();
-        node.messenger().subscribe(TOPIC, log);
-        return log;
-    }
-
-    private void publish(final String id, final String value) {
-        cluster.node(id).messenger().publish(TOPIC, value);
-    }
-
-    private boolean seesUp(final String observer, final String id) {
-        return cluster.node(observer).node().status(NodeId.of(id)).countsAsUp();
-    }
-
+class JoinEventsSimulation extends JoinEventsFixture {
     @ParameterizedTest
     @CsvSource({"1, 1, 0", "4, 1, 0", "4, 40, 0", "12, 5, 0.05"})
     @Tag("long")
@@ -281,159 +229,6 @@ class JoinEventsSimulation {
         cluster.run(LIMIT);
 
         assertEquals(List.of("missed 0", "next"), log.lines);
-    }
-
-    @Test
-    void shouldReportNothingWhenThePublisherLeftBeforeTheJoin() {
-        start(3, LinkModel.lan(), 1);
-        publish("n2", "before");
-        assertTrue(cluster.node("n2").gossiper().stop());
-        final Log log = subscribe(cluster.add("joiner"));
-
-        cluster.run(LIMIT);
-
-        assertEquals(List.of(), log.lines);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {0, 50, 100})
-    void shouldReportNothingWhenAMemberThatNeverPublishedLeavesDuringTheJoinAndRestarts(final int delayMs) {
-        start(3, LinkModel.fixed(Duration.ofMillis(40)), 1);
-        final Log log = subscribe(cluster.add("joiner"));
-        cluster.run(Duration.ofMillis(delayMs));
-        assertTrue(cluster.node("n2").gossiper().stop());
-        cluster.run(LIMIT);
-
-        cluster.restart("n2");
-        cluster.run(LIMIT);
-
-        assertEquals(List.of(), log.lines);
-    }
-
-    /** The members find their only seed one by one, so it can have the same present members as they before it gets a table. */
-    @Test
-    @Tag("long")
-    void shouldDeliverNoEarlierEventsWhenTheirPublisherHasLeftJustBeforeTheOnlySeedRestarts() {
-        for (final long seed : Seeds.few(3)) {
-            for (int delayMs = 0; delayMs <= 800; delayMs += 100) {
-                start(4, LinkModel.fixed(Duration.ofMillis(40)), seed);
-                cluster.network().modelTcp();
-                publish("n2", "before");
-                assertTrue(cluster.node("n0").gossiper().stop());
-                cluster.run(Duration.ofSeconds(2));
-                assertTrue(cluster.node("n2").gossiper().stop());
-                cluster.run(Duration.ofMillis(delayMs));
-
-                cluster.restart("n0");
-                final Log log = subscribe(cluster.node("n0"));
-                cluster.run(LIMIT);
-
-                assertFalse(log.lines.contains("before"), "seed=" + seed + " delayMs=" + delayMs);
-            }
-        }
-    }
-
-    /** The gossip about the leave reaches the joiner before the reply to its join, and the record before the table. */
-    @Test
-    @Tag("long")
-    void shouldDeliverNoEarlierEventsWhenTheirPublisherIsLeavingAsTheJoinBegins() {
-        for (final long seed : Seeds.few(8)) {
-            start(4, LinkModel.fixed(Duration.ofMillis(5)), seed);
-            cluster.network().modelTcp();
-            publish("n2", "before");
-            cluster.run(Duration.ofSeconds(2));
-            final Log log = subscribe(cluster.add("joiner"));
-            cluster.run(Duration.ofMillis(12));
-            // The seed admits the joiner, but its reply is lost.
-            cluster.cut("n0", "joiner");
-            cluster.leave("n2");
-            cluster.run(Duration.ofMillis(5));
-
-            cluster.mend("n0", "joiner");
-            cluster.run(LIMIT);
-
-            assertFalse(log.lines.contains("before"), "seed=" + seed);
-        }
-    }
-
-    /** The joiner learns of the job only from a later table, which shows it as departed. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    @Tag("long")
-    void shouldDeliverTheEventsOfAJobThatComesAndGoesWhileTheJoinerIsPaused(final boolean crashes) {
-        for (int pauseAtMs = 200; pauseAtMs <= 400; pauseAtMs += 40) {
-            for (final int pauseMs : List.of(500, 1_500, 2_500)) {
-                start(4, LinkModel.fixed(Duration.ofMillis(40)), 1);
-                final Log log = subscribe(cluster.add("joiner"));
-                cluster.run(Duration.ofMillis(pauseAtMs));
-                cluster.pause("joiner");
-                cluster.node("n1").runAfter(Duration.ofMillis(pauseMs), () -> cluster.resume("joiner"));
-                cluster.add("job");
-                cluster.await("the job's join", () -> seesUp("job", "n0"), LIMIT);
-                publish("job", "after");
-                cluster.run(Duration.ofMillis(100));
-
-                if (crashes) {
-                    cluster.crash("job");
-                } else {
-                    cluster.leave("job");
-                }
-                cluster.run(LIMIT);
-
-                assertEquals(List.of("after"), log.lines, "pauseAtMs=" + pauseAtMs + " pauseMs=" + pauseMs);
-            }
-        }
-    }
-
-    /** Lets a node join two seeds. The seed n1 admits it, but its reply is lost. */
-    private Log joinWithoutTheReplyOfN1(final long seed, final Runnable atStart) {
-        cluster = VirtualCluster.builder()
-                .nodes(2)
-                .seedNodes(2)
-                .seed(seed)
-                .link(LinkModel.fixed(Duration.ofMillis(5)))
-                .start();
-        cluster.run(LIMIT);
-        final Log log = subscribe(cluster.add("joiner"));
-        atStart.run();
-        cluster.run(Duration.ofMillis(12));
-        cluster.cut("n1", "joiner");
-        cluster.await("the admission", () -> seesUp("n1", "joiner"), LIMIT);
-        return log;
-    }
-
-    @Test
-    void shouldReportMissedEventsWhenTheFirstTableShowsThatTheirPublisherLeftDuringTheJoin() {
-        final Log log = joinWithoutTheReplyOfN1(1, () -> cluster.cut("n0", "joiner"));
-        publish("n1", "after");
-        cluster.node("n1").gossiper().stop(Duration.ofMillis(100));
-
-        cluster.mend("n0", "joiner");
-        cluster.run(LIMIT);
-
-        assertEquals(List.of("missed 1"), log.lines);
-    }
-
-    /** The table of n0 waits for a connection. It still lists n1 as alive, or as having left less than a millisecond before. */
-    @ParameterizedTest
-    @ValueSource(ints = {30, 200})
-    void shouldNotSkipEventsSilentlyWhenTheLeaveOfTheirPublisherOvertakesTheFirstTable(final int oneWayMs) {
-        for (final long seed : Seeds.few(9)) {
-            final Log log = joinWithoutTheReplyOfN1(seed, () -> {
-                cluster.network().modelTcp();
-                cluster.link("n0", "joiner", LinkModel.fixed(Duration.ofMillis(oneWayMs)));
-                cluster.link("joiner", "n0", LinkModel.fixed(Duration.ofMillis(oneWayMs)));
-            });
-            cluster.await("the admission by n0", () -> seesUp("n0", "joiner"), LIMIT);
-            cluster.mend("n1", "joiner");
-            publish("n1", "after");
-
-            cluster.node("n1").gossiper().stop(Duration.ofMillis(4));
-            cluster.run(LIMIT);
-
-            assertTrue(List.of("after", "missed 1").containsAll(log.lines), "seed=" + seed);
-            assertEquals(1, log.lines.size(), "seed=" + seed);
-        }
     }
 
     @Test
