@@ -140,6 +140,23 @@ class QuorumCallerSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** The answers to the other node nearly fill the queue, which overflows before the growth of the held answers is known. */
+    @Test
+    void shouldReachEveryQuorumOfASteadyCallerBesideAFrozenReplicaAndTheDownloadOfAnotherNode() {
+        final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(2), "likes += 1");
+        load.addLatency(5);
+        load.serve(20_000, 300_000, 300_000);
+        load.serveReads(60_000);
+        for (int i = 0; i < 64; i++) {
+            load.download(load.cluster.node("n2"), REPLICAS.get(0));
+        }
+        load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
+
+        load.runSteadily(200);
+
+        assertEquals(0, load.failedQuorums);
+    }
+
     /** The answers to plain requests carry no warning, and wait behind a megabyte of held answers. */
     @ParameterizedTest(name = "plain answers of {0} bytes, timeout of {1} s, queue of {2} KiB, latency of {3} ms")
     @CsvSource({"30000, 5, 4096, 0", "8000, 5, 1100, 0", "20, 1, 1100, 0", "20, 1, 4096, 70"})
@@ -361,10 +378,15 @@ class QuorumCallerSimulation {
         }
 
         void download(final NodeId replica) {
+            download(caller, replica);
+        }
+
+        void download(final VirtualNode reader, final NodeId replica) {
             if (!isEnding) {
-                final var _ = caller.messenger()
+                final var _ = reader.messenger()
                         .ask(replica, READ, "", Duration.ofSeconds(20))
-                        .whenComplete((answer, failure) -> caller.runAfter(Duration.ZERO, () -> download(replica)));
+                        .whenComplete(
+                                (answer, failure) -> reader.runAfter(Duration.ZERO, () -> download(reader, replica)));
             }
         }
 

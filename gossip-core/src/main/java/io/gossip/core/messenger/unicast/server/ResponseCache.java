@@ -16,6 +16,8 @@ final class ResponseCache {
     /** About the heap that a cached response takes besides its value. */
     private static final int ENTRY_BYTES = 400;
 
+    private static final double NS_PER_SECOND = 1e9;
+
     private final MessageLimits limits;
     private final TrafficClass traffic;
     private final Set<InboundQuery> unsent = new LinkedHashSet<>();
@@ -23,6 +25,7 @@ final class ResponseCache {
     private long bytes;
     private long unsentBytes;
     private long warnedBytes;
+    private int lastAnswerLength;
 
     /** Whether the unsent responses alone have filled the cache, and are still the majority. */
     private boolean isOverloaded;
@@ -87,6 +90,26 @@ final class ResponseCache {
     /** Returns whether another response of this length would fit without the eviction of an unsent one. */
     boolean hasRoomBesideUnsent(final long length) {
         return !exceedsLimits(unsent.size() + 1, unsentBytes + length);
+    }
+
+    /** Notes the encoded length of a handler's response, from which that of others is estimated. */
+    void onAnswer(final int length) {
+        lastAnswerLength = length;
+    }
+
+    /** Estimates whether this many responses fit the cache. */
+    boolean mayFit(final int responses) {
+        return (long) responses * lastAnswerLength <= limits.queueBytes();
+    }
+
+    /** Estimates whether this many responses fit the cache, and can be sent without credit in the given time. */
+    boolean canDeliver(final int responses, final long timeNs) {
+        return mayFit(responses) && (long) responses * lastAnswerLength <= lengthSentIn(timeNs);
+    }
+
+    /** Returns the bytes that can be sent without credit in the given time. */
+    long lengthSentIn(final long timeNs) {
+        return (long) (timeNs / NS_PER_SECOND * limits.bytesPerSecond());
     }
 
     /** Returns a new list of all queries, those with a sent response first. */
