@@ -4,18 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gossip.NodeStatus;
 import io.gossip.StoreLimits;
 import io.gossip.core.fixture.Cluster;
 import io.gossip.core.fixture.Heard;
 import io.gossip.core.fixture.Packets;
 import io.gossip.core.fixture.Parts;
 import io.gossip.core.fixture.RecordingTransport.Sent;
+import io.gossip.core.membership.Member;
 import io.gossip.core.wire.MemberState;
 import io.gossip.spi.Lane;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberSyncTest {
     private static final long TICK_NS = 200;
@@ -79,6 +84,43 @@ class MemberSyncTest {
         assertEquals(
                 List.of(new Heard.Sync(true, parts.table.hash())),
                 Packets.all(parts.transport.take(), Heard.Sync.class));
+    }
+
+    @Test
+    void shouldCheckThePathOnlyWhenThreeShortTablesInARowAreUnanswered() {
+        final Member peer = parts.withMembers(1).member(1);
+        final List<Member> checked = new ArrayList<>();
+        parts.outbox.lossListener((member, _) -> checked.add(member));
+        missReplies(2);
+        sync.onReply(peer);
+        missReplies(2);
+        assertEquals(List.of(), checked);
+
+        missReplies(1);
+
+        assertEquals(List.of(peer), checked);
+    }
+
+    private void missReplies(final int count) {
+        for (int i = 0; i < count; i++) {
+            sync.send(Cluster.address(1), true, false);
+            final long dueNs = sync.deadlineNs();
+            parts.outbox.at(dueNs);
+            sync.run(dueNs);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, RELIABLE", "1, BEST_EFFORT"})
+    void shouldSendFragmentsWhenStreamsAreLostAndThePeerCanReadThem(final int schemaVersion, final Lane lane) {
+        final Member peer = parts.withMembers(1).member(1);
+        parts.table.report(peer, NodeStatus.UP, schemaVersion);
+        peer.link().onStreamsChecked(true, 0);
+
+        sync.send(peer.address(), false, false);
+
+        assertEquals(
+                List.of(lane), parts.transport.take().stream().map(Sent::lane).toList());
     }
 
     @Test
