@@ -207,7 +207,8 @@ final class ReservationStore {
                 isUp ? header.get().clockMs() : header.get().clockAt(node.epochMs() - ReservationTable.RETENTION_MS);
         final Peer known =
                 peers.computeIfAbsent(peer, any -> new Peer(header.get().clockMs(), nowNs));
-        isMonotonic &= header.get().isMonotonic() && clockMs == header.get().clockMs();
+        final boolean usesWallClock = clockMs != header.get().clockMs();
+        isMonotonic &= header.get().isMonotonic() && !usesWallClock;
         final boolean shouldExtend =
                 known.tryUseReading(header.get().clockMs(), isUp && !isMonotonic, startupWaitNs, nowNs);
         final boolean isRecovering = startupWaitNs > 0;
@@ -215,7 +216,8 @@ final class ReservationStore {
             final String text = read(peer, pageKey(page)).orElse("");
             if (isRecovering || !text.equals(known.pages[page])) {
                 known.pages[page] = text;
-                table.copyFrom(text, clockMs, isRecovering, nowNs);
+                // Wall clocks may differ by more than is plausible, so such a copy must not shorten a known deadline.
+                table.copyFrom(text, clockMs, isRecovering && !usesWallClock, nowNs);
             }
             if (shouldExtend) {
                 table.extendFrom(text, clockMs, nowNs);

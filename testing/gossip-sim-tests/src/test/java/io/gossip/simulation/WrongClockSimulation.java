@@ -63,6 +63,19 @@ class WrongClockSimulation {
         assertOnTime(delay);
     }
 
+    /** By the clock of n0, the pages of a voter that has crashed seem a day old. */
+    @Test
+    void shouldKeepAReservationWhenItsSourcesCrashWhileAVoterWithAWrongClockIsStarting() {
+        final CompletableFuture<Duration> delay = reserveAndWait();
+        lab.cluster.stepClock("n0", DAY);
+        lab.restartTogether(List.of("n0"), ZERO);
+        lab.run(1);
+        lab.cluster.crash("n1");
+        lab.cluster.stepClock("n2", DAY);
+        lab.restartTogether(List.of("n2"), Duration.ofSeconds(1));
+        assertOnTime(delay);
+    }
+
     /** The pages of such a voter still show the remaining time of the moment at which it stopped. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
