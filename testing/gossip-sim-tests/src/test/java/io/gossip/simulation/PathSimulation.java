@@ -94,6 +94,27 @@ class PathSimulation {
         cluster.await("the finding has ended", () -> allFindNothing(cluster), Duration.ofSeconds(5));
     }
 
+    /** The value is too long for fragments, so it waits until the reliable lane is tested again. */
+    @ParameterizedTest(name = "partition of {0} s")
+    @ValueSource(ints = {10, 30})
+    void shouldUseStreamsAgainWhenAPartitionHasInterruptedTheirTests(final int seconds) {
+        final VirtualCluster cluster = settled(VirtualCluster.builder()
+                .nodes(2)
+                .storeLimits(StoreLimits.defaults().withMaxValueLength(200_000)));
+        forEachPair(cluster, cluster::cutStreams);
+        cluster.write("n0", LONG, "x".repeat(1_300));
+        cluster.await(
+                "n0 reports the fault", () -> !findings(cluster.node("n0")).isEmpty(), NEWS);
+        cluster.partition("n0");
+        cluster.run(Duration.ofSeconds(seconds));
+
+        cluster.heal();
+        forEachPair(cluster, cluster::mendStreams);
+        cluster.write("n0", LONG, "x".repeat(150_000));
+
+        awaitAgreement(cluster, Duration.ofSeconds(10));
+    }
+
     /** Most tunnels carry no less than what IPv6 asks for: 1,280 bytes, headers included. */
     @ParameterizedTest(name = "N = {0}")
     @ValueSource(ints = {2, 3, 12})
