@@ -47,6 +47,7 @@ final class ReservationStore {
         private final long firstReadNs;
         private long clockMs;
         private boolean hasGivenCurrentReading;
+        private boolean wasUp;
 
         Peer(final long clockMs, final long nowNs) {
             this.clockMs = clockMs;
@@ -212,12 +213,14 @@ final class ReservationStore {
         final boolean shouldExtend =
                 known.tryUseReading(header.get().clockMs(), isUp && !isMonotonic, startupWaitNs, nowNs);
         final boolean isRecovering = startupWaitNs > 0;
+        known.wasUp |= isUp;
+        // If the peer has been up since this voter's start, its header only seems old, because the wall clocks differ.
+        final boolean mayShorten = isRecovering && !(usesWallClock && known.wasUp);
         for (int page = 0; page < header.get().pages(); page++) {
             final String text = read(peer, pageKey(page)).orElse("");
             if (isRecovering || !text.equals(known.pages[page])) {
                 known.pages[page] = text;
-                // Wall clocks may differ by more than is plausible, so such a copy must not shorten a known deadline.
-                table.copyFrom(text, clockMs, isRecovering && !usesWallClock, nowNs);
+                table.copyFrom(text, clockMs, mayShorten, nowNs);
             }
             if (shouldExtend) {
                 table.extendFrom(text, clockMs, nowNs);

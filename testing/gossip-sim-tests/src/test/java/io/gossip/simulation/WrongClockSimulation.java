@@ -63,6 +63,26 @@ class WrongClockSimulation {
         assertOnTime(delay);
     }
 
+    /** The header of n1 is as old as the outage, although its node is up. That of n2 counts as at most 15 minutes old. */
+    @Test
+    void shouldLimitTheGrowthOfAReservationWhenAStartingVoterReadsOnlyOldHeaders() {
+        final Duration reserved = Duration.ofMinutes(18);
+        final Duration end = lab.cluster.elapsed().plus(reserved);
+        lab.acquire(lab.duties("n3").lock("job", reserved).reserved());
+        lab.cluster.crash("n3");
+        lab.run(3);
+        lab.cluster.crash("n2");
+        lab.duties("n1").close();
+        lab.cluster.run(Duration.ofMinutes(17));
+
+        lab.restartTogether(List.of("n0"), Duration.ofSeconds(1));
+        lab.run(15);
+        lab.open("n1");
+        lab.cluster.run(end.plusMinutes(15).plusSeconds(5).minus(lab.cluster.elapsed()));
+
+        assertEquals(LockAttempt.Outcome.ACQUIRED, lab.probe("n4", "job"));
+    }
+
     /** By the clock of n0, the pages of a voter that has crashed seem a day old. */
     @Test
     void shouldKeepAReservationWhenItsSourcesCrashWhileAVoterWithAWrongClockIsStarting() {

@@ -72,7 +72,7 @@ public final class ReservationTable {
         CURRENT,
         /** A peer whose clock reading may be old, during this voter's start. The earliest of these deadlines is the best estimate. */
         RECOVERY,
-        /** Such a peer after the start. It only adds versions. */
+        /** Such a peer after the start, or one whose reading may be too late. It only adds versions. */
         PEER
     }
 
@@ -213,17 +213,17 @@ public final class ReservationTable {
      * Copies what is new in a page of another voter.
      *
      * @param peerClockMs a reading of that voter's table clock, which may be old but is not in the future
-     * @param isRecovering whether this voter has just started. The readings that it has seen so far may have been old, so it then prefers the
-     *     earlier of two copied deadlines for the same version
+     * @param mayShorten whether to prefer the earlier of two copied deadlines for the same version. A voter that has just started does, because
+     *     the readings that it has seen so far may have been old
      */
-    public void copyFrom(final String text, final long peerClockMs, final boolean isRecovering, final long nowNs) {
+    public void copyFrom(final String text, final long peerClockMs, final boolean mayShorten, final long nowNs) {
         final long nowMs = clockMs(nowNs);
         for (final Reservation theirs : parse(text)) {
             final Reservation copy = theirs.onClock(peerClockMs, nowMs, LONGEST_MS + RETENTION_MS);
             if (copy.isActive(nowMs)
                     || slots.containsKey(copy.nameHash())
                     || (slots.size() < limit() && copy.retainUntilMs() - nowMs > MIN_COPIED_RETENTION_MS)) {
-                merge(copy, isRecovering ? Source.RECOVERY : Source.PEER, nowMs);
+                merge(copy, mayShorten ? Source.RECOVERY : Source.PEER, nowMs);
             }
         }
     }
