@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gossip.GossipIntervals;
+import io.gossip.Messenger;
+import io.gossip.NodeId;
+import io.gossip.Question;
 import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
+import io.gossip.ValueCodec;
 import io.gossip.core.finding.Finding;
 import io.gossip.core.finding.FindingCode;
 import io.gossip.sim.Regions;
@@ -15,11 +19,15 @@ import io.gossip.sim.VirtualNode;
 import io.gossip.sim.network.LinkModel;
 import io.gossip.spi.Lane;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,6 +121,36 @@ class PathSimulation {
         cluster.write("n0", LONG, "x".repeat(150_000));
 
         awaitAgreement(cluster, Duration.ofSeconds(10));
+    }
+
+    /** Eight faulty paths are the most that a node rechecks, and it keeps the verdicts about those that have left for a minute. */
+    @Test
+    @Tag("long")
+    void shouldKeepDatagramsShortWhenManyMembersWithoutStreamsHaveJustLeft() {
+        final VirtualCluster cluster = settled(VirtualCluster.builder().nodes(14));
+        final Question<String, String> echo = Question.of("echo", ValueCodec.utf8(), ValueCodec.utf8());
+        cluster.nodes().forEach(node -> node.messenger().answer(echo, asked -> asked.answer("")));
+        final Messenger caller = cluster.node("n0").messenger();
+        final List<NodeId> filtered =
+                IntStream.range(2, 14).mapToObj(i -> NodeId.of("n" + i)).toList();
+        filtered.forEach(peer -> cluster.cutStreams("n0", peer.value()));
+        filtered.forEach(peer -> cluster.cutStreams(peer.value(), "n0"));
+        for (int second = 0; second < 40; second++) {
+            caller.askEach(filtered, echo, "x".repeat(20_000), Duration.ofSeconds(5));
+            cluster.run(Duration.ofSeconds(1));
+        }
+        filtered.forEach(peer -> cluster.leave(peer.value()));
+        cluster.run(Duration.ofSeconds(5));
+
+        cluster.narrow("n0", "n1", 1_232);
+        cluster.narrow("n1", "n0", 1_232);
+        final List<CompletableFuture<String>> answers = new ArrayList<>();
+        for (int second = 0; second < 30; second++) {
+            answers.add(caller.ask(NodeId.of("n1"), echo, "x".repeat(1_230), Duration.ofSeconds(2)));
+            cluster.run(Duration.ofSeconds(1));
+        }
+
+        assertTrue(answers.stream().skip(15).noneMatch(CompletableFuture::isCompletedExceptionally));
     }
 
     /** Most tunnels carry no less than what IPv6 asks for: 1,280 bytes, headers included. */
