@@ -54,7 +54,8 @@ final class Doorkeeper {
 
         // After a validation the request's version is stale, because later writes arrive through other members.
         if (isBehind(join, known) || (!isReached && hasLostWrites(join, hash))) {
-            return Optional.of(new JoinReply(join.attempt(), JoinVerdict.OUTBID, known, knownVersion(join, hash)));
+            return Optional.of(
+                    new JoinReply(join.attempt(), JoinVerdict.OUTBID, known, knownVersion(known.generation(), hash)));
         }
         final ClaimOutcome outcome = membership.apply(claim, true, isReached, nowNs);
         if (outcome == ClaimOutcome.UNREACHED) {
@@ -70,7 +71,7 @@ final class Doorkeeper {
 
     /** Returns whether this node holds a later version of the joiner's record than a request that has just arrived reports. */
     boolean hasLostWrites(final JoinRequest join, final long hash) {
-        return knownVersion(join, hash) > join.ownVersion();
+        return knownVersion(join.incarnation().generation(), hash) > join.ownVersion();
     }
 
     private static boolean isBehind(final JoinRequest join, final Incarnation known) {
@@ -98,8 +99,7 @@ final class Doorkeeper {
                 : held.incarnation();
     }
 
-    private long knownVersion(final JoinRequest join, final long hash) {
-        final Generation life = join.incarnation().generation();
+    private long knownVersion(final Generation life, final long hash) {
         return replica.visible(hash, visible) && visible.counter() == life.counter() && visible.nonce() == life.nonce()
                 ? visible.frontier()
                 : 0;

@@ -111,8 +111,16 @@ class DoorkeeperTest {
         assertEquals(accepted(Cluster.inc(1_001, 0), 0), decide(1, Cluster.inc(1_001, 0), 0));
     }
 
+    /** The joiner has renewed its generation since it sent the request, and would take the version for one that it has lost. */
     @Test
-    void shouldTellTheLaterVersionThatIsKnownOfTheSameLife() {
+    void shouldNotReportTheVersionOfAnEarlierGenerationWhenTheRequestIsOutdated() {
+        mergeOneWriteOfTheJoiner();
+        parts.membership.apply(Cluster.claim(MemberState.ALIVE, 1, Cluster.inc(1_001, 0), 0, false), true, 0);
+
+        assertEquals(outbid(Cluster.inc(1_001, 0), 0), decide(1, Cluster.inc(1_000, 0), 1));
+    }
+
+    private void mergeOneWriteOfTheJoiner() {
         final Parts owner = new Parts(1, 5);
         owner.store.self().put(StoreKey.utf8("k"), "v");
         owner.store
@@ -127,6 +135,11 @@ class DoorkeeperTest {
                 parts.store.replica().merge(chunk);
             }
         });
+    }
+
+    @Test
+    void shouldTellTheLaterVersionThatIsKnownOfTheSameLife() {
+        mergeOneWriteOfTheJoiner();
         assertEquals(outbid(Cluster.inc(1_000, 0), 1), decide(1, Cluster.inc(1_000, 0), 0));
         assertEquals(accepted(Cluster.inc(1_000, 0), 1), decide(1, Cluster.inc(1_000, 0), 1));
         assertEquals(accepted(Cluster.inc(1_001, 0), 0), decide(1, Cluster.inc(1_001, 0), 0));

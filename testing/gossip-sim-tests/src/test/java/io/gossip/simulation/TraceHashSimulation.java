@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * virtual time changes, and then the new value belongs into the commit that says why.
  */
 class TraceHashSimulation {
-    private static final String PINNED = "91af8590686c7e1b";
+    private static final String PINNED = "5667033cc55641a7";
 
     @Test
     void shouldGiveTheSameTraceTwiceInOneJvm() {
