@@ -118,21 +118,26 @@ class GossiperPhasesTest {
         }
     }
 
-    /** An executor that runs where it is called puts the listener on the protocol thread. */
+    /**
+     * An executor that runs where it is called puts the listener on the protocol thread. The node joins a peer of its own, because the
+     * failed members of the shared one would cost it the quorum.
+     */
     @ParameterizedTest
     @EnumSource
     @Tag("long")
     void shouldDoWhatTheTableSaysOnTheProtocolThread(final GossiperCall call) throws Exception {
-        try (Gossiper gossiper =
-                builder(nextId()).listenerExecutor(Runnable::run).build()) {
+        try (Gossiper ownPeer = builder(GossiperCall.PEER.toString()).build();
+                Gossiper gossiper =
+                        builder(nextId()).listenerExecutor(Runnable::run).build()) {
+            bring(ownPeer, Column.RUNNING);
             bring(gossiper, Column.RUNNING);
             final CompletableFuture<String> outcome = new CompletableFuture<>();
             gossiper.subscribe(event -> {
                 if (event instanceof GossipEvent.MemberJoined && !outcome.isDone()) {
-                    complete(outcome, call, gossiper, Column.PROTOCOL_THREAD);
+                    complete(outcome, call, gossiper, ownPeer, Column.PROTOCOL_THREAD);
                 }
             });
-            gossiper.joinAsync(List.of(peer.address()));
+            gossiper.joinAsync(List.of(ownPeer.address()));
             assertEquals(call.cell(Column.PROTOCOL_THREAD), outcome.get(PATIENCE_S, TimeUnit.SECONDS));
         }
     }
@@ -143,7 +148,7 @@ class GossiperPhasesTest {
         try (Gossiper gossiper = builder(nextId()).build()) {
             bring(gossiper, Column.RUNNING);
             final CompletableFuture<String> outcome = new CompletableFuture<>();
-            gossiper.subscribe(event -> complete(outcome, call, gossiper, Column.RUNNING));
+            gossiper.subscribe(event -> complete(outcome, call, gossiper, peer, Column.RUNNING));
             assertEquals(call.cell(Column.RUNNING), outcome.get(PATIENCE_S, TimeUnit.SECONDS));
         }
     }
@@ -155,7 +160,7 @@ class GossiperPhasesTest {
             bring(gossiper, Column.RUNNING);
             final CompletableFuture<String> outcome = new CompletableFuture<>();
             gossiper.pingAsync(GossiperCall.PEER, peer.address())
-                    .thenRun(() -> complete(outcome, call, gossiper, Column.RUNNING));
+                    .thenRun(() -> complete(outcome, call, gossiper, peer, Column.RUNNING));
             assertEquals(call.cell(Column.RUNNING), outcome.get(PATIENCE_S, TimeUnit.SECONDS));
         }
     }
@@ -164,9 +169,10 @@ class GossiperPhasesTest {
             final CompletableFuture<String> outcome,
             final GossiperCall call,
             final Gossiper gossiper,
+            final Gossiper target,
             final Column column) {
         try {
-            outcome.complete(call.outcome(gossiper, peer.address(), column));
+            outcome.complete(call.outcome(gossiper, target.address(), column));
         } catch (final Throwable e) {
             outcome.completeExceptionally(e);
         }
