@@ -7,10 +7,12 @@ import io.gossip.StoreKey;
 import io.gossip.StoreLimits;
 import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.Bandwidth;
+import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +42,28 @@ class DownloadSourceSimulation {
             cluster.share(Set.of("n0"), Set.of("n2")).bandwidth(Bandwidth.ofKilobits(4_000));
 
             awaitRecord(cluster, seed, ofSeconds(7));
+        }
+    }
+
+    /** The first message to the remote joiner needs 12 s, and is sent before its distance is known. */
+    @Test
+    void shouldServeALocalJoinerWhenASlowOneTurnsOutToBeRemote() {
+        for (final long seed : Seeds.few(5)) {
+            final VirtualCluster cluster = VirtualCluster.builder()
+                    .nodes(1)
+                    .seed(seed)
+                    .storeLimits(StoreLimits.defaults().withMaxValueLength(200_000))
+                    .start();
+            write(cluster, 0, VALUES);
+            cluster.add("n1");
+            cluster.link("n0", "n1", LinkModel.fixed(Duration.ofMillis(30)));
+            cluster.share(Set.of("n0"), Set.of("n1")).bandwidth(Bandwidth.ofKilobits(100));
+            cluster.run(ofSeconds(1));
+
+            cluster.add("n2");
+            cluster.share(Set.of("n0"), Set.of("n2")).bandwidth(Bandwidth.ofKilobits(8_000));
+
+            awaitRecord(cluster, seed, ofSeconds(5));
         }
     }
 
