@@ -68,7 +68,8 @@ class FarSimulation {
         final FarCluster far = start(80, Bandwidth.ofKilobits(256), seed);
         final List<Duration> times = far.writeInTurn(60, TEN_SECONDS);
         assertTrue(FarCluster.median(times) <= 70, () -> "median=" + FarCluster.median(times));
-        assertTrue(FarCluster.longest(times) <= 150, () -> "longest=" + FarCluster.longest(times));
+        // A write can wait behind one comparison, which ends within a tick. One comparison per tick would cost seconds.
+        assertTrue(FarCluster.longest(times) <= 40 + 200, () -> "longest=" + FarCluster.longest(times));
         assertEquals(0, far.suspicions());
     }
 
