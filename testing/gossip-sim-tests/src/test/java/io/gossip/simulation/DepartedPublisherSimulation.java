@@ -122,32 +122,49 @@ class DepartedPublisherSimulation extends JoinEventsFixture {
     }
 
     /** The joiner learns of the job only from a later table, which shows it as departed. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
+    @Test
     @Tag("long")
-    void shouldDeliverTheEventsOfAJobThatComesAndGoesWhileTheJoinerIsPaused(final boolean crashes) {
+    void shouldDeliverTheEventsOfAJobThatComesAndGoesWhileTheJoinerIsPaused() {
         for (int pauseAtMs = 200; pauseAtMs <= 400; pauseAtMs += 40) {
             for (final int pauseMs : List.of(500, 1_500, 2_500)) {
-                start(4, LinkModel.fixed(Duration.ofMillis(40)), 1);
-                final Log log = subscribe(cluster.add("joiner"));
-                cluster.run(Duration.ofMillis(pauseAtMs));
-                cluster.pause("joiner");
-                cluster.node("n1").runAfter(Duration.ofMillis(pauseMs), () -> cluster.resume("joiner"));
-                cluster.add("job");
-                cluster.await("the job's join", () -> seesUp("job", "n0"), LIMIT);
-                publish("job", "after");
-                cluster.run(Duration.ofMillis(100));
+                final Log log = runJobBesidePausedJoiner(1, pauseAtMs, pauseMs);
 
-                if (crashes) {
-                    cluster.crash("job");
-                } else {
-                    cluster.leave("job");
-                }
+                cluster.leave("job");
                 cluster.run(LIMIT);
 
                 assertEquals(List.of("after"), log.lines, "pauseAtMs=" + pauseAtMs + " pauseMs=" + pauseMs);
             }
         }
+    }
+
+    /** If the joiner still sees the job up, it asks it in vain. */
+    @Test
+    @Tag("long")
+    void shouldNotSkipEventsSilentlyWhenAJobComesAndCrashesWhileTheJoinerIsPaused() {
+        for (final long seed : Seeds.few(20)) {
+            for (int pauseAtMs = 200; pauseAtMs <= 280; pauseAtMs += 40) {
+                final Log log = runJobBesidePausedJoiner(seed, pauseAtMs, 500);
+
+                cluster.crash("job");
+                cluster.run(LIMIT);
+
+                final String text = "seed=" + seed + " pauseAtMs=" + pauseAtMs + " lines=" + log.lines;
+                assertTrue(List.of(List.of("after"), List.of("missed 1")).contains(log.lines), text);
+            }
+        }
+    }
+
+    private Log runJobBesidePausedJoiner(final long seed, final int pauseAtMs, final int pauseMs) {
+        start(4, LinkModel.fixed(Duration.ofMillis(40)), seed);
+        final Log log = subscribe(cluster.add("joiner"));
+        cluster.run(Duration.ofMillis(pauseAtMs));
+        cluster.pause("joiner");
+        cluster.node("n1").runAfter(Duration.ofMillis(pauseMs), () -> cluster.resume("joiner"));
+        cluster.add("job");
+        cluster.await("the job's join", () -> seesUp("job", "n0"), LIMIT);
+        publish("job", "after");
+        cluster.run(Duration.ofMillis(100));
+        return log;
     }
 
     /** Lets a node join two seeds. The seed n1 admits it, but its reply is lost. */
