@@ -155,9 +155,11 @@ class DenialSimulation {
         }
     }
 
+    /** The link loses nothing. Retransmissions could delay the few pings of a probation for longer than the reports of DOWN need. */
     @Test
     void shouldCountEachOtherWhereNoDatagramGetsThrough() {
         watchPauses(VirtualCluster.builder().nodes(3).seed(1), 1, cluster -> {
+            cluster.link(LinkModel.lan());
             final NodeAddress paused = cluster.node("n1").address();
             for (final String other : List.of("n0", "n2")) {
                 cluster.network().faults().cutDatagrams(cluster.node(other).address(), paused);
