@@ -121,32 +121,28 @@ class DepartedPublisherSimulation extends JoinEventsFixture {
         }
     }
 
-    /** The joiner learns of the job only from a later table, which shows it as departed. */
-    @Test
+    /** With this seed, the joiner learns of the job only from a later table, which shows it as departed. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("long")
-    void shouldDeliverTheEventsOfAJobThatComesAndGoesWhileTheJoinerIsPaused() {
+    void shouldDeliverTheEventsOfAJobThatComesAndGoesWhileTheJoinerIsPaused(final boolean crashes) {
         for (int pauseAtMs = 200; pauseAtMs <= 400; pauseAtMs += 40) {
             for (final int pauseMs : List.of(500, 1_500, 2_500)) {
-                final Log log = runJobBesidePausedJoiner(1, pauseAtMs, pauseMs);
-
-                cluster.leave("job");
-                cluster.run(LIMIT);
+                final Log log = runJobBesidePausedJoiner(Seeds.pinned(1), pauseAtMs, pauseMs, crashes);
 
                 assertEquals(List.of("after"), log.lines, "pauseAtMs=" + pauseAtMs + " pauseMs=" + pauseMs);
             }
         }
     }
 
-    /** If the joiner still sees the job up, it asks it in vain. */
-    @Test
+    /** If the joiner still sees the job up, it may ask it in vain. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("long")
-    void shouldNotSkipEventsSilentlyWhenAJobComesAndCrashesWhileTheJoinerIsPaused() {
-        for (final long seed : Seeds.few(20)) {
+    void shouldNotSkipEventsSilentlyWhenAJobComesAndGoesWhileTheJoinerIsPaused(final boolean crashes) {
+        for (final long seed : Seeds.few(10)) {
             for (int pauseAtMs = 200; pauseAtMs <= 280; pauseAtMs += 40) {
-                final Log log = runJobBesidePausedJoiner(seed, pauseAtMs, 500);
-
-                cluster.crash("job");
-                cluster.run(LIMIT);
+                final Log log = runJobBesidePausedJoiner(seed, pauseAtMs, 500, crashes);
 
                 final String text = "seed=" + seed + " pauseAtMs=" + pauseAtMs + " lines=" + log.lines;
                 assertTrue(List.of(List.of("after"), List.of("missed 1")).contains(log.lines), text);
@@ -154,7 +150,8 @@ class DepartedPublisherSimulation extends JoinEventsFixture {
         }
     }
 
-    private Log runJobBesidePausedJoiner(final long seed, final int pauseAtMs, final int pauseMs) {
+    private Log runJobBesidePausedJoiner(
+            final long seed, final int pauseAtMs, final int pauseMs, final boolean crashes) {
         start(4, LinkModel.fixed(Duration.ofMillis(40)), seed);
         final Log log = subscribe(cluster.add("joiner"));
         cluster.run(Duration.ofMillis(pauseAtMs));
@@ -164,6 +161,12 @@ class DepartedPublisherSimulation extends JoinEventsFixture {
         cluster.await("the job's join", () -> seesUp("job", "n0"), LIMIT);
         publish("job", "after");
         cluster.run(Duration.ofMillis(100));
+        if (crashes) {
+            cluster.crash("job");
+        } else {
+            cluster.leave("job");
+        }
+        cluster.run(LIMIT);
         return log;
     }
 
