@@ -78,11 +78,11 @@ class RelayCopiesSimulation {
     }
 
     /**
-     * The reliable lane repairs its losses by itself, so they only delay the requests. Groups of eight seeds need up to 4 and 9 % of
-     * copies. Release 12 needs at least 7 and 14 %.
+     * The reliable lane repairs its losses by itself, so they only delay the requests. In 48 seeds, the rows need 2 and 9 % of
+     * copies on average, and on release 12 they need 11 and 28 %. The limits lie halfway between.
      */
     @ParameterizedTest(name = "the other relay is narrow: {0}")
-    @CsvSource({"false, 6", "true, 12"})
+    @CsvSource({"false, 6", "true, 18"})
     void shouldSendLongRequestsAboutOnceBesideALossyRelay(final boolean isOtherNarrow, final int maxPercent) {
         for (final long seed : Seeds.few(8)) {
             start(2, seed);
