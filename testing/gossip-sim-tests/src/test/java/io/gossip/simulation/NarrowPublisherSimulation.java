@@ -29,7 +29,8 @@ class NarrowPublisherSimulation {
         }
 
         final long perSecond = relayed / seeds.length / SECONDS;
-        assertTrue(perSecond <= 40, "perSecond=" + perSecond);
+        // Halfway between the mean of many seeds, 40, and the 67 of a node that repeats after 5 ms.
+        assertTrue(perSecond <= 53, "perSecond=" + perSecond);
     }
 
     private static long countRelayedLetters(final long seed) {
