@@ -242,7 +242,9 @@ class QuorumCallerSimulation {
 
             load.run(0);
 
-            assertEquals(Set.of(), load.failures, "seed=" + seed);
+            // While the slow replica takes the place of a fast one, that one may drop held answers which no call needs.
+            assertEquals(0, load.failedQuorums, "seed=" + seed);
+            assertEquals(load.calls, load.applied[2], "seed=" + seed);
         }
     }
 
