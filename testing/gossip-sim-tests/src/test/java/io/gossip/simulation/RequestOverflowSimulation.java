@@ -7,6 +7,8 @@ import io.gossip.sim.VirtualCluster;
 import io.gossip.sim.network.Bandwidth;
 import io.gossip.sim.network.LinkModel;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,18 +34,31 @@ class RequestOverflowSimulation {
         load.assertAllAnswered();
     }
 
+    /** This holds for about six seeds in seven. Without the hysteresis of the detection, every seed repeats more than two thirds. */
     @Test
     void shouldRepeatFewerThanAQuarterOfTheRequestsOnceAnOverflowIsDetected() {
-        cluster.bandwidth("n0", Bandwidth.ofKilobits(2_000).withQueue(Duration.ofMillis(20)));
-        load.keepOpen("n0", "n1", 1_000, 200);
-        cluster.run(Duration.ofSeconds(4));
-        final long before = copies();
-        load.reset();
-        cluster.run(Duration.ofSeconds(15));
-        load.assertAllAnswered();
+        final double[] shares = LongStream.of(Seeds.few(9))
+                .mapToDouble(RequestOverflowSimulation::measureShareOfCopies)
+                .sorted()
+                .toArray();
 
-        final long copies = copies() - before;
-        assertTrue(copies < load.count(RequestLoad.ANSWERED) / 4, "copies=" + copies);
+        assertTrue(shares[shares.length / 2] < 0.25, () -> Arrays.toString(shares));
+    }
+
+    private static double measureShareOfCopies(final long seed) {
+        final VirtualCluster narrow = RequestLoad.start(
+                VirtualCluster.builder().nodes(MEMBERS).seed(seed).link(STEADY));
+        final RequestLoad steady = new RequestLoad(narrow).serve("n1", 1, 0);
+        narrow.bandwidth("n0", Bandwidth.ofKilobits(2_000).withQueue(Duration.ofMillis(20)));
+        steady.keepOpen("n0", "n1", 1_000, 200);
+        narrow.run(Duration.ofSeconds(4));
+        final long before = narrow.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
+        steady.reset();
+        narrow.run(Duration.ofSeconds(15));
+        steady.assertAllAnswered();
+
+        final long copies = narrow.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED) - before;
+        return (double) copies / steady.count(RequestLoad.ANSWERED);
     }
 
     /** Among this many members, the requests usually begin before the first probe of their recipient. */
@@ -95,10 +110,6 @@ class RequestOverflowSimulation {
             final long answered = steady.count(RequestLoad.ANSWERED);
             assertTrue(answered >= 2_990, "seed=" + seed + " answered=" + answered);
         }
-    }
-
-    private long copies() {
-        return cluster.node("n0").node().counters().value(NodeCounter.QUESTIONS_REPEATED);
     }
 
     /** The queue takes only a few of the answers that arrive together. */
