@@ -195,6 +195,9 @@ class DenialSimulation {
     }
 
     private static void watch(final VirtualCluster cluster, final Forger forger, final int spanMs) {
+        // Heavy loss can drop all pings of a probation between the reports. The next ping, within a second, corrects
+        // that.
+        int excusedMs = 0;
         for (int ms = 0; ms < spanMs; ms += 100) {
             cluster.run(Duration.ofMillis(100));
             forger.send();
@@ -203,6 +206,11 @@ class DenialSimulation {
                 final Set<NodeId> uncounted =
                         new HashSet<>(view.quorum().missing().keySet());
                 uncounted.removeIf(id -> view.members().get(id).status() != NodeStatus.UP);
+                if (excusedMs < 1_000
+                        && uncounted.removeIf(
+                                id -> cluster.node(id.value()).node().status(node.id()) == NodeStatus.DOWN)) {
+                    excusedMs += 100;
+                }
                 assertEquals(Set.of(), uncounted, () -> "UP, but not counted by " + node + " at " + cluster.elapsed());
             }
         }
