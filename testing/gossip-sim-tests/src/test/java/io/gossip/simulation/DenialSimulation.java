@@ -179,13 +179,16 @@ class DenialSimulation {
             final VirtualClusterBuilder builder, final long seed, final Consumer<VirtualCluster> fault) {
         final VirtualCluster cluster = settled(builder);
         final Forger forger = new Forger(cluster, seed);
-        cluster.link(LinkModel.lan().withLoss(0.15 * (seed % 4)));
+        final double loss = 0.15 * (seed % 4);
+        // Heavy loss can drop all pings of a probation between the reports, until the next ping a second later.
+        final int toleranceMs = loss > 0.2 ? 1_000 : 0;
+        cluster.link(LinkModel.lan().withLoss(loss));
         fault.accept(cluster);
         for (int i = 0; i < 7; i++) {
             cluster.pause("n1");
-            watch(cluster, forger, 3_000 + 700 * i);
+            watch(cluster, forger, 3_000 + 700 * i, toleranceMs);
             cluster.resume("n1");
-            watch(cluster, forger, 12_000 + 3_000 * i);
+            watch(cluster, forger, 12_000 + 3_000 * i, toleranceMs);
         }
         assertTrue(!forger.seen.isEmpty(), "seed " + seed);
         return cluster.nodes().stream()
@@ -194,9 +197,8 @@ class DenialSimulation {
                 .count();
     }
 
-    private static void watch(final VirtualCluster cluster, final Forger forger, final int spanMs) {
-        // Heavy loss can drop all pings of a probation between the reports. The next ping, within a second, corrects
-        // that.
+    private static void watch(
+            final VirtualCluster cluster, final Forger forger, final int spanMs, final int toleranceMs) {
         int excusedMs = 0;
         for (int ms = 0; ms < spanMs; ms += 100) {
             cluster.run(Duration.ofMillis(100));
@@ -206,7 +208,7 @@ class DenialSimulation {
                 final Set<NodeId> uncounted =
                         new HashSet<>(view.quorum().missing().keySet());
                 uncounted.removeIf(id -> view.members().get(id).status() != NodeStatus.UP);
-                if (excusedMs < 1_000
+                if (excusedMs < toleranceMs
                         && uncounted.removeIf(
                                 id -> cluster.node(id.value()).node().status(node.id()) == NodeStatus.DOWN)) {
                     excusedMs += 100;
