@@ -242,7 +242,9 @@ class QuorumCallerSimulation {
 
             load.run(0);
 
-            // While the slow replica takes the place of a fast one, that one may drop held answers which no call needs.
+            // A fast replica may drop held answers to calls that have reached their quorum without it.
+            load.failures.removeAll(Set.of("n1 ANSWER_LOST", "n2 ANSWER_LOST"));
+            assertEquals(Set.of(), load.failures, "seed=" + seed);
             assertEquals(0, load.failedQuorums, "seed=" + seed);
             assertEquals(load.calls, load.applied[2], "seed=" + seed);
         }
