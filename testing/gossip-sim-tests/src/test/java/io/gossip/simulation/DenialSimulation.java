@@ -180,7 +180,7 @@ class DenialSimulation {
         final VirtualCluster cluster = settled(builder);
         final Forger forger = new Forger(cluster, seed);
         final double loss = 0.15 * (seed % 4);
-        // Heavy loss can drop all pings of a probation between the reports, until the next ping a second later.
+        // A peer pings a node on probation once a second. If those pings are lost, the node stops counting the peer.
         final int toleranceMs = loss > 0.2 ? 1_000 : 0;
         cluster.link(LinkModel.lan().withLoss(loss));
         fault.accept(cluster);

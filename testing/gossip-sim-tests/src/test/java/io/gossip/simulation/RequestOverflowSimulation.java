@@ -34,7 +34,7 @@ class RequestOverflowSimulation {
         load.assertAllAnswered();
     }
 
-    /** This holds for about six seeds in seven. Without the hysteresis of the detection, every seed repeats more than two thirds. */
+    /** The median counts, because one seed in seven exceeds a quarter. Without the hysteresis in {@code OverflowDetector}, all exceed two thirds. */
     @Test
     void shouldRepeatFewerThanAQuarterOfTheRequestsOnceAnOverflowIsDetected() {
         final double[] shares = LongStream.of(Seeds.few(9))
