@@ -102,6 +102,23 @@ class QuorumCallerSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** The held answers fill the queue, which evicts the released ones before their receipts arrive. */
+    @ParameterizedTest(name = "answers of {0} bytes, timeout of {1} s, {2} calls a second, latency of {3} ms")
+    @CsvSource({"50000, 2, 60, 20", "20000, 10, 60, 70", "1000, 4, 1400, 40"})
+    void shouldReachEveryQuorumOfASteadyCallerWithASmallQueueBesideAFrozenReplica(
+            final int answerLength, final int timeoutSeconds, final int rate, final int latencyMillis) {
+        final MessageLimits limits = MessageLimits.defaults().withQueueBytes(1 << 20);
+        final Load load = new Load(
+                VirtualCluster.builder().messageLimits(limits), Duration.ofSeconds(timeoutSeconds), "likes += 1");
+        load.addLatency(latencyMillis);
+        load.serve(answerLength, 300_000, 300_000);
+        load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
+
+        load.runSteadily(rate);
+
+        assertEquals(0, load.failedQuorums);
+    }
+
     /** A quarter of the answers are long. The default rate would drain a full queue in half of the timeout. */
     @Test
     void shouldReachEveryQuorumOfASteadyCallerWithMixedAnswersAndALongTimeoutBesideAFrozenReplica() {

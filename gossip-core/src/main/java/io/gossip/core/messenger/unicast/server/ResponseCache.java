@@ -89,7 +89,9 @@ final class ResponseCache {
 
     /** Returns whether another response of this length would fit without the eviction of an unsent one. */
     boolean hasRoomBesideUnsent(final long length) {
-        return !exceedsLimits(unsent.size() + 1, unsentBytes + length);
+        return isOverloaded
+                ? !exceedsLimits(sent.size() + unsent.size() + 1, bytes + length)
+                : !exceedsLimits(unsent.size() + 1, unsentBytes + length);
     }
 
     /** Notes the encoded length of a handler's response, from which that of others is estimated. */
@@ -121,7 +123,7 @@ final class ResponseCache {
 
     /**
      * Returns the next query to remove, or null if the cache is within its limits. Sent responses go first, because most have arrived.
-     * During an overload they stay, because only their receipts earn the credit that can end it.
+     * During an overload they stay, because each would otherwise leave the congestion window as soon as it is sent.
      */
     InboundQuery nextToEvictOrNull() {
         if (!exceedsLimits(sent.size() + unsent.size(), bytes)) {
