@@ -21,8 +21,10 @@ final class DetectionCheck implements Workload {
 
     /** After a late answer of any member, a suspicion waits this long for a second one, which would show a queue. */
     private static final Duration QUEUE_WAIT = Duration.ofSeconds(2);
-    /** A link that is overloaded for this long has a queue. */
+    /** The bytes that a member sends within this time may be a single burst. */
     private static final Duration LOAD_INTERVAL = Duration.ofSeconds(1);
+    /** An answer that has waited this long in a queue is late. */
+    private static final Duration LATE = Duration.ofMillis(250);
 
     /** The check of a remote member doubles at most this often, and one doubling is forgiven each minute. */
     private static final int MAX_DOUBLINGS = 3;
@@ -110,7 +112,7 @@ final class DetectionCheck implements Workload {
             waited = waited.plus(POLL_INTERVAL);
             if (waited.toMillis() % LOAD_INTERVAL.toMillis() == 0) {
                 for (final VirtualNode node : run.members()) {
-                    hadQueue |= isOverloaded(node, sentBeforeInterval, LOAD_INTERVAL);
+                    hadQueue |= mayHaveDelayedAnswers(node, sentBeforeInterval);
                 }
                 sentBeforeInterval = bytesSent();
             }
@@ -129,9 +131,18 @@ final class DetectionCheck implements Workload {
                 && observers.stream().allMatch(id -> isOverloaded(run.cluster().node(id.value()), sentBefore, waited));
     }
 
+    /** A burst also queues on the link of its receiver, which may be the narrowest. */
+    private boolean mayHaveDelayedAnswers(final VirtualNode sender, final Map<NodeId, Long> sentBefore) {
+        final long sent = bytesSent(sender) - sentBefore.getOrDefault(sender.id(), 0L);
+        return run.members().stream().anyMatch(node -> sent > capacity(node, LATE));
+    }
+
     private boolean isOverloaded(final VirtualNode node, final Map<NodeId, Long> sentBefore, final Duration time) {
-        final long capacity = run.links.healthy(node).kilobits() * time.toMillis() / Byte.SIZE;
-        return bytesSent(node) - sentBefore.getOrDefault(node.id(), 0L) > capacity * 3 / 4;
+        return bytesSent(node) - sentBefore.getOrDefault(node.id(), 0L) > capacity(node, time) * 3 / 4;
+    }
+
+    private long capacity(final VirtualNode node, final Duration time) {
+        return run.links.healthy(node).kilobits() * time.toMillis() / Byte.SIZE;
     }
 
     private Map<NodeId, Long> bytesSent() {
