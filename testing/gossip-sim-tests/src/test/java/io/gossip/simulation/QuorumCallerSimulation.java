@@ -213,6 +213,22 @@ class QuorumCallerSimulation {
         assertEquals(Set.of(), load.failures);
     }
 
+    /** The answers to another node fill most of each queue, which still has room for the held answers. */
+    @Test
+    void shouldDeliverEveryUpdateToTheSlowReplicaBesideTheDownloadOfAnotherNode() {
+        final Load load = new Load(VirtualCluster.builder(), Duration.ofSeconds(2), "likes += 1");
+        load.addLatency(70);
+        load.serve(8_000, 300_000, 10_000_000);
+        load.serveReads(60_000);
+        for (int i = 0; i < 112; i++) {
+            load.download(load.cluster.node("n3"), REPLICAS.get(i % 2));
+        }
+
+        load.run(32);
+
+        assertEquals(Set.of(), load.failures);
+    }
+
     /** The room that is reserved for released answers must leave a small queue enough for the held ones. */
     @Test
     void shouldDeliverEveryUpdateToTheSlowReplicaBesideADownloadInASmallQueue() {

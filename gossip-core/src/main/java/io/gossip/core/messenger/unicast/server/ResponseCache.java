@@ -89,6 +89,7 @@ final class ResponseCache {
 
     /** Returns whether another response of this length would fit without the eviction of an unsent one. */
     boolean hasRoomBesideUnsent(final long length) {
+        // During an overload the sent responses stay, so they count too.
         return isOverloaded
                 ? !exceedsLimits(sent.size() + unsent.size() + 1, bytes + length)
                 : !exceedsLimits(unsent.size() + 1, unsentBytes + length);

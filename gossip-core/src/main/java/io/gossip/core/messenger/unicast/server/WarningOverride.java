@@ -39,14 +39,15 @@ final class WarningOverride {
 
     /**
      * Returns whether the held responses need credit now, so that the cache does not overflow. That is so if their backlog keeps growing,
-     * or if other flows fill most of the cache and leave no time to measure the growth. A backlog that the default rate drains in half of
-     * the timeout stays held, because it may belong to workers that start one after another.
+     * or if other flows leave it so little room that there is no time to measure the growth. A growing backlog that the default rate drains
+     * in half of the timeout stays held, because it may belong to workers that start one after another.
      */
     private boolean mayOverflow(final InboundQuery query, final BacklogGrowth flow, final long nowNs) {
         final long backlog = cache.unsentBytes();
         final long halfNs = (query.endNs - nowNs) / 2;
         final long growth = flow.predict(backlog, context.link(query.peer.hash).baseRoundTripNs(), nowNs);
-        final boolean isCrowded = backlog - flow.length() > context.limits.queueBytes() / 2;
+        final boolean isCrowded = backlog - flow.length() > context.limits.queueBytes() / 2
+                && !cache.hasRoomBesideUnsent(flow.length() / 2);
         return (growth > 0 && !cache.hasRoomBesideUnsent(growth) && backlog > cache.lengthSentIn(halfNs))
                 || (isCrowded && query.letter.hasRateWarning() && !cache.canDeliver(cache.unsentCount(), halfNs));
     }

@@ -52,9 +52,10 @@ class ResponseEvictionTest {
     }
 
     private InboundQuery respond(final long number, final State state) {
-        final Letter letter = Letter.asking(LetterKind.ASKED, way(number, SESSION), 1_000, 0, new byte[] {'a'}, new byte[0]);
-        final InboundQuery query =
-                new InboundQuery(server, context.peer(Cluster.hash(1)), letter, parts.member(1).id(), 0);
+        final Letter letter =
+                Letter.asking(LetterKind.ASKED, way(number, SESSION), 1_000, 0, new byte[] {'a'}, new byte[0]);
+        final InboundQuery query = new InboundQuery(
+                server, context.peer(Cluster.hash(1)), letter, parts.member(1).id(), 0);
         query.reply = letter.reply(LetterKind.ANSWER, 0, VALUE);
         query.channel = query.peer.stream;
         query.state = state;
