@@ -174,6 +174,35 @@ class QuorumCallerSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** The timeout is less than four round trips, and the download takes half of the default rate. */
+    @Test
+    void shouldReachEveryQuorumOfASteadyCallerWithAShortTimeoutBesideAFrozenReplicaAndADownload() {
+        final Load load = new Load(VirtualCluster.builder(), ofMillis(500), "likes += 1");
+        load.addLatency(70);
+        load.serve(8_000, 300_000, 300_000);
+        load.serveReads(60_000);
+        for (int i = 0; i < 20; i++) {
+            load.download(load.cluster.node("n2"), REPLICAS.get(0));
+        }
+        load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
+
+        load.runSteadily(100);
+
+        assertEquals(0, load.failedQuorums);
+    }
+
+    /** The timeout is less than six round trips, but the held answers have the default rate to themselves. */
+    @Test
+    void shouldDeliverEveryUpdateToTheSlowReplicaWithAShortTimeout() {
+        final Load load = new Load(VirtualCluster.builder(), ofMillis(800), "likes += 1");
+        load.addLatency(70);
+        load.serve(8_000, 300_000, 6_000_000);
+
+        load.run(35);
+
+        assertEquals(Set.of(), load.failures);
+    }
+
     /** The answers to plain requests carry no warning, and wait behind a megabyte of held answers. */
     @ParameterizedTest(name = "plain answers of {0} bytes, timeout of {1} s, queue of {2} KiB, latency of {3} ms")
     @CsvSource({"30000, 5, 4096, 0", "8000, 5, 1100, 0", "20, 1, 1100, 0", "20, 1, 4096, 70"})

@@ -26,7 +26,7 @@ final class EvictedResponses {
         this.context = context;
     }
 
-    /** Adds an evicted response if a confirmation would measure the direct path. It must have been sent once, and without a relay. */
+    /** Adds an evicted response if a confirmation would measure the direct path. That is so if it was sent exactly once, without a relay. */
     void add(final InboundQuery query) {
         if (!query.isConfirmable() || !query.isSent() || query.copies > 0 || query.via != 0) {
             return;

@@ -14,6 +14,9 @@ final class WarningOverride {
      */
     private static final long BACKLOG_MARGIN_NS = 312_500_000;
 
+    /** With fewer round trips left, growth is seen too late: {@link BacklogGrowth} needs three, and a response is held for half of its time. */
+    private static final int MIN_ROUND_TRIPS = 6;
+
     private final ResponseCache cache;
     private final UnicastContext context;
 
@@ -32,24 +35,40 @@ final class WarningOverride {
     /** Checks the growth of the backlog, after a response has been submitted to the send queue. */
     void onSubmitted(final InboundQuery query, final long nowNs) {
         final BacklogGrowth flow = query.growthOrNull();
-        if (flow != null && cache.warnedBytes() > 0 && mayOverflow(query, flow, nowNs)) {
+        if (flow != null
+                && cache.warnedBytes() > 0
+                && (mayOverflow(query, flow, nowNs) || cannotAwaitGrowth(query, flow, nowNs))) {
             overrideWarnings(query, nowNs);
         }
     }
 
     /**
-     * Returns whether the held responses need credit now, so that the cache does not overflow. That is so if their backlog keeps growing,
-     * or if other flows leave it so little room that there is no time to measure the growth. A growing backlog that the default rate drains
-     * in half of the timeout stays held, because it may belong to workers that start one after another.
+     * Returns whether the backlog of the held responses grows so fast that it would overflow the cache without credit. A backlog that the
+     * default rate drains in half of the timeout stays held, because it may belong to workers that start one after another.
      */
     private boolean mayOverflow(final InboundQuery query, final BacklogGrowth flow, final long nowNs) {
         final long backlog = cache.unsentBytes();
-        final long halfNs = (query.endNs - nowNs) / 2;
         final long growth = flow.predict(backlog, context.link(query.peer.hash).baseRoundTripNs(), nowNs);
-        final boolean isCrowded = backlog - flow.length() > context.limits.queueBytes() / 2
-                && !cache.hasRoomBesideUnsent(flow.length() / 2);
-        return (growth > 0 && !cache.hasRoomBesideUnsent(growth) && backlog > cache.lengthSentIn(halfNs))
-                || (isCrowded && query.letter.hasRateWarning() && !cache.canDeliver(cache.unsentCount(), halfNs));
+        return growth > 0
+                && !cache.hasRoomBesideUnsent(growth)
+                && backlog > cache.lengthSentIn((query.endNs - nowNs) / 2);
+    }
+
+    /**
+     * Returns whether other flows leave no time to measure the growth of a long backlog. That is so if they share the default rate while
+     * the query expires within a few round trips, or if they fill most of the cache and leave no room for this backlog to grow by half.
+     * The backlog is then released although it may belong to workers.
+     */
+    private boolean cannotAwaitGrowth(final InboundQuery query, final BacklogGrowth flow, final long nowNs) {
+        final long leftNs = query.endNs - nowNs;
+        final long others = cache.unsentBytes() - flow.length();
+        final boolean lacksTime = others > 0
+                && leftNs < MIN_ROUND_TRIPS * context.link(query.peer.hash).baseRoundTripNs();
+        final boolean lacksRoom =
+                others > context.limits.queueBytes() / 2 && !cache.hasRoomBesideUnsent(flow.length() / 2);
+        return (lacksTime || lacksRoom)
+                && query.letter.hasRateWarning()
+                && !cache.canDeliver(cache.unsentCount(), leftNs / 2);
     }
 
     /**
