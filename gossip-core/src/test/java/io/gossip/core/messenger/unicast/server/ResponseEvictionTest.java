@@ -113,6 +113,30 @@ class ResponseEvictionTest {
         assertTrue(hasCreditAfterReceipt(2, SESSION, Cluster.MS));
     }
 
+    /** Returns a query without an answerer, whose refusal is a prompt response. */
+    private Letter query(final long number, final int answeredOffset, final int spreadUs) {
+        final int life = context.protocol.generationTag();
+        final Letter.Way way = new Letter.Way(number, Cluster.hash(1), Cluster.hash(0), life, SESSION, answeredOffset);
+        return Letter.asking(LetterKind.ASKED, way, 1_000, spreadUs, new byte[] {'a'}, new byte[0]);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "5, false"})
+    void shouldCreditAnEvictedResponseThatALaterQueryConfirmsDirectly(final long via, final boolean expected) {
+        final int capacity = 4 * limits.queueLength();
+        for (int number = 1; number <= capacity + 1; number++) {
+            server.onQuery(query(number, 0, 0), parts.member(1).id(), 0, 0);
+        }
+        assertNull(server.senders.of(Cluster.hash(1), 0).findOrNull(1, SESSION));
+
+        // The spread delays the response to this query, which would otherwise spend the credit.
+        server.onQuery(query(capacity + 2, capacity + 1, 1_000), parts.member(1).id(), via, Cluster.MS);
+
+        final InboundQuery next = respond(0, State.ANSWERED);
+        next.channel = next.peer.datagrams;
+        assertEquals(expected, context.sender.hasCredit(next));
+    }
+
     private List<InboundQuery> fillCache(final int count) {
         final List<InboundQuery> queries = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
