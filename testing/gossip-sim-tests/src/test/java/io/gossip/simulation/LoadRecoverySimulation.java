@@ -223,6 +223,28 @@ class LoadRecoverySimulation {
         assertRecovers(load, 1_000);
     }
 
+    /** Without a relay, the pause causes direct copies. The receipts of their originals must not make the link seem faster than it is. */
+    @Test
+    void shouldRecoverWhenTheReceiptsOfLongLettersFollowTheirCopiesClosely() {
+        cluster =
+                RequestLoad.start(VirtualCluster.builder().link(LinkModel.lan()).nodes(2));
+        cluster.network().modelTcp();
+        final SteadyLoad load = new SteadyLoad(
+                cluster,
+                List.of(cluster.node("n0")),
+                List.of(cluster.node("n1")),
+                new SteadyLoad.Shape(SteadyLoad.Call.ONE, 5_000, 5_000, 2));
+        cluster.bandwidth("n0", Bandwidth.ofKilobits(1_000_000));
+        cluster.bandwidth("n1", Bandwidth.ofKilobits(100_000));
+        load.run(1_500, ofSeconds(1));
+
+        cluster.pause("n0");
+        load.run(1_500, ofMillis(160));
+        cluster.resume("n0");
+
+        assertRecovers(load, 1_500);
+    }
+
     @Test
     void shouldRecoverLongAnswersOnALongPathWhenTheCallerWaitsForAll() {
         final SteadyLoad load =

@@ -26,9 +26,10 @@ class ChannelTest {
     private long nowNs;
 
     /** Sends a letter once a millisecond, and acknowledges it some time after its last transmission. */
-    private void deliver(final int transmissions, final long receiptAfterUs) {
+    private void deliver(final int length, final int transmissions, final long receiptAfterUs) {
         final SentLetter letter = new SentLetter(channel.peer, 0, nowNs);
         letter.channel = channel;
+        letter.length = length;
         channel.send(letter, 0, nowNs);
         for (int i = 1; i < transmissions; i++) {
             nowNs += 1_000 * US;
@@ -80,8 +81,16 @@ class ChannelTest {
     @ParameterizedTest
     @CsvSource({"1, 5", "2, 500"})
     void shouldShortenTheRoundTripOnlyWhenTheLetterWasSentOnce(final int transmissions, final long shortestUs) {
-        deliver(1, 500);
-        deliver(transmissions, 5);
+        deliver(0, 1, 500);
+        deliver(0, transmissions, 5);
         assertEquals(shortestUs * US, channel.credit.shortestNs());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 5", "2, 1500"})
+    void shouldShortenTheTransferOnlyWhenTheLetterWasSentOnce(final int transmissions, final long transferUs) {
+        deliver(5_000, 1, 1_500);
+        deliver(5_000, transmissions, 5);
+        assertEquals(transferUs * US, channel.credit.leastTransferNs(5_000));
     }
 }
