@@ -135,6 +135,31 @@ class FrozenReplicaSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** The cache overflows while the credit ramps up. When it fills again beside the frozen replica, it must evict sent answers first. */
+    @ParameterizedTest(name = "timeout of {0} ms, queue of {1} KiB, {2} downloaders of {3} bytes, {4} calls a second")
+    @CsvSource({"2000, 4096, 57, 60000, 122", "500, 2048, 86, 20000, 105"})
+    void shouldReachEveryQuorumOfASteadyCallerBesideAFrozenReplicaAfterAnOverload(
+            final int timeoutMillis,
+            final int queueKibibytes,
+            final int downloaders,
+            final int downloadLength,
+            final int rate) {
+        final MessageLimits limits = MessageLimits.defaults().withQueueBytes(queueKibibytes << 10);
+        final QuorumLoad load =
+                new QuorumLoad(VirtualCluster.builder().messageLimits(limits), ofMillis(timeoutMillis), "likes += 1");
+        load.addLatency(40);
+        load.serve(20_000, 300_000, 300_000);
+        load.serveReads(downloadLength);
+        for (int i = 0; i < downloaders; i++) {
+            load.download(load.cluster.node("n2"), REPLICAS.get(0));
+        }
+        load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
+
+        load.runSteadily(rate);
+
+        assertEquals(0, load.failedQuorums);
+    }
+
     /** The timeout is less than four round trips, and the download takes half of the default rate. */
     @Test
     void shouldReachEveryQuorumOfASteadyCallerWithAShortTimeoutBesideAFrozenReplicaAndADownload() {

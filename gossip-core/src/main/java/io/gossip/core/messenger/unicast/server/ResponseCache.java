@@ -27,8 +27,11 @@ final class ResponseCache {
     private long warnedBytes;
     private int lastAnswerLength;
 
-    /** Whether the unsent responses alone have filled the cache, and are still the majority. */
-    private boolean isOverloaded;
+    /**
+     * The number of unsent responses that must leave before an overload ends, or 0. An overload begins when the unsent responses alone
+     * fill the cache. It ends when the backlog of the last eviction has drained, because that of a busy node is never empty.
+     */
+    private int overloadBacklog;
 
     ResponseCache(final MessageLimits limits, final TrafficClass traffic) {
         this.limits = limits;
@@ -37,7 +40,6 @@ final class ResponseCache {
 
     /** Adds a response that has not been sent. The caller stores it in the query. */
     void add(final InboundQuery query, final Letter reply, final long nowNs) {
-        isOverloaded &= !unsent.isEmpty();
         if (unsent.add(query)) {
             query.asker.backlog.onAdded(query.reverseLength(), reply.value().length, nowNs);
         }
@@ -54,6 +56,7 @@ final class ResponseCache {
         final boolean wasUnsent = unsent.remove(query);
         if (wasUnsent) {
             query.asker.backlog.onRemoved();
+            overloadBacklog = Math.max(0, overloadBacklog - 1);
         }
         if (wasUnsent && query.reply != null) {
             countUnsent(query, query.reply, -1);
@@ -90,7 +93,7 @@ final class ResponseCache {
     /** Returns whether another response of this length would fit without the eviction of an unsent one. */
     boolean hasRoomBesideUnsent(final long length) {
         // During an overload the sent responses stay, so they count too.
-        return isOverloaded
+        return overloadBacklog > 0
                 ? !exceedsLimits(sent.size() + unsent.size() + 1, bytes + length)
                 : !exceedsLimits(unsent.size() + 1, unsentBytes + length);
     }
@@ -130,7 +133,8 @@ final class ResponseCache {
         if (!exceedsLimits(sent.size() + unsent.size(), bytes)) {
             return null;
         }
-        isOverloaded = sent.isEmpty() || (isOverloaded && unsent.size() > sent.size());
+        final boolean isOverloaded = sent.isEmpty() || (overloadBacklog > 0 && unsent.size() > sent.size());
+        overloadBacklog = isOverloaded ? unsent.size() : 0;
         return (isOverloaded ? unsent : sent).iterator().next();
     }
 

@@ -168,4 +168,23 @@ class ResponseEvictionTest {
         fillCache(1);
         assertEquals(queries.get(2), cache.nextToEvictOrNull());
     }
+
+    /** Four responses wait after the eviction. Each that is sent and confirmed is replaced, so the backlog is never empty. */
+    @ParameterizedTest(name = "{0} sent")
+    @CsvSource({"3, false", "4, true"})
+    void shouldEndAnOverloadWhenTheBacklogOfTheLastEvictionHasDrained(final int sentCount, final boolean hasEnded) {
+        final List<InboundQuery> queries = fillCache(5);
+        cache.remove(cache.nextToEvictOrNull());
+        for (final InboundQuery query : queries.subList(1, sentCount)) {
+            cache.onSent(query);
+            cache.remove(query);
+            fillCache(1);
+        }
+        final InboundQuery sent = queries.get(sentCount);
+        cache.onSent(sent);
+
+        assertEquals(hasEnded, cache.hasRoomBesideUnsent(VALUE.length));
+        fillCache(1);
+        assertEquals(hasEnded, cache.nextToEvictOrNull() == sent);
+    }
 }
