@@ -160,6 +160,24 @@ class FrozenReplicaSimulation {
         assertEquals(0, load.failedQuorums);
     }
 
+    /** The download fills nine tenths of the queue at once, so the held answers must be released before their growth is known. */
+    @Test
+    void shouldLoseNoAnswerOfADownloadThatStartsBesideASteadyCaller() {
+        final QuorumLoad load = new QuorumLoad(VirtualCluster.builder(), Duration.ofSeconds(10), "likes += 1");
+        load.addLatency(30);
+        load.serve(50_000, 300_000, 300_000);
+        load.serveReads(60_000);
+        for (int i = 0; i < 64; i++) {
+            load.caller.runAfter(Duration.ofSeconds(1), () -> load.download(REPLICAS.get(0)));
+        }
+        load.caller.runAfter(Duration.ofSeconds(2), () -> load.cluster.pause("n3"));
+
+        load.runSteadily(64);
+
+        assertEquals(0, load.failedQuorums);
+        assertEquals(0, load.failedDownloads);
+    }
+
     /** The timeout is less than four round trips, and the download takes half of the default rate. */
     @Test
     void shouldReachEveryQuorumOfASteadyCallerWithAShortTimeoutBesideAFrozenReplicaAndADownload() {

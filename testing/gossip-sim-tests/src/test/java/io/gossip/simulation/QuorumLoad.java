@@ -30,6 +30,7 @@ final class QuorumLoad {
     final int[] applied = new int[REPLICAS.size()];
     int calls;
     int failedQuorums;
+    int failedDownloads;
     private boolean isEnding;
 
     QuorumLoad(final int answerLength, final Duration timeout) {
@@ -70,7 +71,10 @@ final class QuorumLoad {
         if (!isEnding) {
             final var _ = reader.messenger()
                     .ask(replica, READ, "", Duration.ofSeconds(20))
-                    .whenComplete((answer, failure) -> reader.runAfter(Duration.ZERO, () -> download(reader, replica)));
+                    .whenComplete((answer, failure) -> {
+                        failedDownloads += failure == null ? 0 : 1;
+                        reader.runAfter(Duration.ZERO, () -> download(reader, replica));
+                    });
         }
     }
 

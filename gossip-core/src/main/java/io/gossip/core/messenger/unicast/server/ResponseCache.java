@@ -29,7 +29,8 @@ final class ResponseCache {
 
     /**
      * The number of unsent responses that must leave before an overload ends, or 0. An overload begins when the unsent responses alone
-     * fill the cache. It ends when the backlog of the last eviction has drained, because that of a busy node is never empty.
+     * fill the cache. Each eviction renews the number while they are the majority. The end does not require an empty backlog, which a
+     * busy node never has.
      */
     private int overloadBacklog;
 
