@@ -176,6 +176,7 @@ class FrozenReplicaSimulation {
 
         assertEquals(0, load.failedQuorums);
         assertEquals(0, load.failedDownloads);
+        assertTrue(load.downloads > 64, "downloads=" + load.downloads);
     }
 
     /** The timeout is less than four round trips, and the download takes half of the default rate. */

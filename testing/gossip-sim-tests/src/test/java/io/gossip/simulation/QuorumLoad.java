@@ -30,6 +30,7 @@ final class QuorumLoad {
     final int[] applied = new int[REPLICAS.size()];
     int calls;
     int failedQuorums;
+    int downloads;
     int failedDownloads;
     private boolean isEnding;
 
@@ -72,6 +73,7 @@ final class QuorumLoad {
             final var _ = reader.messenger()
                     .ask(replica, READ, "", Duration.ofSeconds(20))
                     .whenComplete((answer, failure) -> {
+                        downloads++;
                         failedDownloads += failure == null ? 0 : 1;
                         reader.runAfter(Duration.ZERO, () -> download(reader, replica));
                     });

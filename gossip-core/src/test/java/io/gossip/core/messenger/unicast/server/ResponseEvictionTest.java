@@ -172,7 +172,8 @@ class ResponseEvictionTest {
     /** Four responses wait after the eviction. Each that is sent and confirmed is replaced, so the backlog is never empty. */
     @ParameterizedTest(name = "{0} sent")
     @CsvSource({"3, false", "4, true"})
-    void shouldEndAnOverloadWhenTheBacklogOfTheLastEvictionHasDrained(final int sentCount, final boolean hasEnded) {
+    void shouldEndAnOverloadWhenAsManyResponsesHaveLeftAsWaitedAtTheLastEviction(
+            final int sentCount, final boolean hasEnded) {
         final List<InboundQuery> queries = fillCache(5);
         cache.remove(cache.nextToEvictOrNull());
         for (final InboundQuery query : queries.subList(1, sentCount)) {
