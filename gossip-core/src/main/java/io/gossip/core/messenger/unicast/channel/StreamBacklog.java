@@ -32,7 +32,7 @@ final class StreamBacklog {
     private static final int MAX_LETTERS = 4_096;
 
     /** A letter in the lane. Its {@code backlogLength} includes itself and the letters ahead of it. */
-    private record Transmission(int length, long backlogLength, long sentNs, long timeoutNs) {}
+    private record Transmission(int length, long backlogLength, long sentNs, long timeoutNs, boolean isCopy) {}
 
     /** Oldest first. Queries and responses have separate numbers, so the key of a response is the complement of its number. */
     private final Map<Long, Transmission> letters = new LinkedHashMap<>();
@@ -59,10 +59,10 @@ final class StreamBacklog {
     }
 
     /** Adds a query or response, unless an earlier copy still counts. Each call must give a later time. */
-    void onSent(final Letter letter, final long timeoutNs, final long sentNs) {
+    void onSent(final Letter letter, final boolean isCopy, final long timeoutNs, final long sentNs) {
         final long number = letter.way().number();
         final int added = letter.encodedLength();
-        final Transmission transmission = new Transmission(added, length + added, sentNs, timeoutNs);
+        final Transmission transmission = new Transmission(added, length + added, sentNs, timeoutNs, isCopy);
         if (letters.putIfAbsent(letter.kind() == LetterKind.ASKED ? number : ~number, transmission) == null) {
             length += added;
         }
@@ -74,9 +74,16 @@ final class StreamBacklog {
     /** Handles a receipt, and returns whether its letter has counted. The base is the round trip of the empty path, or 0 if that is local. */
     boolean onReceipt(final Letter receipt, final long baseNs, final boolean areLettersWaiting, final long nowNs) {
         final long number = receipt.way().number();
-        final Transmission arrived = letters.get(receipt.kind() == LetterKind.CANCELLED ? ~number : number);
+        final long key = receipt.kind() == LetterKind.CANCELLED ? ~number : number;
+        final Transmission arrived = letters.get(key);
         if (arrived == null) {
             return false;
+        }
+        if (arrived.isCopy()) {
+            // Karn's rule: the receipt may be that of the original, so it shows nothing about other letters.
+            letters.remove(key);
+            length -= arrived.length();
+            return true;
         }
         removeUpTo(arrived.sentNs());
         adjustLimit(arrived, Math.max(1, nowNs - arrived.sentNs()), baseNs, areLettersWaiting);

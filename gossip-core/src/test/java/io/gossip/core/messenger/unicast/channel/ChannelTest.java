@@ -46,7 +46,7 @@ class ChannelTest {
         for (int number = 1; number <= 10; number++) {
             final Letter.Way way = new Letter.Way(number, 0, channel.peer.hash, 0, 1, 0);
             letters.add(Letter.asking(LetterKind.ASKED, way, 0, 0, new byte[1], new byte[2_000]));
-            stream.backlog.onSent(letters.get(number - 1), 1_000_000 * US, number);
+            stream.backlog.onSent(letters.get(number - 1), false, 1_000_000 * US, number);
         }
         stream.onDirectReceipt(letters.get(0).receipt(true), 1_000 * US);
         nowNs = 900_000 * US;

@@ -31,7 +31,7 @@ class StreamBacklogTest {
     private void send(final int count) {
         for (int i = 0; i < count; i++) {
             sent.add(query(sent.size() + 1));
-            backlog.onSent(sent.get(sent.size() - 1), timeoutNs, ++nowNs);
+            backlog.onSent(sent.get(sent.size() - 1), false, timeoutNs, ++nowNs);
         }
     }
 
@@ -115,11 +115,26 @@ class StreamBacklogTest {
         assertEquals(17, limit());
     }
 
+    /** A receipt has overtaken that of the original, which arrives just after the copy has left. */
+    @Test
+    void shouldNeitherMeasureNorEmptyTheLaneByTheReceiptOfACopy() {
+        deliver(1, 100, false);
+        deliver(40, 2_000, true);
+        final Letter repeated = sent.get(sent.size() - 3);
+        backlog.onSent(repeated, true, timeoutNs, ++nowNs);
+
+        assertTrue(backlog.onReceipt(repeated.receipt(true), 0, true, nowNs + MS));
+
+        assertFalse(backlog.onReceipt(repeated.receipt(true), 0, true, nowNs + MS));
+        assertFalse(backlog.isEmpty());
+        assertEquals(13, limit());
+    }
+
     @Test
     void shouldCountAQueryAndAResponseWithTheSameNumberSeparately() {
         final Letter response = query(1).reply(LetterKind.ANSWER, 0, new byte[2_000]);
-        backlog.onSent(query(1), timeoutNs, 1);
-        backlog.onSent(response, timeoutNs, 2);
+        backlog.onSent(query(1), false, timeoutNs, 1);
+        backlog.onSent(response, false, timeoutNs, 2);
 
         assertTrue(backlog.onReceipt(query(1).receipt(true), 0, false, 3));
         assertFalse(backlog.isEmpty());
