@@ -17,6 +17,7 @@ import java.util.Map;
  *   <li>Each receipt then limits the backlog to what the lane delivers in the round trip of a single letter, plus a slack.
  *   <li>The limit ends when a receipt is on time and no letter waits. It also ends when even a single letter takes longer, because the
  *       delay is then that of a longer path or of other senders.
+ *   <li>The receipt of a copy is ambiguous, so it removes only that copy and leaves the limit unchanged.
  * </ol>
  */
 final class StreamBacklog {
