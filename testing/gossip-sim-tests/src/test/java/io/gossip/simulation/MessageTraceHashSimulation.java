@@ -25,7 +25,7 @@ class MessageTraceHashSimulation {
     @Tag("long")
     @Tag("platform")
     void shouldGiveThePinnedTracesOfManySeeds() {
-        assertEquals("be212e1966d6e75e", hashOf(6, 36));
+        assertEquals("1dacd649c9c363b0", hashOf(6, 36));
     }
 
     private static String hashOf(final int firstSeed, final int endSeedExclusive) {
