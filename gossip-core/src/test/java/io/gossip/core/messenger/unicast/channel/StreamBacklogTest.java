@@ -115,9 +115,9 @@ class StreamBacklogTest {
         assertEquals(17, limit());
     }
 
-    /** A receipt has overtaken that of the original, which arrives just after the copy has left. */
+    /** A letter is retransmitted needlessly. The receipt of its first transmission arrives a millisecond later. */
     @Test
-    void shouldNeitherMeasureNorEmptyTheLaneByTheReceiptOfACopy() {
+    void shouldKeepTheLimitAndOtherLettersAfterTheReceiptOfACopy() {
         deliver(1, 100, false);
         deliver(40, 2_000, true);
         final Letter repeated = sent.get(sent.size() - 3);
